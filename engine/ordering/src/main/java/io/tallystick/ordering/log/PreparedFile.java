@@ -37,6 +37,7 @@ final class PreparedFile {
     if (ended || failed) {
       return;
     }
+    // Remains set if a part throws.
     failed = true;
     while (filled < Math.min(position, bytes)) {
       fillPart();
