@@ -56,6 +56,21 @@ build() {
   touch "$jar"
 }
 
+# Sets folder to a built checkout of a release. Returns 1 if the repository does not contain the release, and 2 if its
+# build fails.
+checkout_of() {
+  folder=$1
+  if [ ! -x "$folder/tallystick" ]; then
+    folder=$here/target/releases/$1
+    if [ ! -x "$folder/tallystick" ]; then
+      git -C "$root" cat-file -e "$1^{commit}" 2>/dev/null || return 1
+      mkdir -p "$folder"
+      git -C "$root" archive "$1" | tar x -C "$folder"
+    fi
+  fi
+  "$folder/tallystick" --version >/dev/null || return 2
+}
+
 if ! is_built; then
   take_lock
   # The previous holder of the lock may have built them.
