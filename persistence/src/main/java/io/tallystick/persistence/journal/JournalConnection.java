@@ -164,8 +164,8 @@ final class JournalConnection implements AutoCloseable {
   }
 
   /** Writes units; returns the new position. After a failure, call {@link #recover}. */
-  JournalPosition write(List<JournalUnit> units) throws InterruptedException {
-    JournalUnit last = units.get(units.size() - 1);
+  JournalPosition write(List<EncodedUnit> units) throws InterruptedException {
+    EncodedUnit last = units.get(units.size() - 1);
     if (!lease.covers(last.lastHeight())) {
       lease.announce(furthest(last));
     }
@@ -176,7 +176,7 @@ final class JournalConnection implements AutoCloseable {
    * Position to announce with a unit. A writer that lags behind announces several units in advance,
    * since each announcement costs several fsyncs in Cassandra.
    */
-  private JournalPosition furthest(JournalUnit unit) {
+  private JournalPosition furthest(EncodedUnit unit) {
     for (long more = AHEAD_MAX; more > 0; more /= 2) {
       long height = unit.lastHeight() + more;
       Optional<byte[]> hash = source.hashAt(height);

@@ -43,7 +43,7 @@ public record JournalPosition(long unit, long height, byte[] hash) {
    *     journal_hole} if units are missing before it; {@code journal_broken} if its heights do not
    *     continue
    */
-  public JournalPosition advance(JournalUnit next) {
+  public JournalPosition advance(UnitEvent next) {
     if (next.number() == unit) {
       if (next.lastHeight() == height && Arrays.equals(next.lastHash(), hash)) {
         return this;

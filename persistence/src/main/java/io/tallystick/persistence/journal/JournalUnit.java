@@ -26,7 +26,8 @@ import java.util.Objects;
  * @param payload the batches, at most {@link #PAYLOAD_BYTES_MAX}
  */
 public record JournalUnit(
-    long number, long firstHeight, long lastHeight, byte[] lastHash, byte[] payload) {
+    long number, long firstHeight, long lastHeight, byte[] lastHash, byte[] payload)
+    implements UnitEvent {
   public static final int HASH_BYTES = 32;
 
   /**

@@ -8,7 +8,7 @@ import java.util.Arrays;
 /** Combines consecutive sealed batches into a {@link JournalUnit}. Not thread-safe. */
 public final class JournalUnitBuilder {
   private final long number;
-  private byte[] payload = new byte[0];
+  private byte[] payload;
   private int payloadBytes;
   private long firstHeight;
   private long lastHeight;
@@ -18,7 +18,15 @@ public final class JournalUnitBuilder {
    * @param number number of the unit, from 1
    */
   public JournalUnitBuilder(long number) {
+    this(number, 0);
+  }
+
+  /**
+   * @param payloadBytes expected size of the payload; if it is exact, no byte is copied twice
+   */
+  public JournalUnitBuilder(long number, int payloadBytes) {
     this.number = number;
+    this.payload = new byte[payloadBytes];
   }
 
   /**
@@ -51,12 +59,9 @@ public final class JournalUnitBuilder {
     return this;
   }
 
-  /** Most units contain one batch, so the first gets exactly the space it needs. */
   private void makeRoom(int bytes) {
     int needed = payloadBytes + bytes;
-    if (payloadBytes == 0) {
-      payload = new byte[needed];
-    } else if (needed > payload.length) {
+    if (needed > payload.length) {
       payload = Arrays.copyOf(payload, Math.max(needed, payload.length * 2));
     }
   }

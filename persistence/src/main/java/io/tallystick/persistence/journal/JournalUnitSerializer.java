@@ -5,7 +5,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 
 /**
- * Serializes {@link JournalUnit} for Akka: identifier {@link #IDENTIFIER}, manifest {@link
+ * Serializes a {@link UnitEvent} for Akka: identifier {@link #IDENTIFIER}, manifest {@link
  * #MANIFEST}, bytes by {@link JournalUnitCodec}. All three are stored with every event and must
  * never change.
  */
@@ -27,7 +27,9 @@ public final class JournalUnitSerializer extends SerializerWithStringManifest {
 
   @Override
   public byte[] toBinary(Object object) {
-    return JournalUnitCodec.encode((JournalUnit) object);
+    return object instanceof EncodedUnit encoded
+        ? encoded.bytes()
+        : JournalUnitCodec.encode((JournalUnit) object);
   }
 
   @Override

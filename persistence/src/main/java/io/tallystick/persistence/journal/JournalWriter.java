@@ -36,13 +36,11 @@ public final class JournalWriter implements AutoCloseable {
   static final long PAUSE_MS_MAX = 4_000;
 
   /**
-   * Minimum time between writes, in ms, unless there is a large backlog. Each write costs Cassandra
+   * Minimum time between writes, in ms, unless the last one was full. Each write costs Cassandra
    * several fsyncs, perhaps on the same disk as the node's log, so units that close shortly after
    * each other are written together.
    */
   static final long WRITE_MS_MIN = 250;
-
-  private static final long MUCH_BYTES = UnitBatcher.WRITE_BYTES_MAX / 2;
 
   /** Minimum time between two checks of the history table while units are written, in ms. */
   static final long HISTORY_CHECK_MS = 5_000;
@@ -196,7 +194,7 @@ public final class JournalWriter implements AutoCloseable {
     historyCheckedAt = System.nanoTime();
     reached(position);
     while (!closed()) {
-      List<JournalUnit> units = batcher.next(position);
+      List<EncodedUnit> units = batcher.next(position);
       if (units.isEmpty()) {
         remember(true);
         if (pokes.poll(connection.beatMs(), TimeUnit.MILLISECONDS) == null) {
@@ -211,7 +209,7 @@ public final class JournalWriter implements AutoCloseable {
       long startedAt = System.nanoTime();
       position = connection.write(units);
       reached(position);
-      if (units.stream().mapToLong(unit -> unit.payload().length).sum() < MUCH_BYTES) {
+      if (batcher.hasCaughtUp()) {
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
         closing.await(WRITE_MS_MIN - tookMs, TimeUnit.MILLISECONDS);
       }

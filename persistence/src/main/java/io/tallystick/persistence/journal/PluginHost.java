@@ -107,7 +107,7 @@ final class PluginHost implements AutoCloseable {
      * Writes units atomically. Completes with the new position, or fails after the actor has
      * stopped.
      */
-    CompletableFuture<JournalPosition> write(List<JournalUnit> units) {
+    CompletableFuture<JournalPosition> write(List<EncodedUnit> units) {
       CompletableFuture<JournalPosition> done = new CompletableFuture<>();
       inFlight.set(done);
       started.thenAccept(actor -> actor.tell(new UnitPersister.Write(units, done)));

@@ -5,15 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Chooses the units for one atomic write. Not thread-safe. */
+/** Chooses and encodes the units for one atomic write. Not thread-safe. */
 final class UnitBatcher {
-  /** Maximum payload of a write, in bytes: one CQL message must stay below 16 MiB. */
-  static final long WRITE_BYTES_MAX = 8L * 1024 * 1024;
+  /**
+   * Maximum size of a write's encoded units, in bytes: about 140,000 transfers. Most of Cassandra's
+   * work for a smaller write does not depend on its size.
+   */
+  static final long WRITE_BYTES_MAX = 4L * 1024 * 1024;
 
   private final UnitSource source;
 
   /** Read for the last write, but did not fit into it. */
-  private Optional<JournalUnit> kept = Optional.empty();
+  private Optional<EncodedUnit> kept = Optional.empty();
+
+  private boolean caughtUp;
 
   UnitBatcher(UnitSource source) {
     this.source = source;
@@ -24,21 +29,22 @@ final class UnitBatcher {
    * and within one partition. Writes within a partition are atomic, and since none crosses
    * partitions, a unit's partition depends only on its number, for every writer.
    */
-  List<JournalUnit> next(JournalPosition position) {
-    List<JournalUnit> units = new ArrayList<>();
+  List<EncodedUnit> next(JournalPosition position) {
+    List<EncodedUnit> units = new ArrayList<>();
     long bytes = 0;
     long number = position.unit() + 1;
     long height = position.height();
     long partition = MessagesTable.partitionOf(number);
     while (bytes < WRITE_BYTES_MAX && MessagesTable.partitionOf(number) == partition) {
-      Optional<JournalUnit> found = unitAfter(height, number);
-      if (found.isEmpty()) {
+      Optional<EncodedUnit> found = unitAfter(height, number);
+      caughtUp = found.isEmpty();
+      if (caughtUp) {
         break;
       }
-      JournalUnit unit = found.get();
+      EncodedUnit unit = found.get();
       Checks.equal(unit.number(), number, "number of the next journal unit");
       Checks.equal(unit.firstHeight(), height + 1, "first height of the next journal unit");
-      bytes += unit.payload().length;
+      bytes += unit.bytes().length;
       if (bytes > WRITE_BYTES_MAX && !units.isEmpty()) {
         kept = found;
         break;
@@ -50,12 +56,15 @@ final class UnitBatcher {
     return units;
   }
 
-  private Optional<JournalUnit> unitAfter(long height, long number) {
-    Optional<JournalUnit> last = kept;
+  /** Whether the last write ended because no further unit was closed, rather than at a limit. */
+  boolean hasCaughtUp() {
+    return caughtUp;
+  }
+
+  private Optional<EncodedUnit> unitAfter(long height, long number) {
+    Optional<EncodedUnit> due =
+        kept.filter(unit -> unit.number() == number && unit.firstHeight() == height + 1);
     kept = Optional.empty();
-    boolean due =
-        last.filter(unit -> unit.number() == number && unit.firstHeight() == height + 1)
-            .isPresent();
-    return due ? last : source.unitAfter(height, number);
+    return due.or(() -> source.unitAfter(height, number).map(EncodedUnit::of));
   }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * checks the table and starts a new actor.
  */
 final class UnitPersister
-    extends EventSourcedBehavior<UnitPersister.Write, JournalUnit, JournalPosition> {
+    extends EventSourcedBehavior<UnitPersister.Write, UnitEvent, JournalPosition> {
   private static final int SNAPSHOTS_KEPT = 2;
 
   /**
@@ -44,7 +44,7 @@ final class UnitPersister
   }
 
   /** Writes units in one atomic write; sent only within this JVM. */
-  record Write(List<JournalUnit> units, CompletableFuture<JournalPosition> done) {}
+  record Write(List<EncodedUnit> units, CompletableFuture<JournalPosition> done) {}
 
   @Override
   public String journalPluginId() {
@@ -67,13 +67,15 @@ final class UnitPersister
   }
 
   @Override
-  public CommandHandler<Write, JournalUnit, JournalPosition> commandHandler() {
+  public CommandHandler<Write, UnitEvent, JournalPosition> commandHandler() {
     return (position, write) ->
-        Effect().persist(write.units()).thenRun(reached -> write.done().complete(reached));
+        Effect()
+            .persist(List.<UnitEvent>copyOf(write.units()))
+            .thenRun(reached -> write.done().complete(reached));
   }
 
   @Override
-  public EventHandler<JournalPosition, JournalUnit> eventHandler() {
+  public EventHandler<JournalPosition, UnitEvent> eventHandler() {
     return JournalPosition::advance;
   }
 

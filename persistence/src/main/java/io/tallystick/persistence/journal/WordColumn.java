@@ -34,7 +34,7 @@ final class WordColumn {
   private final long[] words;
 
   /**
-   * @param columns all columns of the rows, of equal length
+   * @param columns all columns of the rows; for writing, one word may stand for equal ones
    * @param at index of this column; the previous ones must be complete
    */
   WordColumn(long[][] columns, int at) {

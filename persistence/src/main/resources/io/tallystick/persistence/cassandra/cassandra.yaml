@@ -29,7 +29,7 @@ commitlog_disk_access_mode: auto
 disk_failure_policy: die
 commit_failure_policy: die
 
-# One journal write is a single-partition batch of up to 8 MiB, and one CQL message must stay below 16 MiB.
+# One journal write is a single-partition batch of up to 12 MiB, and one CQL message must stay below 16 MiB.
 commitlog_segment_size: 32MiB
 commitlog_total_space: 512MiB
 batch_size_warn_threshold: 16MiB

@@ -229,10 +229,10 @@ class JournalHazardsTest {
         PluginHost.Persister b = two.open(history, 1_000);
         assertThat(a.recovered().get(30, TimeUnit.SECONDS)).isEqualTo(history.start());
         assertThat(b.recovered().get(30, TimeUnit.SECONDS)).isEqualTo(history.start());
-        a.write(units(local, 1, 30)).get(30, TimeUnit.SECONDS);
-        b.write(units(local, 1, 20)).get(30, TimeUnit.SECONDS);
-        b.write(units(local, 21, 40)).get(30, TimeUnit.SECONDS);
-        at40 = a.write(units(local, 31, 40)).get(30, TimeUnit.SECONDS);
+        a.write(encoded(local, 1, 30)).get(30, TimeUnit.SECONDS);
+        b.write(encoded(local, 1, 20)).get(30, TimeUnit.SECONDS);
+        b.write(encoded(local, 21, 40)).get(30, TimeUnit.SECONDS);
+        at40 = a.write(encoded(local, 31, 40)).get(30, TimeUnit.SECONDS);
         assertThat(rows(journal, history)).isEqualTo(80);
         for (int i = 0; i < 3; i++) {
           assertThat(one.open(history, 1_000).recovered().get(30, TimeUnit.SECONDS))
@@ -357,5 +357,9 @@ class JournalHazardsTest {
       }
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 150));
     }
+  }
+
+  private static List<EncodedUnit> encoded(MadeHistory local, int first, int last) {
+    return units(local, first, last).stream().map(EncodedUnit::of).toList();
   }
 }

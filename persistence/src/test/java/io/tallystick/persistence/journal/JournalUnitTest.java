@@ -59,6 +59,7 @@ class JournalUnitTest {
     assertThat(serializer.identifier()).isEqualTo(1_861_001);
     assertThat(serializer.manifest(small())).isEqualTo("unit-1");
     assertThat(serializer.toBinary(small())).isEqualTo(bytes);
+    assertThat(serializer.toBinary(EncodedUnit.of(small()))).isEqualTo(bytes);
     assertThat(serializer.fromBinary(bytes, "unit-1")).isEqualTo(small());
     assertThatThrownBy(() -> serializer.fromBinary(bytes, "unit-2"))
         .isInstanceOf(TallystickException.class);

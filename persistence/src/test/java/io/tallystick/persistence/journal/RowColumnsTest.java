@@ -94,6 +94,22 @@ class RowColumnsTest {
     assertThat(JournalUnitCodec.decode(JournalUnitCodec.encode(unit))).isEqualTo(unit);
   }
 
+  /** Rows are examined in blocks; the one that differs may be anywhere in any of them. */
+  @Test
+  void aSingleRowThatDiffersFromAllOthersIsKept() {
+    int rows = 300;
+    for (int row = 0; row < rows; row++) {
+      byte[] batch = new byte[wordAt(rows, 0)];
+      Arrays.fill(batch, (byte) 7);
+      LittleEndian.putInt(batch, RowColumns.COUNT_AT, rows);
+      LittleEndian.putLong(batch, wordAt(row, row % WORDS), 1);
+      byte[] payload = unit(List.of(batch)).payload();
+      assertThat(Arrays.mismatch(joined(RowColumns.split(payload), payload.length), payload))
+          .as("row %d", row)
+          .isEqualTo(-1);
+    }
+  }
+
   @Property(tries = 300)
   void bytesThatAreNoBatchesAreKeptAsTheyAre(
       @ForAll @IntRange(max = 2_000) int bytes, @ForAll long seed) {

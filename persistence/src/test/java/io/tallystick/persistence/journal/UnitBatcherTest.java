@@ -20,11 +20,28 @@ class UnitBatcherTest {
   }
 
   @Test
-  void aWriteHoldsAtMost8MibAndALargerUnitGoesAlone() {
+  void aWriteHoldsAtMost4MibOfEncodedUnitsAndALargerUnitGoesAlone() {
+    // Each unit has 1 MiB, and about 0.6 MiB once it is encoded.
     MadeHistory megabytes = new MadeHistory(HISTORY, 349_522, 20);
-    assertThat(new UnitBatcher(megabytes).next(after(megabytes, 0))).hasSize(7);
+    List<EncodedUnit> write = new UnitBatcher(megabytes).next(after(megabytes, 0));
+    assertThat(write).hasSize(6);
+    assertThat(write.stream().mapToInt(unit -> unit.bytes().length).sum())
+        .isLessThanOrEqualTo(4 << 20);
+    for (EncodedUnit unit : write) {
+      assertThat(JournalUnitCodec.decode(unit.bytes())).isEqualTo(megabytes.unit(unit.number()));
+    }
     MadeHistory large = new MadeHistory(HISTORY, 3_500_000, 3);
     assertThat(new UnitBatcher(large).next(after(large, 0))).hasSize(1);
+  }
+
+  @Test
+  void theWriterHasNotCaughtUpWhileItsWritesAreFull() {
+    MadeHistory local = new MadeHistory(HISTORY, 349_522, 10);
+    UnitBatcher batcher = new UnitBatcher(local);
+    assertThat(batcher.next(after(local, 0))).hasSize(6);
+    assertThat(batcher.hasCaughtUp()).isFalse();
+    assertThat(batcher.next(after(local, 6))).hasSize(4);
+    assertThat(batcher.hasCaughtUp()).isTrue();
   }
 
   /** Reading and building a unit of one megabyte takes milliseconds. */
@@ -48,8 +65,8 @@ class UnitBatcherTest {
             });
     List<Long> written = new ArrayList<>();
     JournalPosition position = after(local, 0);
-    for (int write = 0; write < 3; write++) {
-      for (JournalUnit unit : batcher.next(position)) {
+    for (int write = 0; write < 4; write++) {
+      for (EncodedUnit unit : batcher.next(position)) {
         written.add(unit.number());
         position = position.advance(unit);
       }
@@ -62,11 +79,13 @@ class UnitBatcherTest {
   void writesFollowEachOtherWithoutGapAndNeverCrossAPartition(
       @ForAll @IntRange(max = 450) int from, @ForAll @IntRange(min = 0, max = 450) int closed) {
     MadeHistory local = new MadeHistory(HISTORY, 10, Math.max(from, closed));
-    var units = new UnitBatcher(local).next(after(local, from));
+    UnitBatcher batcher = new UnitBatcher(local);
+    var units = batcher.next(after(local, from));
     long until = Math.min(Math.max(from, closed), (from / 100 + 1) * 100L);
     assertThat(units).hasSize((int) (until - from));
+    assertThat(batcher.hasCaughtUp()).isEqualTo(until < (from / 100 + 1) * 100L);
     JournalPosition position = after(local, from);
-    for (JournalUnit unit : units) {
+    for (EncodedUnit unit : units) {
       position = position.advance(unit);
       assertThat(MessagesTable.partitionOf(unit.number())).isEqualTo(from / 100);
     }

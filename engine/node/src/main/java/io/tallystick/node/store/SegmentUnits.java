@@ -43,36 +43,39 @@ public final class SegmentUnits implements UnitSource {
 
   @Override
   public Optional<JournalUnit> unitAfter(long lastHeight, long nextUnitNumber) {
-    long closing = closingHeight(lastHeight + 1);
-    if (closing == 0) {
-      return Optional.empty();
-    }
-    JournalUnitBuilder unit = new JournalUnitBuilder(nextUnitNumber);
-    cursor.goTo(lastHeight + 1);
+    return extentFrom(lastHeight + 1).map(extent -> read(nextUnitNumber, extent));
+  }
+
+  private record Extent(long firstHeight, long lastHeight, int payloadBytes) {}
+
+  private JournalUnit read(long number, Extent extent) {
+    JournalUnitBuilder unit = new JournalUnitBuilder(number, extent.payloadBytes());
+    cursor.goTo(extent.firstHeight());
     while (cursor.next()) {
       unit.add(cursor.height(), cursor.hash(), parts(cursor));
-      if (cursor.height() == closing) {
+      if (cursor.height() == extent.lastHeight()) {
         break;
       }
     }
-    return Optional.of(unit.build());
+    return unit.build();
   }
 
-  /** The last height of the unit that starts at {@code height}, or 0 if it is still open. */
-  private long closingHeight(long height) {
-    long payloadBytes = 0;
+  /** The batches of the unit that starts at {@code height}; empty if it is still open. */
+  private Optional<Extent> extentFrom(long height) {
+    int payloadBytes = 0;
     for (long next = height; next <= store.lastHeight(); next++) {
       BatchHeader header = BatchHeader.decode(store.readHeader(next), 0);
-      payloadBytes +=
+      long bytes =
           JournalUnit.LENGTH_BYTES + SealedBatch.lengthOf(header.recordCount(), header.sideBytes());
-      if (payloadBytes > JournalUnit.PAYLOAD_BYTES_MAX) {
-        return next - 1;
+      if (payloadBytes + bytes > JournalUnit.PAYLOAD_BYTES_MAX) {
+        return Optional.of(new Extent(height, next - 1, payloadBytes));
       }
+      payloadBytes += (int) bytes;
       if (header.closesJournalUnit()) {
-        return next;
+        return Optional.of(new Extent(height, next, payloadBytes));
       }
     }
-    return 0;
+    return Optional.empty();
   }
 
   /** A sealed batch consists of header, hash, records and side section (docs/batch-format.md). */
