@@ -201,7 +201,8 @@ public record NodeSettings(
       long checkpointLogBytes,
       int checkpointPagesPerSlice,
       long freeBytesMin,
-      int columnRecords) {}
+      int columnRecords,
+      long recentBytes) {}
 
   /** Sizes of journal units and limits of the backlog. */
   public record Journal(

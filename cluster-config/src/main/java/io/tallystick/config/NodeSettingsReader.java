@@ -158,7 +158,8 @@ final class NodeSettingsReader {
         read.bytes("store.checkpoint-log-bytes", 1 << 20, 16L << 30),
         (int) read.number("store.checkpoint-pages-per-slice", 1, 1 << 20),
         read.bytes("store.free-bytes-min", 0, 1L << 40),
-        (int) read.number("store.column-records", 1 << 10, 1 << 21));
+        (int) read.number("store.column-records", 1 << 10, 1 << 21),
+        read.bytes("store.recent-bytes", 0, 4L << 30));
   }
 
   private static Journal journal(SettingsReader read) {

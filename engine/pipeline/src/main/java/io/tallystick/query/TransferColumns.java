@@ -24,7 +24,10 @@ import java.util.List;
  */
 public final class TransferColumns implements AutoCloseable {
   private static final int DUTY_PERCENT = 25;
-  private static final int LOOK_MS = 1_000;
+
+  /** Short, so that a full range is still among the store's recent records when it is read. */
+  private static final int LOOK_MS = 100;
+
   private static final int REST_MS = 30_000;
 
   private static final int USER_DATA_128 = 0;

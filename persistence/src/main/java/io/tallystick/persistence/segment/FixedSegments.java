@@ -73,6 +73,8 @@ public final class FixedSegments implements AutoCloseable {
 
   private volatile boolean checksummed;
 
+  private volatile RecentBytes recent = new RecentBytes(0, 0);
+
   /** Number of readable records. Updated after their bytes have been written. */
   private volatile long count;
 
@@ -128,11 +130,20 @@ public final class FixedSegments implements AutoCloseable {
       number += here;
       left -= here;
     }
+    recent.append(source, offset, records * recordBytes);
     if (checksummed) {
       sinceFrame.update(source, offset, records * recordBytes);
     }
     count = number;
     return first;
+  }
+
+  /**
+   * Keeps up to so many bytes of the records appended from now on in memory, and reads them from
+   * there. Call before other threads append.
+   */
+  public void keepRecent(long bytesMax) {
+    recent = new RecentBytes(bytesMax, count * settings.recordBytes());
   }
 
   public long count() {
@@ -156,6 +167,9 @@ public final class FixedSegments implements AutoCloseable {
   public void read(long number, int records, byte[] target, int offset) {
     Checks.inRange(number, 0, count - records, "number of the first record to read");
     int recordBytes = settings.recordBytes();
+    if (recent.read(number * recordBytes, target, offset, records * recordBytes)) {
+      return;
+    }
     long next = number;
     int to = offset;
     int left = records;
@@ -277,6 +291,7 @@ public final class FixedSegments implements AutoCloseable {
       try {
         closeWriter();
         count = newCount;
+        recent.restartAt(newCount * settings.recordBytes());
         sinceFrame.reset();
         folder.cutTo(newCount);
         tailClean = true;

@@ -7,6 +7,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.FailedWrites;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.TemporaryFolder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,12 +37,34 @@ class FixedSegmentsTest {
     return bytes;
   }
 
+  @Test
+  void recentRecordsAreReadFromMemoryAndOlderOnesFromTheFiles() throws IOException {
+    int records = RecentBytes.BLOCK_BYTES / 1_024;
+    byte[] bytes = new byte[2 * RecentBytes.BLOCK_BYTES];
+    new Random(1).nextBytes(bytes);
+    try (TemporaryFolder folder = new TemporaryFolder();
+        FixedSegments segments = open(folder, new FamilySettings("large", 1_024, 2 * records))) {
+      segments.keepRecent(RecentBytes.BLOCK_BYTES);
+      segments.append(bytes, 0, 2 * records);
+      Files.write(segments.fileOf(0), new byte[bytes.length]);
+      byte[] read = new byte[RecentBytes.BLOCK_BYTES];
+      segments.read(records, records, read, 0);
+      assertThat(Arrays.mismatch(read, 0, read.length, bytes, read.length, bytes.length))
+          .isEqualTo(-1);
+      segments.read(records - 1, records, read, 0);
+      assertThat(Arrays.mismatch(read, new byte[read.length])).isEqualTo(-1);
+    }
+  }
+
   @Property(tries = 60)
   void behavesLikeAListThroughAppendsCutsAndReopening(
-      @ForAll @Size(min = 1, max = 30) List<@IntRange(min = 0, max = 399) Integer> steps) {
+      @ForAll @Size(min = 1, max = 30) List<@IntRange(min = 0, max = 399) Integer> steps,
+      @ForAll boolean keepsRecent) {
+    long recentBytes = keepsRecent ? RecentBytes.BLOCK_BYTES : 0;
     try (TemporaryFolder folder = new TemporaryFolder()) {
       List<byte[]> model = new ArrayList<>();
       FixedSegments segments = open(folder, SMALL);
+      segments.keepRecent(recentBytes);
       Random random = new Random(7);
       for (int step : steps) {
         int argument = step % 100;
@@ -66,6 +90,7 @@ class FixedSegmentsTest {
             }
             segments.close();
             segments = open(folder, SMALL);
+            segments.keepRecent(recentBytes);
           }
         }
         assertThat(segments.count()).isEqualTo(model.size());

@@ -73,6 +73,7 @@ public final class LocalStore implements AutoCloseable {
             BatchLinks.CHECK,
             Math.max(1, checkpoints.newestHeight()),
             files);
+    store.records().keepRecent(settings.store().recentBytes());
     IdIndex index =
         IdIndex.open(
             folder.index(),
