@@ -36,7 +36,7 @@ final class BuildScriptTest {
         }) {
       Files.createDirectories(project.resolve(folder));
     }
-    for (String script : new String[] {"common.sh", "driver", "upgrade"}) {
+    for (String script : new String[] {"common.sh", "driver", "upgrade", "by-turns"}) {
       Files.copy(
           Path.of(script),
           project.resolve("load-tests").resolve(script),
@@ -101,6 +101,39 @@ final class BuildScriptTest {
     assertThat(waiting.waitFor()).isZero();
     assertThat(Files.readString(output)).contains("driver runs").doesNotContain("building");
     assertThat(project.resolve("builds")).doesNotExist();
+  }
+
+  /** The driver's JSON repeats the names of its totals for each second. */
+  @Test
+  void versionsThatRanByTurnsAreComparedByTheirTotals() throws Exception {
+    script("tallystick", "exit 0");
+    Files.createDirectories(project.resolve("release"));
+    script("release/tallystick", "exit 0");
+    script(
+        "bin/java",
+        """
+        case "$*" in *--wrong*) echo unknown option >&2; exit 2 ;; */release*) rate=4 ;; *) rate=5 ;; esac
+        cat <<END
+        {
+          "transfers_per_s" : ${rate}00000.0,
+          "journal_lag_at_end" : 3,
+          "server_cpu_cores" : 0.8,
+          "server_rss_peak_mb" : 1200.5,
+          "cassandra_cpu_cores" : 0.1,
+          "by_second" : [ {
+            "server_cpu_cores" : 1.9
+          } ]
+        }
+        END""");
+    String release = project.resolve("release").toString();
+    assertThat(start("by-turns", release).waitFor()).as(Files.readString(output)).isZero();
+    assertThat(Files.readString(output).replaceAll(" +", " "))
+        .contains(
+            release + " 800000 1.00 2.00 0.25 1200 3",
+            "this checkout 1000000 1.25 1.60 0.20 1200 3");
+    assertThat(start("by-turns", release, "--wrong").waitFor()).isEqualTo(1);
+    assertThat(Files.readString(output)).contains("unknown option").doesNotContain("settled/s");
+    assertThat(start("by-turns", "0000000").waitFor()).isEqualTo(3);
   }
 
   /** An upgrade that was not tested must not appear to have passed. */

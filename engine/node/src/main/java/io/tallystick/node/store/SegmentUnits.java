@@ -65,12 +65,12 @@ public final class SegmentUnits implements UnitSource {
     int payloadBytes = 0;
     for (long next = height; next <= store.lastHeight(); next++) {
       BatchHeader header = BatchHeader.decode(store.readHeader(next), 0);
-      long bytes =
+      int bytes =
           JournalUnit.LENGTH_BYTES + SealedBatch.lengthOf(header.recordCount(), header.sideBytes());
-      if (payloadBytes + bytes > JournalUnit.PAYLOAD_BYTES_MAX) {
+      if (bytes > JournalUnit.PAYLOAD_BYTES_MAX - payloadBytes) {
         return Optional.of(new Extent(height, next - 1, payloadBytes));
       }
-      payloadBytes += (int) bytes;
+      payloadBytes += bytes;
       if (header.closesJournalUnit()) {
         return Optional.of(new Extent(height, next, payloadBytes));
       }
