@@ -78,3 +78,8 @@ if ! is_built; then
   drop_lock
 fi
 class_path="$jar:$here/target/lib/*"
+
+# One collector thread and two compiler threads: the driver must not take resources from the server. Its memory is
+# allocated at the start: a collection that needs new pages takes 90 ms, which would count as the server's time.
+driver=(java -Xms256m -Xmx512m -XX:+AlwaysPreTouch -XX:+UseSerialGC -XX:CICompilerCount=2
+  -cp "$class_path" io.tallystick.load.LoadDriver)
