@@ -89,6 +89,15 @@ public final class SealedBatchStore implements AutoCloseable {
     // Intact batches may be only in the page cache, and this process forces only its own writes.
     families.forceBehind(forced.height());
     long unchecked = last == null ? 0 : Math.min(last.height(), checkFrom - 1);
+    // The recorded height may be only in the page cache, too, or set back by a damaged slot. It
+    // must
+    // cover the checkpoint, or damage below that would pass for an incomplete write and be
+    // truncated.
+    long checkpoint = last == null || checkFrom <= 1 ? 0 : Math.min(checkFrom, last.height());
+    long durable = Math.max(forced.height(), checkpoint);
+    if (durable > 0) {
+      forced.record(durable, families.frame(durable).hash());
+    }
     return new SealedBatchStore(families, forced, poison, last, true, unchecked);
   }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Real files whose bytes stay in a simulated page cache until the file is synced, and whose names
@@ -34,11 +35,16 @@ public final class CachingFileAccess implements FileAccess {
   private final Map<Path, Content> files = new HashMap<>();
   private final Map<Path, Content> durableFiles = new HashMap<>();
   private final Set<Path> newFolders = new HashSet<>();
-  private boolean failForces;
+  private Predicate<Path> failsToForce = file -> false;
 
   /** Sets whether every fsync of a file fails from now on. */
   public synchronized void failForces(boolean fail) {
-    failForces = fail;
+    failsToForce = file -> fail;
+  }
+
+  /** From now on, every fsync of this file fails, and no other. */
+  public synchronized void failForcesOf(Path file) {
+    failsToForce = file::equals;
   }
 
   @Override
@@ -73,7 +79,7 @@ public final class CachingFileAccess implements FileAccess {
 
   private synchronized void forced(Content content, Path file) throws IOException {
     byte[] cached = Files.readAllBytes(file);
-    if (failForces) {
+    if (failsToForce.test(file)) {
       content.abandoned = content.durable.length;
       content.abandonedEnd = cached.length;
       throw new IOException("Input/output error");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.persistence.file.CachingFileAccess;
 import io.tallystick.persistence.file.TemporaryFolder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,47 @@ class KilledThenPowerTest {
     files.losePower();
     try (SealedBatchStore store = BatchFixture.open(folder.path(), 1, files)) {
       assertThat(store.lastHeight()).isEqualTo(12);
+    }
+  }
+
+  /**
+   * The next process reads the new height from the page cache and writes a checkpoint that relies
+   * on it. If the height fell back, a flipped bit would truncate batches below that checkpoint.
+   */
+  @Test
+  void aHeightWhoseFsyncFailedIsRecordedAgainSoDamageBelowItIsRefused() throws Exception {
+    CachingFileAccess files = new CachingFileAccess();
+    try (SealedBatchStore failed = BatchFixture.open(folder.path(), 1, files)) {
+      append(failed, 12);
+      files.failForcesOf(folder.path().resolve(ForcedHeight.FILE));
+      assertThatThrownBy(failed::forceAll).hasFieldOrPropertyWithValue("code", "write_failed");
+      files.failForces(false);
+    }
+    try (SealedBatchStore store = BatchFixture.open(folder.path(), 1, files)) {
+      assertThat(store.forceAll()).isEqualTo(12);
+    }
+    files.losePower();
+    Path headers = folder.path().resolve("headers/headers-000000000000.seg");
+    byte[] damaged = Files.readAllBytes(headers);
+    damaged[damaged.length - 1] ^= 1;
+    Files.write(headers, damaged);
+    assertThatThrownBy(() -> BatchFixture.open(folder.path(), 1, files).close())
+        .hasFieldOrPropertyWithValue("code", "segment_damaged");
+    assertThat(headers).hasBinaryContent(damaged);
+  }
+
+  @Test
+  void aHeightThatADamagedSlotSetBackIsRaisedToTheCheckpoint() throws Exception {
+    try (SealedBatchStore store = BatchFixture.open(folder.path(), 1)) {
+      append(store, 12);
+      store.forceAll();
+    }
+    Path file = folder.path().resolve(ForcedHeight.FILE);
+    byte[] slots = Files.readAllBytes(file);
+    slots[0] ^= 1;
+    Files.write(file, slots);
+    try (SealedBatchStore store = BatchFixture.open(folder.path(), 9)) {
+      assertThat(store.forcedHeight()).isEqualTo(9);
     }
   }
 
