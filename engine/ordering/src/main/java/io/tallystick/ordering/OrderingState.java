@@ -20,6 +20,7 @@ final class OrderingState {
   final CommitGate gate = new CommitGate();
 
   private volatile Membership membership;
+  private volatile Membership withDepartures;
   volatile OrderingStatus status = OrderingStatus.OPENING;
   volatile LogStore store;
   volatile LogWriter committer;
@@ -28,9 +29,11 @@ final class OrderingState {
 
   OrderingState(Membership initial) {
     this.membership = initial;
+    this.withDepartures = initial;
   }
 
   void showMembers(RaftCore core) {
+    withDepartures = core.membershipWithDepartures();
     membership = core.membership();
   }
 
@@ -40,7 +43,7 @@ final class OrderingState {
 
   /** See {@link Ordering#hasLeft}. */
   boolean hasLeft(ReplicaId replica) {
-    return membership.hasLeft(replica);
+    return withDepartures.hasLeft(replica);
   }
 
   void fail(Throwable cause) {

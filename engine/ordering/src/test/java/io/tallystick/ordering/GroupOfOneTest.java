@@ -9,6 +9,10 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.log.LogSettings;
 import io.tallystick.ordering.raft.EntryKind;
+import io.tallystick.ordering.raft.MembershipChange;
+import io.tallystick.ordering.raft.MembershipChange.Step;
+import io.tallystick.ordering.raft.RaftMessage;
+import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,7 +46,23 @@ class GroupOfOneTest {
     kit.shutdownTestKit();
   }
 
+  /** Loses every message. */
+  private static final class Unreachable implements RaftTransport {
+    @Override
+    public void start(Consumer<RaftMessage> receiver) {}
+
+    @Override
+    public void send(RaftMessage message) {}
+
+    @Override
+    public void close() {}
+  }
+
   private Ordering start(long cacheBytes) {
+    return start(cacheBytes, new LocalTransport());
+  }
+
+  private Ordering start(long cacheBytes, RaftTransport transport) {
     LogSettings log = new LogSettings(1 << 20, 64 << 10, 256 << 10, cacheBytes);
     OrderingSettings single = OrderingSettings.single("one");
     OrderingSettings settings =
@@ -54,7 +75,7 @@ class GroupOfOneTest {
             10_000,
             5_000);
     Ordering ordering =
-        OrderingNode.start(kit.system(), settings, folder.resolve("log-" + started));
+        OrderingNode.start(kit.system(), settings, folder.resolve("log-" + started), transport);
     ordering.ready().toCompletableFuture().join();
     await().until(() -> ordering.status().role() == Role.LEADER);
     return ordering;
@@ -102,6 +123,22 @@ class GroupOfOneTest {
     try (Ordering again = start(1 << 20)) {
       assertThat(payloads(again, 0, 500)).isEqualTo(proposed);
       assertThat(again.status().term()).isEqualTo(2);
+    }
+  }
+
+  /** A learner that never heard from a leader announces itself as new, also to a later leader. */
+  @Test
+  void aRemovalInTheFirstFormatIsKnownAfterReopening() {
+    ReplicaId learner = new ReplicaId(2, 1);
+    try (Ordering ordering = start(0, new Unreachable())) {
+      await().until(() -> ordering.status().commitIndex() > 0);
+      for (Step step : List.of(Step.ADD_LEARNER, Step.REMOVE)) {
+        ordering.change(new MembershipChange(step, learner, false)).toCompletableFuture().join();
+      }
+    }
+    try (Ordering again = start(0)) {
+      assertThat(again.membership().version()).isEqualTo(1);
+      assertThat(again.hasLeft(learner)).isTrue();
     }
   }
 

@@ -10,10 +10,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -110,8 +112,7 @@ public record Membership(
   /** Whether a replica was a member but no longer is, or is older than its node's newest one. */
   public boolean hasLeft(ReplicaId replica) {
     return !contains(replica)
-        && Stream.of(voters, learners, departed)
-            .flatMap(Collection::stream)
+        && named()
             .anyMatch(
                 newest ->
                     newest.node() == replica.node()
@@ -141,11 +142,28 @@ public record Membership(
     SortedSet<ReplicaId> fewerLearners = new TreeSet<>(learners);
     fewerLearners.remove(id);
     SortedSet<ReplicaId> left = departedWithout(id.node());
-    if (left.size() == DEPARTED_MAX) {
-      left.remove(Collections.min(left, Comparator.comparingLong(ReplicaId::incarnation)));
-    }
+    makeRoom(left, DEPARTED_MAX - 1);
     left.add(id);
     return new Membership(fewerVoters, fewerLearners, left);
+  }
+
+  /** A copy that also counts as departed the replicas that only an earlier membership names. */
+  Membership following(Membership earlier) {
+    Set<Integer> named = named().map(ReplicaId::node).collect(Collectors.toSet());
+    SortedSet<ReplicaId> left = new TreeSet<>(departed);
+    earlier.named().filter(replica -> !named.contains(replica.node())).forEach(left::add);
+    makeRoom(left, DEPARTED_MAX);
+    return new Membership(voters, learners, left);
+  }
+
+  private Stream<ReplicaId> named() {
+    return Stream.of(voters, learners, departed).flatMap(Collection::stream);
+  }
+
+  private static void makeRoom(SortedSet<ReplicaId> left, int sizeMax) {
+    while (left.size() > sizeMax) {
+      left.remove(Collections.min(left, Comparator.comparingLong(ReplicaId::incarnation)));
+    }
   }
 
   private SortedSet<ReplicaId> departedWithout(int node) {

@@ -9,7 +9,14 @@ import java.util.TreeMap;
  * truncated, the previous one is in force again (thesis, section 4.1).
  */
 final class MembershipLog {
-  private final NavigableMap<Long, Membership> byIndex = new TreeMap<>();
+  /**
+   * @param written as the log holds it
+   * @param withDepartures also with the departures that follow from the memberships before it. A
+   *     group writes none while a member may run the first release.
+   */
+  private record Known(Membership written, Membership withDepartures) {}
+
+  private final NavigableMap<Long, Known> byIndex = new TreeMap<>();
 
   /**
    * @param stored the first entry is the membership with which the log starts
@@ -18,16 +25,28 @@ final class MembershipLog {
     if (stored.isEmpty()) {
       throw new IllegalArgumentException("a log without any membership");
     }
-    byIndex.putAll(stored);
+    stored.forEach((index, members) -> byIndex.put(index, known(members, byIndex.lastEntry())));
+  }
+
+  /** The members at index 0 were given, not settled, so they prove no departure. */
+  private static Known known(Membership written, Map.Entry<Long, Known> before) {
+    return before == null || before.getKey() == 0
+        ? new Known(written, written)
+        : new Known(written, written.following(before.getValue().withDepartures()));
   }
 
   Membership latest() {
-    return byIndex.lastEntry().getValue();
+    return byIndex.lastEntry().getValue().written();
+  }
+
+  /** The newest membership, with every departure that this log has shown since it was opened. */
+  Membership latestWithDepartures() {
+    return byIndex.lastEntry().getValue().withDepartures();
   }
 
   /** The newest committed membership; {@link #committed(long)} removes earlier ones. */
   Membership committed() {
-    return byIndex.firstEntry().getValue();
+    return byIndex.firstEntry().getValue().written();
   }
 
   long latestIndex() {
@@ -36,14 +55,16 @@ final class MembershipLog {
 
   void appended(LogEntry entry) {
     if (entry.kind() == EntryKind.MEMBERSHIP) {
-      byIndex.put(entry.index(), Membership.decode(entry.bytes(), entry.offset(), entry.length()));
+      Membership written = Membership.decode(entry.bytes(), entry.offset(), entry.length());
+      byIndex.put(entry.index(), known(written, byIndex.lastEntry()));
     }
   }
 
   /** The log restarts after a committed index. */
   void reset(LogStart start) {
+    Known first = known(start.membership(), byIndex.firstEntry());
     byIndex.clear();
-    byIndex.put(start.index(), start.membership());
+    byIndex.put(start.index(), first);
   }
 
   void truncated(long from) {
@@ -53,7 +74,7 @@ final class MembershipLog {
   /** Removes all but the newest membership at or below a committed index. */
   void committed(long index) {
     if (byIndex.size() > 1) {
-      Map.Entry<Long, Membership> newest = byIndex.floorEntry(index);
+      Map.Entry<Long, Known> newest = byIndex.floorEntry(index);
       if (newest != null) {
         byIndex.headMap(newest.getKey(), false).clear();
       }

@@ -278,8 +278,8 @@ public final class RaftCore {
     // cannot be determined.
     boolean follows = follower != null && follower.mode == Progress.Mode.REPLICATE;
     long lag = follows ? state.commit() - follower.match : Long.MAX_VALUE;
-    byte[] bytes =
-        change.apply(state.members.latest(), lag, state.settings.promotionLagMax()).encode();
+    Membership now = change.keepsDepartures() ? membershipWithDepartures() : membership();
+    byte[] bytes = change.apply(now, lag, state.settings.promotionLagMax()).encode();
     return leading.append(EntryKind.MEMBERSHIP, bytes, 0, bytes.length);
   }
 
@@ -353,6 +353,11 @@ public final class RaftCore {
   /** The members in force, committed or not. */
   public Membership membership() {
     return state.members.latest();
+  }
+
+  /** As {@link #membership}, plus the departures that the log shows but could not store. */
+  public Membership membershipWithDepartures() {
+    return state.members.latestWithDepartures();
   }
 
   /** The log entry of {@link #membership}, or a later one. */
