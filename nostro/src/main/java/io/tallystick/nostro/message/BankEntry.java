@@ -19,8 +19,13 @@ import java.util.stream.Stream;
  * @param uetr of the payment; empty if not stated
  * @param references by which the entry may name a payment order or a member
  * @param counterparty the payer of a credit, the payee of a debit
- * @param text the bank's description
+ * @param text the remittance information, or else the bank's description
  * @param details the single payments of a batch, if their amounts add up to the entry's
+ * @param identifiers every reference of the bank and of the payer, without free text; none of them
+ *     is certain to be unique
+ * @param endToEndId the payer's reference; empty if not stated
+ * @param returnReason present if the entry returns a payment: a code such as {@code AC04}, or an
+ *     empty text if the bank states none
  */
 public record BankEntry(
     Side side,
@@ -34,13 +39,53 @@ public record BankEntry(
     List<String> references,
     Counterparty counterparty,
     String text,
-    List<BankEntry> details) {
+    List<BankEntry> details,
+    List<String> identifiers,
+    String endToEndId,
+    Optional<String> returnReason) {
   public BankEntry {
     references = List.copyOf(references);
     details = List.copyOf(details);
+    identifiers = List.copyOf(identifiers);
   }
 
-  /** References that no other payment on the account shares: the bank's own, and the UETR. */
+  /** An entry that is not a return, identified by the references given. */
+  public BankEntry(
+      Side side,
+      long amount,
+      boolean isBooked,
+      boolean isReversal,
+      Optional<LocalDate> bookingDate,
+      Optional<LocalDate> valueDate,
+      String bankReference,
+      String uetr,
+      List<String> references,
+      Counterparty counterparty,
+      String text,
+      List<BankEntry> details) {
+    this(
+        side,
+        amount,
+        isBooked,
+        isReversal,
+        bookingDate,
+        valueDate,
+        bankReference,
+        uetr,
+        references,
+        counterparty,
+        text,
+        details,
+        References.of(Stream.concat(Stream.of(bankReference, uetr), references.stream()).toList()),
+        /* endToEndId= */ "",
+        /* returnReason= */ Optional.empty());
+  }
+
+  public boolean isReturn() {
+    return returnReason.isPresent();
+  }
+
+  /** The bank's own reference and the UETR. Ids of stored entries derive from the first one. */
   public List<String> uniqueReferences() {
     return Stream.of(bankReference, uetr).filter(one -> !one.isEmpty()).toList();
   }

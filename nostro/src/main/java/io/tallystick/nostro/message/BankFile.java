@@ -10,10 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Year;
 import java.util.function.ToIntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A file as a settlement bank delivers it. Its first bytes decide how it is read. */
 public final class BankFile {
   private static final int FIRST_BYTES = 4_096;
+
+  /** A byte order mark, or two characters that each have a zero byte. */
+  private static final Pattern UTF_16 =
+      Pattern.compile("\\xFE\\xFF|\\xFF\\xFE|(\\x00[ -~\\s]){2}|([ -~\\s]\\x00){2}");
+
+  /** Where XML or an MT message begins, after byte order marks, control bytes and header lines. */
+  private static final Pattern FIRST =
+      Pattern.compile("^[^!-~]*<(?=[?!A-Za-z])|<(?=\\?xml|(\\w{1,20}:)?Document[\\s>])|:20:");
 
   private final String name;
   private final Path file;
@@ -34,66 +44,66 @@ public final class BankFile {
   }
 
   /**
-   * Reads all messages. Can be called repeatedly.
+   * Reads all messages; those of a ZIP archive in the order of its files' names. Can be called
+   * repeatedly.
    *
    * @throws TallystickException {@code message_malformed}, {@code message_unsupported}, {@code
-   *     message_type_missing} or {@code amount_malformed} (INVALID)
+   *     message_type_missing} or {@code amount_malformed} (INVALID); {@code archive_too_large}
+   *     (TOO_LARGE)
    */
   public void read(BankMessages messages) throws IOException {
-    MinorUnits units = new MinorUnits(scales);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      String first = first(in);
-      if (first.startsWith("<")) {
-        readXml(in, units, messages);
-      } else if (isUtf16(in)) {
-        throw unsupported("this text is saved as UTF-16 (Unicode): save it as UTF-8");
-      } else if (first.startsWith("{") || first.startsWith(":")) {
-        if (!MtFields.read(in, name, new MtReader(name, units, now, messages))) {
-          throw unsupported("it holds no fields such as :20:");
-        }
-      } else if (first.startsWith("PK")) {
-        throw unsupported("this is a ZIP archive: unpack it and load the files in it");
+      if (isArchive(start(in))) {
+        BankArchive.read(
+            file, name, (packed, named) -> read(new BufferedInputStream(packed), named, messages));
       } else {
-        throw unsupported("this is not a message from a bank");
+        read(in, name, messages);
       }
     }
   }
 
-  /** The first characters, without byte order mark and white space. Does not advance the stream. */
-  private static String first(InputStream in) throws IOException {
-    in.mark(FIRST_BYTES);
-    byte[] bytes = in.readNBytes(FIRST_BYTES);
-    in.reset();
-    // Skips byte order marks of UTF-8 and UTF-16, which the XML reader handles itself.
-    String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    return text.replaceFirst("^(\u00EF\u00BB\u00BF|\u00FE\u00FF|\u00FF\u00FE)", "")
-        .replace("\0", "")
-        .strip();
-  }
-
-  /** Whether every other byte of the first characters is 0. Does not advance the stream. */
-  private static boolean isUtf16(InputStream in) throws IOException {
-    in.mark(FIRST_BYTES);
-    String start = new String(in.readNBytes(6), StandardCharsets.ISO_8859_1);
-    in.reset();
-    return start.chars().filter(c -> c == 0).count() >= 2;
-  }
-
-  private void readXml(InputStream in, MinorUnits units, BankMessages messages) {
-    IsoMessages found =
-        new IsoMessages(
-            new CamtReader(name, units, messages), new PacsReader(name, units, messages));
-    XmlEvents.read(in, name, found);
-    if (found.messages() == 0) {
-      throw unsupported("this XML is not a camt.053, camt.054, pacs.002 or pacs.004");
+  private void read(InputStream in, String named, BankMessages messages) throws IOException {
+    MinorUnits units = new MinorUnits(scales);
+    String start = start(in);
+    boolean isUtf16 = UTF_16.matcher(start).lookingAt();
+    Matcher first = FIRST.matcher(isUtf16 ? start.replace("\0", "") : start);
+    if (isArchive(start)) {
+      throw unsupported(named, "this is an archive in an archive: unpack it");
+    } else if (first.find() && first.group().endsWith("<")) {
+      in.skipNBytes(isUtf16 ? 0 : first.end() - 1);
+      IsoMessages found =
+          new IsoMessages(
+              new CamtReader(named, units, messages), new PacsReader(named, units, messages));
+      XmlEvents.read(new XmlBytes(in, isUtf16), named, found);
+      if (found.messages() == 0) {
+        throw unsupported(named, "this XML is not a camt.053, camt.054, pacs.002 or pacs.004");
+      }
+    } else if (isUtf16) {
+      throw unsupported(named, "this text is saved as UTF-16 (Unicode): save it as UTF-8");
+    } else if (!MtFields.read(in, named, new MtReader(named, units, now, messages))) {
+      throw unsupported(
+          named, "this is not a message from a bank: it holds no fields such as :20:");
     }
   }
 
-  private TallystickException unsupported(String what) {
+  /** The first bytes, one character each. Does not advance the stream. */
+  private static String start(InputStream in) throws IOException {
+    in.mark(FIRST_BYTES);
+    byte[] bytes = in.readNBytes(FIRST_BYTES);
+    in.reset();
+    return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  /** An archive begins with its first file or, if it is empty, with its directory. */
+  private static boolean isArchive(String start) {
+    return start.startsWith("PK\3\4") || start.startsWith("PK\5\6");
+  }
+
+  private static TallystickException unsupported(String named, String what) {
     return TallystickException.of(
         ErrorKind.INVALID,
         "message_unsupported",
-        name
+        named
             + ": "
             + what
             + "; the bank can send camt.053, camt.054, MT940, MT950, MT900 or MT910");

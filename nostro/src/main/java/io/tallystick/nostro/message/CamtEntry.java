@@ -8,13 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Collects the fields of one {@code Ntry}. */
 final class CamtEntry {
   private static final String DETAILS = "NtryDtls/TxDtls/";
-
-  /** Banks use this as a placeholder for a missing reference. */
-  static final String NO_REFERENCE = "NONREF";
 
   /** Maximum number of payments read from a batch; a larger batch is booked as one entry. */
   private static final int DETAILS_MAX = 10_000;
@@ -28,6 +26,34 @@ final class CamtEntry {
           "Refs/PmtInfId",
           "RmtInf/Ustrd",
           "RmtInf/Strd/CdtrRefInf/Ref");
+
+  private static final List<String> ENTRY_IDENTIFIERS =
+      List.of("AcctSvcrRef", "NtryRef", "NtryDtls/Btch/MsgId", "NtryDtls/Btch/PmtInfId");
+
+  private static final List<String> DETAIL_IDENTIFIERS =
+      List.of(
+          "Refs/AcctSvcrRef",
+          "Refs/UETR",
+          "Refs/InstrId",
+          "Refs/EndToEndId",
+          "Refs/TxId",
+          "Refs/MsgId",
+          "Refs/PmtInfId",
+          "Refs/ClrSysRef",
+          "Refs/AcctOwnrTxId",
+          "Refs/AcctSvcrTxId",
+          "Refs/MktInfrstrctrTxId",
+          "Refs/ChqNb",
+          "Refs/Prtry/Ref");
+
+  /** Sub-families of ISO 20022's bank transaction codes: returned or cancelled payments. */
+  private static final Set<String> RETURNS = Set.of("RRTN", "RPCR", "ARET", "AREV", "UPDD");
+
+  /** Longest remittance text kept, in characters; {@code Ustrd} may repeat without limit. */
+  private static final int TEXT_MAX = 10_000;
+
+  /** A payment has about 100 values at most. */
+  private static final int VALUES_MAX = 2_000;
 
   private final String name;
   private final MinorUnits units;
@@ -57,7 +83,14 @@ final class CamtEntry {
     }
     Map<String, String> part = isDetail ? details.get(details.size() - 1) : values;
     String key = isDetail ? place.substring(DETAILS.length()) : place;
-    part.merge(key, text, (one, more) -> key.startsWith("RmtInf/Ustrd") ? one + ' ' + more : one);
+    part.merge(
+        key,
+        text,
+        (one, more) ->
+            key.equals("RmtInf/Ustrd") && one.length() < TEXT_MAX ? one + ' ' + more : one);
+    if (part.size() > VALUES_MAX) {
+      throw malformed("an entry has more than " + VALUES_MAX + " different elements");
+    }
     if (!currency.isEmpty()) {
       part.putIfAbsent(key + "@Ccy", currency);
     }
@@ -65,25 +98,80 @@ final class CamtEntry {
 
   BankEntry read() {
     Side side = side(values).orElseThrow(() -> malformed("an entry has no CdtDbtInd"));
-    boolean isReversal = values.getOrDefault("RvslInd", "").matches("true|1");
     long amount =
         amount(values, "Amt")
             .orElseThrow(() -> malformed("an entry has no amount in " + accountCurrency));
     Map<String, String> only = details.size() == 1 ? details.get(0) : Map.of();
+    String bankReference = values.getOrDefault("AcctSvcrRef", first(only, "Refs/AcctSvcrRef"));
+    // One payment of a larger batch says nothing about who paid the rest.
+    boolean isExcerpt =
+        first(values, "NtryDtls/Btch/NbOfTxs").matches("0*([2-9]|[1-9][0-9]+)")
+            && !detailAmount(only).equals(Optional.of(amount));
+    return entry(
+        side,
+        amount,
+        bankReference,
+        first(only, "Refs/UETR"),
+        isExcerpt ? Map.of() : only,
+        batch(side, amount));
+  }
+
+  private BankEntry entry(
+      Side side,
+      long amount,
+      String bankReference,
+      String uetr,
+      Map<String, String> detail,
+      List<BankEntry> batch) {
+    String reversal = first(values, "RvslInd");
+    boolean isReversal = reversal.equalsIgnoreCase("true") || reversal.equals("1");
+    Optional<String> returnReason = returnReason(detail);
+    String text =
+        first(
+            detail,
+            "RmtInf/Ustrd",
+            "RmtInf/Strd/CdtrRefInf/Ref",
+            "RmtInf/Strd/AddtlRmtInf",
+            "AddtlTxInf");
     return new BankEntry(
         side,
         amount,
-        "BOOK".equals(values.getOrDefault("Sts/Cd", values.getOrDefault("Sts", ""))),
+        isBooked(),
         isReversal,
         date("BookgDt"),
         date("ValDt"),
-        reference(values.getOrDefault("AcctSvcrRef", only.getOrDefault("Refs/AcctSvcrRef", ""))),
-        only.getOrDefault("Refs/UETR", ""),
-        references(only),
+        References.stated(bankReference),
+        uetr,
+        references(detail, REFERENCES, List.of("NtryRef")),
         // In a reversal, the parties keep their roles from the original payment.
-        counterparty(only, isReversal ? side.opposite() : side),
-        only.getOrDefault("RmtInf/Ustrd", values.getOrDefault("AddtlNtryInf", "")),
-        batch(side, amount, isReversal));
+        counterparty(detail, isReversal ? side.opposite() : side),
+        text.isEmpty() ? first(values, "AddtlNtryInf") : text,
+        batch,
+        references(detail, DETAIL_IDENTIFIERS, ENTRY_IDENTIFIERS),
+        References.stated(first(detail, "Refs/EndToEndId")),
+        returnReason);
+  }
+
+  private boolean isBooked() {
+    String status = first(values, "Sts/Cd", "Sts", "Sts/Prtry");
+    if (status.isEmpty()) {
+      throw malformed("an entry does not say whether it is booked (Sts)");
+    }
+    return status.equals("BOOK");
+  }
+
+  private Optional<String> returnReason(Map<String, String> detail) {
+    String subFamily = "BkTxCd/Domn/Fmly/SubFmlyCd";
+    boolean isReturn =
+        RETURNS.contains(first(detail, subFamily))
+            || RETURNS.contains(first(values, subFamily))
+            || first(detail, "BkTxCd/Prtry/Cd").startsWith("NRTI")
+            || first(values, "BkTxCd/Prtry/Cd").startsWith("NRTI")
+            || detail.entrySet().stream()
+                .anyMatch(one -> one.getKey().startsWith("RtrInf/") && !one.getValue().isEmpty());
+    return isReturn
+        ? Optional.of(first(detail, "RtrInf/Rsn/Cd", "RtrInf/Rsn/Prtry"))
+        : Optional.empty();
   }
 
   private Optional<LocalDate> date(String place) {
@@ -97,34 +185,34 @@ final class CamtEntry {
   }
 
   /** The payments of a batch, if they are complete: their amounts add up to the entry's. */
-  private List<BankEntry> batch(Side side, long amount, boolean isReversal) {
+  private List<BankEntry> batch(Side side, long amount) {
     if (details.size() < 2 || hasMoreDetails) {
       return List.of();
     }
     List<BankEntry> batch = new ArrayList<>(details.size());
-    long sum = 0;
+    long rest = amount;
     for (Map<String, String> detail : details) {
-      Optional<Long> part = amount(detail, "Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt");
-      if (part.isEmpty() || side(detail).filter(own -> own != side).isPresent()) {
+      Optional<Long> part = detailAmount(detail);
+      if (part.isEmpty()
+          || part.get() > rest
+          || side(detail).filter(own -> own != side).isPresent()) {
         return List.of();
       }
-      sum = Math.addExact(sum, part.get());
+      rest -= part.get();
       batch.add(
-          new BankEntry(
+          entry(
               side,
               part.get(),
-              /* isBooked= */ true,
-              isReversal,
-              date("BookgDt"),
-              date("ValDt"),
-              reference(detail.getOrDefault("Refs/AcctSvcrRef", "")),
-              detail.getOrDefault("Refs/UETR", ""),
-              references(detail),
-              counterparty(detail, isReversal ? side.opposite() : side),
-              detail.getOrDefault("RmtInf/Ustrd", ""),
+              first(detail, "Refs/AcctSvcrRef"),
+              first(detail, "Refs/UETR"),
+              detail,
               List.of()));
     }
-    return sum == amount ? batch : List.of();
+    return rest == 0 ? batch : List.of();
+  }
+
+  private Optional<Long> detailAmount(Map<String, String> detail) {
+    return amount(detail, "Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt");
   }
 
   private Optional<Long> amount(Map<String, String> part, String... places) {
@@ -147,45 +235,31 @@ final class CamtEntry {
     };
   }
 
-  static String reference(String text) {
-    boolean isNone =
-        text.equalsIgnoreCase(NO_REFERENCE)
-            || text.equalsIgnoreCase("NOTPROVIDED")
-            // German banks write KREF+ where field 86 holds the reference.
-            || text.endsWith("+");
-    return isNone ? "" : text;
-  }
-
-  private List<String> references(Map<String, String> detail) {
+  private List<String> references(
+      Map<String, String> detail, List<String> ofDetail, List<String> ofEntry) {
     List<String> references = new ArrayList<>();
-    for (String place : REFERENCES) {
-      String reference = reference(detail.getOrDefault(place, ""));
-      if (!reference.isEmpty()) {
-        references.add(reference);
-      }
-    }
-    String own = reference(values.getOrDefault("NtryRef", ""));
-    if (!own.isEmpty()) {
-      references.add(own);
-    }
-    return references;
+    ofDetail.forEach(place -> references.add(first(detail, place)));
+    ofEntry.forEach(place -> references.add(first(values, place)));
+    return References.of(references);
   }
 
   private static Counterparty counterparty(Map<String, String> detail, Side side) {
+    if (detail.isEmpty()) {
+      return Counterparty.UNKNOWN;
+    }
     String role = side == Side.CREDIT ? "Dbtr" : "Cdtr";
     String party = "RltdPties/" + role;
+    String agent = "RltdAgts/" + role + "Agt/FinInstnId/";
     return new Counterparty(
         first(detail, party + "Acct/Id/IBAN", party + "Acct/Id/Othr/Id").replace(" ", ""),
         first(
             detail,
-            // A bank that is a party itself takes precedence over its account servicer.
             party + "/Agt/FinInstnId/BICFI",
             party + "/Pty/Id/OrgId/AnyBIC",
             party + "/Id/OrgId/AnyBIC",
-            party + "/Id/OrgId/BICOrBEI",
-            "RltdAgts/" + role + "Agt/FinInstnId/BICFI",
-            "RltdAgts/" + role + "Agt/FinInstnId/BIC"),
-        first(detail, party + "/Pty/Nm", party + "/Nm", party + "/Agt/FinInstnId/Nm"));
+            party + "/Id/OrgId/BICOrBEI"),
+        first(detail, party + "/Pty/Nm", party + "/Nm", party + "/Agt/FinInstnId/Nm"),
+        first(detail, agent + "BICFI", agent + "BIC"));
   }
 
   private static String first(Map<String, String> part, String... places) {

@@ -4,7 +4,11 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +24,8 @@ final class CamtReader implements XmlEvents.Handler {
   /** Booked balances; {@code ITBD} stands between the pages of a statement. */
   private static final Set<String> BALANCES = Set.of("OPBD", "PRCD", "CLBD", "ITBD");
 
+  private static final int BALANCES_MAX = 1_000;
+  private static final int HEAD_VALUES_MAX = 2_000;
   private static final String CURRENCY = "/Acct/Ccy";
 
   private final String name;
@@ -29,12 +35,16 @@ final class CamtReader implements XmlEvents.Handler {
   /** Path of the current report; null between reports. */
   private String report;
 
+  /** {@code GrpHdr/MsgPgntn}: version .02 numbers the pages of the message, not of the report. */
+  private final Map<String, String> messagePage = new HashMap<>();
+
+  private final List<Stated> balances = new ArrayList<>();
   private final Map<String, String> head = new HashMap<>();
   private final Map<String, String> balance = new HashMap<>();
-  private Optional<Balance> opening = Optional.empty();
-  private Optional<Balance> closing = Optional.empty();
   private boolean hasBegun;
   private CamtEntry entry;
+
+  private record Stated(String code, boolean isIntermediate, Balance balance) {}
 
   /**
    * A reader of one file.
@@ -54,8 +64,7 @@ final class CamtReader implements XmlEvents.Handler {
       if (REPORTS.containsKey(element)) {
         report = path;
         head.clear();
-        opening = Optional.empty();
-        closing = Optional.empty();
+        balances.clear();
         hasBegun = false;
       }
       return;
@@ -74,7 +83,10 @@ final class CamtReader implements XmlEvents.Handler {
 
   @Override
   public void value(String path, String text, String currency) {
-    if (report == null || !path.startsWith(report)) {
+    if (report == null) {
+      if (path.contains("/GrpHdr/MsgPgntn/")) {
+        messagePage.put(path.substring(path.lastIndexOf('/') + 1), text);
+      }
       return;
     }
     String place = path.substring(report.length());
@@ -85,20 +97,25 @@ final class CamtReader implements XmlEvents.Handler {
       if (!currency.isEmpty()) {
         balance.put("Ccy", currency);
       }
-    } else if (!place.isEmpty()) {
+    } else if (place.isEmpty() || place.equals("/Ntry")) {
+      throw malformed("a report or one of its entries is empty");
+    } else if (head.size() < HEAD_VALUES_MAX) {
       head.putIfAbsent(place, text);
     }
   }
 
   @Override
   public void close(String path) {
-    if (report == null || !path.startsWith(report)) {
+    if (report == null) {
+      if (path.endsWith("/BkToCstmrStmt") || path.endsWith("/BkToCstmrDbtCdtNtfctn")) {
+        messagePage.clear();
+      }
       return;
     }
     switch (path.substring(report.length())) {
       case "" -> {
         begin();
-        messages.end(new StatementBalances(opening, closing));
+        messages.end(balances());
         report = null;
       }
       case "/Bal" -> takeBalance();
@@ -127,15 +144,26 @@ final class CamtReader implements XmlEvents.Handler {
       throw malformed("a report names no account (Acct/Id)");
     }
     ReportKind kind = REPORTS.get(report.substring(report.lastIndexOf('/') + 1));
-    String page = first("/StmtPgntn/PgNb", "/NtfctnPgntn/PgNb");
+    String ownPage = first("/StmtPgntn/PgNb", "/NtfctnPgntn/PgNb");
+    String page = ownPage.isEmpty() ? messagePage.getOrDefault("PgNb", "") : ownPage;
+    String isLast =
+        ownPage.isEmpty()
+            ? messagePage.getOrDefault("LastPgInd", "")
+            : first("/StmtPgntn/LastPgInd", "/NtfctnPgntn/LastPgInd");
     messages.begin(
         new ReportHead(
             kind,
             first("/Id"),
             account.replace(" ", ""),
             currency(),
-            page.matches("[0-9]{1,5}") ? Integer.parseInt(page) : 1,
-            first("/LglSeqNb", "/ElctrncSeqNb")));
+            pageNumber(page),
+            first("/LglSeqNb", "/ElctrncSeqNb"),
+            /* hasMorePages= */ isLast.matches("(?i)false|0|no"),
+            pageNumber(ownPage)));
+  }
+
+  private static int pageNumber(String text) {
+    return text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 1;
   }
 
   /** Banks may leave it out of the account: then the first amount determines it. */
@@ -155,7 +183,8 @@ final class CamtReader implements XmlEvents.Handler {
 
   /** Only booked balances apply: available ones include pending entries. */
   private void takeBalance() {
-    String code = balance.getOrDefault("Tp/CdOrPrtry/Cd", "");
+    String code =
+        balance.getOrDefault("Tp/CdOrPrtry/Cd", balance.getOrDefault("Tp/CdOrPrtry/Prtry", ""));
     if (!BALANCES.contains(code)) {
       return;
     }
@@ -168,13 +197,33 @@ final class CamtReader implements XmlEvents.Handler {
     LocalDate date =
         MessageDates.iso(balance.getOrDefault("Dt/Dt", balance.getOrDefault("Dt/DtTm", "")))
             .orElseThrow(() -> malformed("balance " + code + " has no date"));
-    Optional<Balance> read = Optional.of(new Balance(isDebit ? -amount : amount, currency, date));
-    boolean isBetweenPages = code.equals("ITBD");
-    if (code.equals("CLBD") || (isBetweenPages && opening.isPresent() && closing.isEmpty())) {
-      closing = read;
-    } else if (opening.isEmpty() || code.equals("OPBD")) {
-      opening = read;
+    if (balances.size() == BALANCES_MAX) {
+      throw malformed("a statement has more than " + BALANCES_MAX + " booked balances");
     }
+    boolean isIntermediate = code.equals("ITBD") || "INTM".equals(balance.get("Tp/SubTp/Cd"));
+    balances.add(
+        new Stated(code, isIntermediate, new Balance(isDebit ? -amount : amount, currency, date)));
+  }
+
+  /** {@code ITBD} stands for whichever balance the page lacks, in any order of the elements. */
+  private StatementBalances balances() {
+    Deque<Stated> interim = new ArrayDeque<>(stated("ITBD"));
+    Optional<Stated> closing = stated("CLBD").stream().reduce((first, last) -> last);
+    Optional<Stated> opening =
+        stated("OPBD").stream()
+            .reduce((first, last) -> last)
+            .or(() -> stated("PRCD").stream().findFirst())
+            .or(() -> Optional.ofNullable(interim.pollFirst()));
+    closing = closing.or(() -> Optional.ofNullable(interim.pollFirst()));
+    return new StatementBalances(
+        opening.map(Stated::balance),
+        closing.map(Stated::balance),
+        opening.filter(Stated::isIntermediate).isPresent(),
+        closing.filter(Stated::isIntermediate).isPresent());
+  }
+
+  private List<Stated> stated(String code) {
+    return balances.stream().filter(one -> one.code().equals(code)).toList();
   }
 
   private TallystickException malformed(String what) {

@@ -3,6 +3,7 @@ package io.tallystick.nostro.message;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.Year;
+import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 final class MessageDates {
   private static final int ISO_LENGTH = 10;
   private static final int CENTURY = 100;
+  private static final int INTEREST_MONTH = 30;
 
   /** Two-digit years up to this many ahead belong to this century. */
   private static final int YEARS_AHEAD = 20;
@@ -31,12 +33,11 @@ final class MessageDates {
 
   /** The date of a month and day, MMDD, that is nearest to another one. */
   static Optional<LocalDate> near(String monthAndDay, LocalDate other) {
-    if (!monthAndDay.matches("[0-9]{4}")) {
+    if (!isDigits(monthAndDay, 4)) {
       return Optional.empty();
     }
     return IntStream.rangeClosed(-1, 1)
-        .mapToObj(
-            years -> iso(other.getYear() + years + "-" + monthAndDay.replaceFirst("..", "$0-")))
+        .mapToObj(years -> date(other.getYear() + years, monthAndDay))
         .flatMap(Optional::stream)
         .min(Comparator.comparingLong(date -> Math.abs(ChronoUnit.DAYS.between(date, other))));
   }
@@ -47,18 +48,27 @@ final class MessageDates {
    * @param now the current year, which determines the century
    */
   static Optional<LocalDate> swift(String text, Year now) {
-    if (!text.matches("[0-9]{6}")) {
+    if (!isDigits(text, 6)) {
       return Optional.empty();
     }
     int year = now.getValue() / CENTURY * CENTURY + Integer.parseInt(text.substring(0, 2));
+    return date(year > now.getValue() + YEARS_AHEAD ? year - CENTURY : year, text.substring(2));
+  }
+
+  /** Banks that count interest in months of 30 days write 30 February for that month's last day. */
+  private static Optional<LocalDate> date(int year, String monthAndDay) {
+    int month = Integer.parseInt(monthAndDay.substring(0, 2));
+    int day = Integer.parseInt(monthAndDay.substring(2));
     try {
+      YearMonth days = YearMonth.of(year, month);
       return Optional.of(
-          LocalDate.of(
-              year > now.getValue() + YEARS_AHEAD ? year - CENTURY : year,
-              Integer.parseInt(text.substring(2, 4)),
-              Integer.parseInt(text.substring(4))));
+          days.atDay(day <= INTEREST_MONTH ? Math.min(day, days.lengthOfMonth()) : day));
     } catch (DateTimeException malformed) {
       return Optional.empty();
     }
+  }
+
+  private static boolean isDigits(String text, int length) {
+    return text.length() == length && text.chars().allMatch(digit -> digit >= '0' && digit <= '9');
   }
 }

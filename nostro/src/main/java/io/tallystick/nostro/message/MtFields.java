@@ -2,133 +2,154 @@ package io.tallystick.nostro.message;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits a file into MT messages and their fields. */
+/** Splits a file into MT messages and their fields. Skips whatever stands between messages. */
 final class MtFields {
-  private static final Pattern FIELD = Pattern.compile(":([0-9]{2}[A-Z]?):(.*)", Pattern.DOTALL);
-  private static final Pattern TYPE = Pattern.compile("\\{2:[IO]([0-9]{3})");
-  private static final Charset WINDOWS = Charset.forName("windows-1252");
-  private static final int LINE_MAX = 10_000;
+  private static final Pattern TAG = Pattern.compile("\\s*:([0-9]{2}[A-Za-z]?|NS):");
+  private static final Pattern ENVELOPE = Pattern.compile("\\{2:[IO] ?([0-9]{3})");
+  private static final Pattern UETR = Pattern.compile("\\{121:([0-9a-f-]{36})}");
+
+  /** A header line with the type, in place of an envelope: {@code :940:} or {@code 940 00}. */
+  private static final Pattern TYPE_LINE = Pattern.compile(":?(9[0-9]{2})(:| [0-9]{2})?");
+
+  /** The rest of a time of day, such as {@code :20:15}, after a line break in field 86. */
+  private static final Pattern TIME = Pattern.compile(":[0-5][0-9]:[0-5][0-9](?![0-9]).*");
+
+  private static final Set<String> NARRATIVES = Set.of("86", "NS");
 
   /** SWIFT allows 2,000 characters per message, but field 86 of some banks is longer. */
   private static final int FIELD_MAX = 100_000;
 
+  private final MtLines lines;
   private final String name;
   private final Handler handler;
   private boolean isInMessage;
+
+  /** Whether an opening balance was read, but not its closing balance. */
+  private boolean isAmongEntries;
+
   private boolean hasMessages;
   private String type = "";
+  private String uetr = "";
   private String tag;
+  private int tagLine;
   private final StringBuilder value = new StringBuilder();
-  private int line;
 
   /** Receives messages field by field. */
   interface Handler {
     /**
      * A message begins.
      *
-     * @param messageType such as {@code 940}; empty without an envelope
+     * @param messageType such as {@code 940}; empty without an envelope or header line
+     * @param uetr of the envelope (field 121); empty for none
      */
-    void begin(String messageType);
+    void begin(String messageType, String uetr);
 
     void field(String tag, String value, int lineNumber);
 
     void end(int lineNumber);
   }
 
-  private MtFields(String name, Handler handler) {
+  private MtFields(MtLines lines, String name, Handler handler) {
+    this.lines = lines;
     this.name = name;
     this.handler = handler;
   }
 
   /** Reads a file; returns whether it held a message. */
   static boolean read(InputStream in, String name, Handler handler) throws IOException {
-    MtFields fields = new MtFields(name, handler);
-    fields.run(new BufferedInputStream(in));
+    MtFields fields = new MtFields(new MtLines(in), name, handler);
+    fields.run();
     return fields.hasMessages;
   }
 
-  private void run(InputStream in) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    boolean isAfterReturn = false;
-    for (int next = in.read(); next >= 0; next = in.read()) {
-      // Lines end with LF, CR LF or a CR alone.
-      boolean isReturn = next == '\r';
-      if (next == '\n' || (isAfterReturn && !isReturn)) {
-        take(text(bytes));
-        bytes.reset();
-      }
-      isAfterReturn = isReturn;
-      if (bytes.size() == LINE_MAX) {
-        throw refused(
-            "a line is longer than " + LINE_MAX + " characters: this is not a bank message");
-      }
-      if (next != '\n' && !isReturn) {
-        bytes.write(next);
+  private void run() throws IOException {
+    while (lines.next()) {
+      if (!lines.isTooLong()) {
+        take(lines.text());
+      } else if (hasMessages) {
+        throw refused("a line is longer than " + MtLines.LINE_MAX + " characters");
+      } else {
+        return;
       }
     }
-    take(text(bytes));
     endMessage();
   }
 
-  /** Banks write ASCII, UTF-8 or Windows' Latin letters. */
-  private static String text(ByteArrayOutputStream bytes) {
-    byte[] line = bytes.toByteArray();
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString();
-    } catch (CharacterCodingException notUtf8) {
-      return new String(line, WINDOWS);
+  /** A line may end one message and begin the next. */
+  private void take(String line) {
+    int end = line.indexOf("-}");
+    if (end >= 0) {
+      body(envelope(line.substring(0, end)));
+      endMessage();
     }
+    body(envelope(end < 0 ? line : line.substring(end + "-}".length())));
   }
 
-  private void take(String whole) {
-    line++;
-    String text = whole.stripTrailing().replace("\uFEFF", "");
-    Matcher envelope = TYPE.matcher(text);
-    if (envelope.find()) {
-      endMessage();
-      type = envelope.group(1);
+  /** Reads the blocks before a message's fields; returns the rest of the line. */
+  private String envelope(String line) {
+    if (line.indexOf('{') < 0) {
+      return line;
     }
-    int body = text.indexOf("{4:");
-    String rest = body < 0 ? text : text.substring(body + "{4:".length());
-    boolean isLast = rest.equals("-") || rest.startsWith("-}");
-    Matcher field = FIELD.matcher(rest);
-    if (isLast) {
+    Matcher header = ENVELOPE.matcher(line);
+    if (header.find()) {
       endMessage();
-    } else if (field.matches()) {
-      if (field.group(1).equals("20")) {
+      type = header.group(1);
+    }
+    Matcher tracking = UETR.matcher(line);
+    if (!isInMessage && tracking.find()) {
+      uetr = tracking.group(1);
+    }
+    int body = line.indexOf("{4:");
+    return body < 0 || isInMessage ? line : line.substring(body + "{4:".length());
+  }
+
+  private void body(String line) {
+    Matcher field = TAG.matcher(line);
+    if (field.lookingAt() && !isWrappedTime(line)) {
+      beginField(field.group(1).toUpperCase(Locale.ROOT));
+      value.append(line, field.end(), line.length());
+    } else if (line.strip().equals("-")) {
+      // Some banks also write it between the lines of a statement.
+      if (!isAmongEntries) {
         endMessage();
       }
-      beginMessage();
-      endField();
-      tag = field.group(1);
-      value.append(field.group(2));
-    } else if (tag != null && value.length() + rest.length() < FIELD_MAX) {
-      value.append('\n').append(rest);
+    } else if (tag == null) {
+      Matcher header = TYPE_LINE.matcher(line.strip());
+      type = type.isEmpty() && header.matches() ? header.group(1) : type;
+    } else if (!line.isEmpty() && value.length() + line.length() < FIELD_MAX) {
+      value.append('\n').append(line);
     }
   }
 
-  private void beginMessage() {
+  private boolean isWrappedTime(String line) {
+    return isAmongEntries && NARRATIVES.contains(tag) && TIME.matcher(line).matches();
+  }
+
+  private void beginField(String next) {
+    if (next.equals("20")) {
+      endMessage();
+    }
     if (!isInMessage) {
       isInMessage = true;
       hasMessages = true;
-      handler.begin(type);
+      handler.begin(type, uetr);
     }
+    endField();
+    tag = next;
+    tagLine = lines.number();
+    isAmongEntries = next.startsWith("60") || (isAmongEntries && !next.startsWith("62"));
   }
 
   private void endField() {
     if (tag != null) {
-      handler.field(tag, value.toString().stripTrailing(), line);
+      handler.field(tag, value.toString().stripTrailing(), tagLine);
     }
     tag = null;
     value.setLength(0);
@@ -137,14 +158,16 @@ final class MtFields {
   private void endMessage() {
     if (isInMessage) {
       endField();
-      handler.end(line);
+      handler.end(tagLine);
       isInMessage = false;
+      isAmongEntries = false;
       type = "";
+      uetr = "";
     }
   }
 
   private TallystickException refused(String what) {
     return TallystickException.of(
-        ErrorKind.INVALID, "message_malformed", name + " line " + line + ": " + what);
+        ErrorKind.INVALID, "message_malformed", name + " line " + lines.number() + ": " + what);
   }
 }

@@ -1,106 +1,76 @@
 package io.tallystick.nostro.message;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Field 86 of a statement line. Its format depends on the bank: most use subfields such as {@code
- * ?20} (German banks' rules, also used elsewhere) or codes such as {@code /EREF/}.
+ * Field 86 of a statement line, or field 72 of a notice. Its format depends on the bank: numbered
+ * subfields ({@link MtSubfields}), code words ({@link MtCodeWords}) or free text.
  *
- * @param references that it names
- * @param uetr of the payment; empty if not stated
+ * @param endToEndId the payer's reference; empty if not stated
+ * @param identifiers all references, without free text
  * @param counterparty the other side
- * @param text the remittance information, for people
+ * @param text the remittance information
+ * @param returnReason as in {@link BankEntry}
  */
-record MtInformation(List<String> references, String uetr, Counterparty counterparty, String text) {
-  private static final Pattern SUBFIELDS = Pattern.compile("^[0-9]{3}([^A-Za-z0-9])[0-9]{2}");
-  private static final Pattern KEYWORD = Pattern.compile("(EREF|KREF|MREF|CRED|SVWZ|ABWA|BREF)[+]");
-  private static final Pattern CODE = Pattern.compile("/([A-Z]{3,4})/");
+record MtInformation(
+    String endToEndId,
+    List<String> identifiers,
+    Counterparty counterparty,
+    String text,
+    Optional<String> returnReason) {
   private static final Pattern UETR =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
-  private static final List<String> REFERENCES = List.of("EREF", "KREF", "SVWZ", "PREF", "REMI");
+  private static final Pattern BLANKS = Pattern.compile("\\s{2,}|[\\t\\n]");
 
-  static MtInformation of(String field) {
-    // Banks break lines after 65 characters, even within words.
-    String joined = String.join("", field.lines().toList());
-    Matcher subfields = SUBFIELDS.matcher(joined);
-    return subfields.find() ? german(joined, subfields.group(1)) : coded(joined, field);
+  /** Characters in a full line; some banks count the four of the tag. */
+  private static final int WIDTH = 65;
+
+  private static final int TAG_LENGTH = 4;
+
+  /**
+   * Reads a field.
+   *
+   * @param side of the payment: the counterparty of a credit is the ordering party
+   */
+  static MtInformation of(String field, Side side) {
+    String joined = joined(field);
+    return MtSubfields.read(joined)
+        .or(() -> MtCodeWords.read(joined, side))
+        .orElseGet(
+            () ->
+                new MtInformation(
+                    "", List.of(), MtParty.inText(field), plain(field), Optional.empty()));
   }
 
-  private static MtInformation german(String joined, String separator) {
-    Map<Integer, String> parts = new TreeMap<>();
-    for (String part : joined.split(Pattern.quote(separator), -1)) {
-      if (part.matches("[0-9]{2}.*")) {
-        parts.merge(Integer.parseInt(part.substring(0, 2)), part.substring(2), String::concat);
-      }
+  /** Banks break lines even within words. A last blank is text only if it fills the line. */
+  static String joined(String field) {
+    if (field.indexOf('\n') < 0) {
+      return field.strip();
     }
-    StringBuilder purpose = new StringBuilder();
-    parts.forEach((number, part) -> purpose.append(isPurpose(number) ? part : ""));
-    String account = parts.getOrDefault(31, "").replace(" ", "");
-    String name = (parts.getOrDefault(32, "") + parts.getOrDefault(33, "")).strip();
-    return new MtInformation(
-        references(purpose.toString(), KEYWORD),
-        uetr(joined),
-        new Counterparty(account, parts.getOrDefault(30, "").strip(), name),
-        purpose.toString().strip());
-  }
-
-  private static boolean isPurpose(int number) {
-    return (number >= 20 && number <= 29) || (number >= 60 && number <= 63);
-  }
-
-  private static MtInformation coded(String joined, String field) {
-    Map<String, String> codes = values(joined, CODE);
-    return new MtInformation(
-        references(joined, CODE),
-        uetr(joined),
-        new Counterparty(
-            codes.getOrDefault("ACCT", codes.getOrDefault("IBAN", "")).replace(" ", ""),
-            codes.getOrDefault("BIC", ""),
-            codes.getOrDefault("NAME", "")),
-        String.join(" ", field.lines().toList()).strip());
-  }
-
-  private static List<String> references(String text, Pattern keyword) {
-    List<String> references = new ArrayList<>();
-    Map<String, String> values = values(text, keyword);
-    for (String name : REFERENCES) {
-      String reference = CamtEntry.reference(values.getOrDefault(name, "").strip());
-      if (!reference.isEmpty()) {
-        references.add(reference);
-      }
+    StringBuilder joined = new StringBuilder();
+    for (String line : field.split("\n", -1)) {
+      String text = line.stripTrailing();
+      boolean isFull =
+          line.length() == WIDTH || (joined.isEmpty() && line.length() == WIDTH - TAG_LENGTH);
+      joined.append(isFull && text.length() == line.length() - 1 ? line : text);
     }
-    if (values.isEmpty() && !text.isBlank()) {
-      references.add(text.strip());
-    }
-    return references;
+    return joined.toString().strip();
   }
 
-  /** The text after each keyword, up to the next one. */
-  private static Map<String, String> values(String text, Pattern keyword) {
-    Map<String, String> values = new TreeMap<>();
-    Matcher matcher = keyword.matcher(text);
-    String name = null;
-    int from = 0;
-    while (matcher.find()) {
-      if (name != null) {
-        values.putIfAbsent(name, text.substring(from, matcher.start()));
-      }
-      name = matcher.group(1);
-      from = matcher.end();
-    }
-    if (name != null) {
-      values.putIfAbsent(name, text.substring(from));
-    }
-    return values;
+  /** The text in one line, without padding. */
+  static String plain(String text) {
+    return BLANKS.matcher(text.strip()).replaceAll(" ");
   }
 
-  private static String uetr(String text) {
-    Matcher matcher = UETR.matcher(text);
+  /** The first UETR anywhere in a field; empty for none. */
+  static String uetr(String field) {
+    if (field.indexOf('-') < 0) {
+      return "";
+    }
+    Matcher matcher = UETR.matcher(joined(field));
     return matcher.find() ? matcher.group() : "";
   }
 }

@@ -2,25 +2,37 @@ package io.tallystick.nostro.message;
 
 import com.prowidesoftware.swift.model.field.Field28C;
 import com.prowidesoftware.swift.model.field.Field32A;
-import com.prowidesoftware.swift.model.field.Field60F;
-import com.prowidesoftware.swift.model.field.Field61;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import java.time.LocalDate;
 import java.time.Year;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads MT940, MT950, MT900 and MT910, several in a file, with or without the envelope of the SWIFT
  * network. Processes field by field, in constant memory.
  */
 final class MtReader implements MtFields.Handler {
-  /** Stands for a message without an envelope. */
-  private static final String UNKNOWN = "";
+  /** The empty type stands for a message without an envelope. */
+  private static final Set<String> STATEMENTS = Set.of("", "940", "950");
+
+  /** Some banks state the currency only in the opening balance. */
+  private static final Pattern BALANCE =
+      Pattern.compile(" *([CD]) *([0-9]{6}) *([A-Z]{3})? *([0-9,.]+) *-?");
+
+  /** German banks date the opening balance of an account's first statement so. */
+  private static final String NO_DATE = "000000";
+
+  private static final int INFORMATION_FIELDS_MAX = 100;
+  private static final int QUOTE_MAX = 80;
 
   private final String name;
   private final MinorUnits units;
@@ -28,11 +40,19 @@ final class MtReader implements MtFields.Handler {
   private final BankMessages messages;
 
   private final Map<String, String> head = new HashMap<>();
-  private String type = UNKNOWN;
-  private Optional<Balance> opening = Optional.empty();
-  private Optional<Balance> closing = Optional.empty();
-  private Field61 line;
-  private String text = "";
+  private String type = "";
+  private String uetr = "";
+  private Optional<Stated> opening = Optional.empty();
+  private Optional<Stated> closing = Optional.empty();
+
+  /** The line that waits for its fields 86; null for none. */
+  private MtStatementLine line;
+
+  private long lineAmount;
+  private final List<String> information = new ArrayList<>();
+
+  private record Stated(
+      long amount, String currency, Optional<LocalDate> date, boolean isIntermediate) {}
 
   /**
    * A reader of one file.
@@ -47,157 +67,183 @@ final class MtReader implements MtFields.Handler {
   }
 
   @Override
-  public void begin(String messageType) {
+  public void begin(String messageType, String envelopeUetr) {
     type = messageType;
+    uetr = envelopeUetr;
     head.clear();
-    opening = Optional.empty();
-    closing = Optional.empty();
-    line = null;
   }
 
   @Override
   public void field(String tag, String value, int lineNumber) {
     switch (tag) {
-      case "60F", "60M" -> {
-        opening = Optional.of(balance(value, lineNumber));
-        messages.begin(statement());
+      case "60F", "60M", "60" -> open(tag, value, lineNumber);
+      case "61" -> beginLine(value, lineNumber);
+      case "62F", "62M", "62" -> {
+        requireOpening(lineNumber);
+        finishLine();
+        closing = Optional.of(balance(tag, value, lineNumber));
       }
-      case "61" -> {
-        finishLine(lineNumber);
-        line = new Field61(value);
-        text = "";
+      case "86" -> {
+        if (line != null && information.size() < INFORMATION_FIELDS_MAX) {
+          information.add(value);
+        }
       }
-      case "62F", "62M" -> {
-        finishLine(lineNumber);
-        closing = Optional.of(balance(value, lineNumber));
+      case "NS" -> {
+        // Not SWIFT: each bank defines its content.
       }
-      case "86" -> text = line == null ? text : value;
-      default -> head.putIfAbsent(tag, value);
+      default -> {
+        // After a closing balance, the header of another statement may follow without a field 20.
+        if (closing.isPresent() || !head.containsKey(tag)) {
+          head.put(tag, value);
+        }
+      }
     }
+  }
+
+  private void open(String tag, String value, int lineNumber) {
+    if (!STATEMENTS.contains(type)) {
+      throw unsupported(lineNumber);
+    }
+    if (opening.isPresent()) {
+      endStatement();
+    }
+    opening = Optional.of(balance(tag, value, lineNumber));
+    Field28C number =
+        new Field28C(firstLine(head.getOrDefault("28C", head.getOrDefault("28", ""))));
+    String page = trimmed(number.getSequenceNumber());
+    messages.begin(
+        new ReportHead(
+            ReportKind.STATEMENT,
+            head.getOrDefault("20", ""),
+            account(lineNumber),
+            opening.get().currency(),
+            page.matches("[0-9]{1,5}") ? Integer.parseInt(page) : 1,
+            Optional.ofNullable(number.getStatementNumber()).orElse("")));
+  }
+
+  private void requireOpening(int lineNumber) {
+    if (opening.isPresent()) {
+      return;
+    }
+    // Only an interim report (MT942) has a floor limit.
+    throw STATEMENTS.contains(type) && !head.containsKey("34F")
+        ? malformed(lineNumber, "the statement lacks its opening balance (field 60F)")
+        : unsupported(lineNumber);
+  }
+
+  private void beginLine(String value, int lineNumber) {
+    requireOpening(lineNumber);
+    finishLine();
+    line =
+        MtStatementLine.of(value)
+            .orElseThrow(() -> malformed(lineNumber, quoted(value) + " is not an entry"));
+    lineAmount = units.read(line.amount(), opening.orElseThrow().currency(), place(lineNumber));
+  }
+
+  private void finishLine() {
+    if (line != null) {
+      messages.entry(MtEntries.ofLine(line, information, lineAmount, now));
+    }
+    line = null;
+    information.clear();
   }
 
   @Override
   public void end(int lineNumber) {
-    finishLine(lineNumber);
     if (opening.isPresent()) {
-      messages.end(new StatementBalances(opening, closing));
+      endStatement();
     } else if (head.containsKey("32A")) {
       notice(lineNumber);
-    } else if (!head.isEmpty()) {
-      throw refused(
+    } else if (head.containsKey("34F") || !(STATEMENTS.contains(type) || isNotice())) {
+      throw unsupported(lineNumber);
+    } else if (head.containsKey("20") || head.containsKey("25")) {
+      throw malformed(
           lineNumber,
-          "message_unsupported",
-          "MT" + (type.isEmpty() ? "?" : type) + " is not read: send MT940, MT950, MT900 or MT910");
+          "the message ends before its balances or its amount: ask the bank for a complete MT940, MT950, MT900 or MT910");
     }
   }
 
-  private ReportHead statement() {
-    Field28C number = new Field28C(head.getOrDefault("28C", head.getOrDefault("28", "")));
-    String page = Optional.ofNullable(number.getSequenceNumber()).orElse("1");
-    return new ReportHead(
-        ReportKind.STATEMENT,
-        head.getOrDefault("20", ""),
-        account(),
-        opening.orElseThrow().currency(),
-        page.matches("[0-9]{1,5}") ? Integer.parseInt(page) : 1,
-        Optional.ofNullable(number.getStatementNumber()).orElse(""));
+  private void endStatement() {
+    finishLine();
+    Optional<LocalDate> closingDay = closing.flatMap(Stated::date);
+    messages.end(
+        new StatementBalances(
+            opening.flatMap(one -> dated(one, one.date().or(() -> closingDay))),
+            closing.flatMap(one -> dated(one, closingDay)),
+            opening.filter(Stated::isIntermediate).isPresent(),
+            closing.filter(Stated::isIntermediate).isPresent()));
+    opening = Optional.empty();
+    closing = Optional.empty();
   }
 
-  private String account() {
-    String account = head.getOrDefault("25", head.getOrDefault("25P", ""));
-    return account.lines().findFirst().orElse("").replace(" ", "");
+  private static Optional<Balance> dated(Stated balance, Optional<LocalDate> date) {
+    return date.map(day -> new Balance(balance.amount(), balance.currency(), day));
   }
 
-  private Balance balance(String value, int lineNumber) {
-    Field60F field = new Field60F(value);
-    String currency = field.getCurrency();
-    var date = MessageDates.swift(String.valueOf(field.getDate()), now);
-    if (currency == null || field.getAmount() == null || date.isEmpty()) {
-      throw refused(lineNumber, "message_malformed", "\"" + value + "\" is not a balance");
+  private String account(int lineNumber) {
+    String account = firstLine(head.getOrDefault("25", head.getOrDefault("25P", "")));
+    if (account.isEmpty()) {
+      throw malformed(lineNumber, "the message names no account (field 25)");
     }
-    long amount = units.read(field.getAmount(), currency, place(lineNumber));
-    return new Balance("D".equals(field.getDCMark()) ? -amount : amount, currency, date.get());
+    return account.replace(" ", "");
   }
 
-  private void finishLine(int lineNumber) {
-    if (line == null) {
-      return;
+  private Stated balance(String tag, String value, int lineNumber) {
+    Matcher field = BALANCE.matcher(firstLine(value));
+    if (!field.matches() || (field.group(3) == null && opening.isEmpty())) {
+      throw malformed(lineNumber, quoted(value) + " is not a balance");
     }
-    String mark = Optional.ofNullable(line.getDebitCreditMark()).orElse("");
-    if (line.getAmount() == null || !mark.matches("R?[CD]|E[CD]") || opening.isEmpty()) {
-      throw refused(lineNumber, "message_malformed", "\"" + line.getValue() + "\" is not an entry");
+    Optional<LocalDate> date = MessageDates.swift(field.group(2), now);
+    if (date.isEmpty() && !(opening.isEmpty() && field.group(2).equals(NO_DATE))) {
+      throw malformed(lineNumber, quoted(value) + " is not a balance: its date does not exist");
     }
-    boolean isReversal = mark.startsWith("R");
-    Side named = mark.endsWith("C") ? Side.CREDIT : Side.DEBIT;
-    // RC reverses a credit, so it is a debit.
-    Side side = isReversal ? named.opposite() : named;
-    MtInformation information = MtInformation.of(text);
-    List<String> references = information.references();
-    String own = CamtEntry.reference(trimmed(line.getReferenceForTheAccountOwner()));
-    if (!own.isEmpty()) {
-      references.add(0, own);
+    String currency = opening.map(Stated::currency).orElse(field.group(3));
+    if (field.group(3) != null && !field.group(3).equals(currency)) {
+      throw malformed(
+          lineNumber, "the statement opens in " + currency + " but closes in " + field.group(3));
     }
-    messages.entry(
-        new BankEntry(
-            side,
-            units.read(line.getAmount(), opening.get().currency(), place(lineNumber)),
-            /* isBooked= */ !mark.startsWith("E"),
-            isReversal,
-            booked(),
-            MessageDates.swift(trimmed(line.getValueDate()), now),
-            CamtEntry.reference(trimmed(line.getReferenceOfTheAccountServicingInstitution())),
-            information.uetr(),
-            references,
-            information.counterparty(),
-            information.text(),
-            List.of()));
-    line = null;
+    long amount = units.read(field.group(4), currency, place(lineNumber));
+    return new Stated(
+        field.group(1).equals("D") ? -amount : amount, currency, date, tag.endsWith("M"));
   }
 
-  /** The entry date: a month and a day, in the year of the nearest value date. */
-  private Optional<LocalDate> booked() {
-    String monthAndDay = trimmed(line.getEntryDate());
-    return MessageDates.swift(trimmed(line.getValueDate()), now)
-        .flatMap(valueDate -> MessageDates.near(monthAndDay, valueDate));
+  private boolean isNotice() {
+    return type.equals("900") || type.equals("910");
   }
 
   /** MT900 and MT910 have the same fields: only the envelope distinguishes debit and credit. */
   private void notice(int lineNumber) {
-    if (!type.equals("900") && !type.equals("910")) {
+    if (type.isEmpty()) {
       throw refused(
           lineNumber,
           "message_type_missing",
           "this notice lacks the blocks {1:…} and {2:…}, which distinguish a debit (MT900)"
               + " from a credit (MT910): export the complete message");
     }
-    Field32A amount = new Field32A(head.get("32A"));
-    String currency = trimmed(amount.getCurrency());
-    Side side = type.equals("910") ? Side.CREDIT : Side.DEBIT;
-    MtParty party = MtParty.of(head, side);
-    List<String> references = new java.util.ArrayList<>();
-    for (String tag : List.of("21", "72")) {
-      String reference = CamtEntry.reference(head.getOrDefault(tag, "").strip());
-      if (!reference.isEmpty()) {
-        references.add(reference);
-      }
+    if (!isNotice()) {
+      throw unsupported(lineNumber);
     }
+    Field32A field = new Field32A(firstLine(head.get("32A")));
+    String currency = trimmed(field.getCurrency());
+    long amount = units.read(trimmed(field.getAmount()), currency, place(lineNumber));
+    Side side = type.equals("910") ? Side.CREDIT : Side.DEBIT;
     messages.begin(
-        new ReportHead(ReportKind.NOTICE, head.getOrDefault("20", ""), account(), currency, 1, ""));
+        new ReportHead(
+            ReportKind.NOTICE, head.getOrDefault("20", ""), account(lineNumber), currency, 1, ""));
     messages.entry(
-        new BankEntry(
-            side,
-            units.read(trimmed(amount.getAmount()), currency, place(lineNumber)),
-            /* isBooked= */ true,
-            /* isReversal= */ false,
-            /* bookingDate= */ Optional.empty(),
-            MessageDates.swift(trimmed(amount.getDate()), now),
-            CamtEntry.reference(head.getOrDefault("20", "").strip()),
-            /* uetr= */ "",
-            references,
-            party.counterparty(),
-            head.getOrDefault("72", ""),
-            List.of()));
+        MtEntries.ofNotice(
+            head, uetr, side, amount, MessageDates.swift(trimmed(field.getDate()), now)));
     messages.end(StatementBalances.NONE);
+  }
+
+  /** Header lines of the next message may follow a field. */
+  private static String firstLine(String value) {
+    return value.strip().lines().findFirst().orElse("").strip();
+  }
+
+  private static String quoted(String value) {
+    String text = firstLine(value);
+    return '"' + text.substring(0, Math.min(text.length(), QUOTE_MAX)) + '"';
   }
 
   private static String trimmed(String component) {
@@ -206,6 +252,18 @@ final class MtReader implements MtFields.Handler {
 
   private String place(int lineNumber) {
     return name + " line " + lineNumber;
+  }
+
+  private TallystickException unsupported(int lineNumber) {
+    String stated = type.isEmpty() ? "942" : type;
+    return refused(
+        lineNumber,
+        "message_unsupported",
+        "MT" + stated + " is not read: send MT940, MT950, MT900 or MT910");
+  }
+
+  private TallystickException malformed(int lineNumber, String what) {
+    return refused(lineNumber, "message_malformed", what);
   }
 
   private TallystickException refused(int lineNumber, String code, String what) {

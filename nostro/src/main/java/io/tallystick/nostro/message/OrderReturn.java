@@ -1,12 +1,20 @@
 package io.tallystick.nostro.message;
 
 /**
- * Return of a payment order's money (pacs.004).
+ * Return of a payment order's money: one transaction or group of a pacs.004.
  *
- * @param order {@code OrgnlInstrId}, or the original message's id where that is missing
- * @param uetr of the order; empty if not stated
- * @param amount returned minor units
- * @param currency three letters
+ * @param id {@code RtrId}, or else the id of the pacs.004; empty if neither is stated
+ * @param amount minor units that came back
+ * @param charges minor units of {@code currency} that the banks say they deducted
  * @param reason such as {@code AC04}; empty if not stated
  */
-public record OrderReturn(String order, String uetr, long amount, String currency, String reason) {}
+public record OrderReturn(
+    OriginalOrder original, String id, long amount, String currency, long charges, String reason) {
+  public String order() {
+    return original.name();
+  }
+
+  public String uetr() {
+    return original.uetr();
+  }
+}

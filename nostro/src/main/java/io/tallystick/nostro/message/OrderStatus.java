@@ -1,11 +1,37 @@
 package io.tallystick.nostro.message;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
- * The bank's answer to a payment order (pacs.002).
+ * The bank's answer to a payment order: one transaction or group of a pacs.002.
  *
- * @param order {@code OrgnlInstrId}, or the original message's id where that is missing
- * @param uetr of the order; empty if not stated
  * @param status such as {@code ACSC} or {@code RJCT}
- * @param reason such as {@code AC04}; empty if not stated
+ * @param reasons codes such as {@code AC04}, in the bank's order
  */
-public record OrderStatus(String order, String uetr, String status, String reason) {}
+public record OrderStatus(OriginalOrder original, String status, List<String> reasons) {
+  public OrderStatus {
+    reasons = List.copyOf(reasons);
+  }
+
+  /** An answer that names only the instruction and the UETR, with one reason or an empty one. */
+  public OrderStatus(String order, String uetr, String status, String reason) {
+    this(
+        new OriginalOrder(order, "", "", uetr, Optional.empty()),
+        status,
+        reason.isEmpty() ? List.of() : List.of(reason));
+  }
+
+  public String order() {
+    return original.name();
+  }
+
+  public String uetr() {
+    return original.uetr();
+  }
+
+  /** The first reason; empty if none is stated. */
+  public String reason() {
+    return reasons.isEmpty() ? "" : reasons.get(0);
+  }
+}

@@ -8,6 +8,23 @@ package io.tallystick.nostro.message;
  * @param currency three letters; empty where only the amounts state it
  * @param page from 1; all pages of a statement have the same {@code number}
  * @param number of the statement; empty if the bank does not count them
+ * @param hasMorePages whether the header announces another page; in MT only the closing balance
+ *     does
+ * @param ownPage the page that the report itself states, without regard to the pages of its
+ *     message; ids of stored entries derive from it
  */
 public record ReportHead(
-    ReportKind kind, String id, String account, String currency, int page, String number) {}
+    ReportKind kind,
+    String id,
+    String account,
+    String currency,
+    int page,
+    String number,
+    boolean hasMorePages,
+    int ownPage) {
+  /** A header that announces no further page. */
+  public ReportHead(
+      ReportKind kind, String id, String account, String currency, int page, String number) {
+    this(kind, id, account, currency, page, number, /* hasMorePages= */ false, page);
+  }
+}

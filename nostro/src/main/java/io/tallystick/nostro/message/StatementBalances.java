@@ -8,10 +8,17 @@ import java.util.Optional;
  *
  * @param opening empty where another page states it, and in notices
  * @param closing likewise
+ * @param isOpeningIntermediate whether it is carried over from the previous page (60M, {@code
+ *     ITBD})
+ * @param isClosingIntermediate whether it is carried over to the next page (62M, {@code ITBD})
  */
-public record StatementBalances(Optional<Balance> opening, Optional<Balance> closing) {
+public record StatementBalances(
+    Optional<Balance> opening,
+    Optional<Balance> closing,
+    boolean isOpeningIntermediate,
+    boolean isClosingIntermediate) {
   public static final StatementBalances NONE =
-      new StatementBalances(Optional.empty(), Optional.empty());
+      new StatementBalances(Optional.empty(), Optional.empty(), false, false);
 
   /**
    * A balance.

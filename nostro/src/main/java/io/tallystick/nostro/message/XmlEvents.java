@@ -2,7 +2,6 @@ package io.tallystick.nostro.message;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import javax.xml.stream.XMLInputFactory;
@@ -48,12 +47,12 @@ final class XmlEvents {
   }
 
   /** Reads a whole document. */
-  static void read(InputStream in, String name, Handler handler) {
+  static void read(XmlBytes in, String name, Handler handler) {
     XMLInputFactory factory = XMLInputFactory.newFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     try {
-      new XmlEvents(factory.createXMLStreamReader(in)).run(name, handler);
+      new XmlEvents(factory.createXMLStreamReader(in)).run(in, name, handler);
     } catch (XMLStreamException e) {
       String line = e.getLocation() == null ? "" : " line " + e.getLocation().getLineNumber();
       throw TallystickException.of(
@@ -64,9 +63,10 @@ final class XmlEvents {
     }
   }
 
-  private void run(String name, Handler handler) throws XMLStreamException {
+  private void run(XmlBytes in, String name, Handler handler) throws XMLStreamException {
     boolean isLeaf = false;
     while (reader.hasNext()) {
+      in.eventEnded();
       switch (reader.next()) {
         case XMLStreamConstants.START_ELEMENT -> {
           begin(name, handler);

@@ -56,9 +56,16 @@ public record Nostro(
         BigDecimal.valueOf(openingBalance, scale).toPlainString());
   }
 
-  /** Whether a statement's account is this one: banks may prefix a bank code or BIC. */
+  /**
+   * Whether a statement's account is this one: banks may prefix a bank code or BIC, and append the
+   * currency.
+   */
   public boolean isAccount(String stated) {
-    String other = stated.replace(" ", "");
+    String whole = stated.replace(" ", "");
+    return isNumber(whole) || isNumber(whole.replaceFirst("(?i)[/.-]?" + currency + "$", ""));
+  }
+
+  private boolean isNumber(String other) {
     return other.equalsIgnoreCase(account)
         || other.substring(other.lastIndexOf('/') + 1).equalsIgnoreCase(account);
   }

@@ -130,7 +130,7 @@ final class BankFileTest {
     assertThat(first.bankReference()).isEqualTo("B-17");
     assertThat(first.references()).containsExactly("NORTH/in-1", "E-1", "thank you");
     assertThat(first.counterparty())
-        .isEqualTo(new Counterparty("AT611904300234573201", "NORTATWW", "Bank of the North"));
+        .isEqualTo(new Counterparty("AT611904300234573201", "", "Bank of the North", "NORTATWW"));
     assertThat(taken.balances.get(0).opening().orElseThrow().amount()).isEqualTo(100_00);
     assertThat(taken.balances.get(0).closing().orElseThrow())
         .isEqualTo(new StatementBalances.Balance(129_50, "EUR", LocalDate.parse("2026-12-22")));

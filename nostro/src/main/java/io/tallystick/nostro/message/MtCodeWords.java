@@ -1,0 +1,115 @@
+package io.tallystick.nostro.message;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Fields 86 and 72 with code words, such as {@code /CNTP/account/BIC/name/town/} and {@code
+ * /REMI/USTD//text}. Only known words count, since remittance text contains slashes too.
+ */
+final class MtCodeWords {
+  private static final Pattern WORD =
+      Pattern.compile(
+          "/(REMI)/(?:USTD//?|STRD/(?:CUR|ISO)/)?"
+              + "|/(EREF|KREF|PREF|IREF|MARF|MREF|CSID|CNTP|PURP|ULTC|ULTD|ULTB|RTRN|RETN|REJT|TRTP"
+              + "|IBAN|BBAN|ACCT|BIC|NAME|ADDR|ORDP|BENM|ISDT|OCMT|CHGS|EXCH|TRCD|UETR|SVCL|TREF"
+              + "|ROC|RFB|BNF|ORDB|OGB|OBK|INS|ID)/");
+
+  /** Words that begin a party, to which the following account, BIC and name belong. */
+  private static final Set<String> PARTIES =
+      Set.of("ORDP", "BENM", "ULTC", "ULTD", "ULTB", "ORDB", "OGB", "OBK");
+
+  private static final Set<String> OF_A_PARTY =
+      Set.of("IBAN", "BBAN", "ACCT", "BIC", "NAME", "ADDR", "ID");
+  private static final List<String> IDENTIFIERS =
+      List.of("EREF", "KREF", "PREF", "IREF", "MREF", "TREF", "ROC", "RFB", "UETR");
+  private static final Pattern REASON = Pattern.compile("\\b[A-Z]{2}[A-Z0-9]{2}\\b");
+
+  /** By word, after its party's word if it has one. The text before the first has the empty key. */
+  private final Map<String, String> values = new HashMap<>();
+
+  private MtCodeWords() {}
+
+  /** Empty if the field has no code word. */
+  static Optional<MtInformation> read(String field, Side side) {
+    Matcher matcher = WORD.matcher(field);
+    MtCodeWords words = new MtCodeWords();
+    String key = "";
+    String party = "";
+    int from = 0;
+    while (matcher.find()) {
+      words.values.putIfAbsent(key, field.substring(from, matcher.start()));
+      String word = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
+      key = OF_A_PARTY.contains(word) ? party + word : word;
+      party = PARTIES.contains(word) ? word : OF_A_PARTY.contains(word) ? party : "";
+      from = matcher.end();
+    }
+    words.values.putIfAbsent(key, field.substring(from));
+    return from == 0 ? Optional.empty() : Optional.of(words.information(side));
+  }
+
+  private MtInformation information(Side side) {
+    Optional<String> returnReason = returnReason();
+    Counterparty party = party(side == Side.CREDIT ? "ORDP" : "BENM");
+    if (party.equals(Counterparty.UNKNOWN) && returnReason.isPresent()) {
+      // A return may keep the roles of the original payment.
+      party = party(side == Side.CREDIT ? "BENM" : "ORDP");
+    }
+    // In field 72 of a return, MREF names the message; elsewhere it is a mandate.
+    Stream<String> identifiers =
+        IDENTIFIERS.stream().filter(word -> !word.equals("MREF") || returnReason.isPresent());
+    return new MtInformation(
+        References.stated(first("EREF", "ROC")),
+        References.of(identifiers.map(this::first).toList()),
+        party,
+        MtInformation.plain(first("REMI", "BNF", "")),
+        returnReason);
+  }
+
+  private Optional<String> returnReason() {
+    return Stream.of("RTRN", "RETN", "REJT")
+        .filter(values::containsKey)
+        .findFirst()
+        .map(word -> REASON.matcher(values.get(word)))
+        .map(reason -> reason.find() ? reason.group() : "");
+  }
+
+  private Counterparty party(String role) {
+    if (values.containsKey("CNTP")) {
+      String[] parts = (values.get("CNTP") + "///").split("/", -1);
+      return MtParty.atBank(parts[0], parts[1], parts[2]);
+    }
+    Counterparty stated = MtParty.inLine(first(role));
+    String account = first(role + "IBAN", role + "BBAN", role + "ACCT", "IBAN", "BBAN", "ACCT");
+    String name = first(role + "NAME", "NAME");
+    Counterparty party =
+        MtParty.atBank(
+            stated.account().isEmpty() ? account : stated.account(),
+            first(role + "BIC", "BIC"),
+            name.isEmpty() ? stated.name() : name);
+    return stated.bic().isEmpty()
+        ? party
+        : new Counterparty(party.account(), stated.bic(), party.name(), party.agent());
+  }
+
+  /** The first value that is not empty, without the slashes that close it. */
+  private String first(String... keys) {
+    for (String key : keys) {
+      String value = values.getOrDefault(key, "").strip();
+      int end = value.length();
+      while (end > 0 && value.charAt(end - 1) == '/') {
+        end--;
+      }
+      if (end > 0) {
+        return value.substring(0, end).strip();
+      }
+    }
+    return "";
+  }
+}

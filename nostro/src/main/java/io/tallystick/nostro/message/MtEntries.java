@@ -1,0 +1,102 @@
+package io.tallystick.nostro.message;
+
+import java.time.LocalDate;
+import java.time.Year;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes entries of the fields of MT messages. */
+final class MtEntries {
+  private MtEntries() {}
+
+  /**
+   * A line of a statement.
+   *
+   * @param fields its fields 86; some banks repeat the tag for each line of text
+   * @param now decides the century of dates
+   */
+  static BankEntry ofLine(MtStatementLine line, List<String> fields, long amount, Year now) {
+    String field = String.join("\n", fields);
+    MtInformation information = MtInformation.of(field, line.paymentSide());
+    String uetr = MtInformation.uetr(field);
+    List<String> identifiers = new ArrayList<>(List.of(line.ownerReference()));
+    identifiers.addAll(information.identifiers());
+    List<String> references = new ArrayList<>(identifiers);
+    references.add(information.text());
+    if (fields.size() > 1) {
+      references.add(fields.get(fields.size() - 1));
+    }
+    identifiers.addAll(List.of(line.bankReference(), uetr));
+    Optional<LocalDate> valueDate = MessageDates.swift(line.valueDate(), now);
+    return new BankEntry(
+        line.side(),
+        amount,
+        line.isBooked(),
+        line.isReversal(),
+        valueDate.flatMap(date -> MessageDates.near(line.entryDate(), date)),
+        valueDate,
+        line.bankReference(),
+        uetr,
+        References.of(references),
+        MtParty.completed(information.counterparty(), line, information.text()),
+        information.text().isEmpty() && field.isBlank()
+            ? MtInformation.plain(line.supplement())
+            : information.text(),
+        List.of(),
+        References.of(identifiers),
+        information.endToEndId(),
+        information.returnReason().or(() -> line.isReturn() ? Optional.of("") : Optional.empty()));
+  }
+
+  /**
+   * The entry of an MT900 or MT910.
+   *
+   * @param uetr of the envelope; empty for none
+   */
+  static BankEntry ofNotice(
+      Map<String, String> fields,
+      String uetr,
+      Side side,
+      long amount,
+      Optional<LocalDate> valueDate) {
+    // Two slashes continue the previous line of field 72.
+    String field = fields.getOrDefault("72", "").replace("\n//", "\n");
+    MtInformation information = MtInformation.of(field, side);
+    String own = References.stated(fields.getOrDefault("20", "").strip());
+    List<String> identifiers =
+        new ArrayList<>(List.of(fields.getOrDefault("21", ""), uetr, MtInformation.uetr(field)));
+    identifiers.addAll(information.identifiers());
+    List<String> references = new ArrayList<>(identifiers);
+    references.add(information.text());
+    identifiers.add(own);
+    // The parties of a debit notice are the account's own side.
+    Counterparty party = side == Side.CREDIT ? MtParty.ofNotice(fields) : Counterparty.UNKNOWN;
+    return new BankEntry(
+        side,
+        amount,
+        /* isBooked= */ true,
+        /* isReversal= */ false,
+        /* bookingDate= */ Optional.empty(),
+        valueDate,
+        own,
+        /* uetr= */ "",
+        References.of(references),
+        payer(party, information.counterparty(), fields),
+        information.text().isEmpty() ? MtInformation.plain(field) : information.text(),
+        List.of(),
+        References.of(identifiers),
+        information.endToEndId(),
+        information.returnReason());
+  }
+
+  /** An ordering customer in field 72 stands for a missing field 50a. */
+  private static Counterparty payer(
+      Counterparty party, Counterparty narrated, Map<String, String> fields) {
+    boolean hasCustomer = fields.keySet().stream().anyMatch(tag -> tag.startsWith("50"));
+    return hasCustomer || narrated.equals(Counterparty.UNKNOWN)
+        ? party
+        : new Counterparty(narrated.account(), narrated.bic(), narrated.name(), party.bic());
+  }
+}
