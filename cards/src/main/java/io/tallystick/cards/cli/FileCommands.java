@@ -2,6 +2,7 @@ package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cards.exchange.ClearedFile;
 import io.tallystick.cards.exchange.Exchange;
 import io.tallystick.cards.flow.Catalogue;
@@ -9,7 +10,6 @@ import io.tallystick.cards.flow.FileClearing;
 import io.tallystick.cards.flow.FileIntake;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.cli.TerminalText;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.TableLoading;
 import io.tallystick.cards.table.Row;
@@ -10,7 +11,6 @@ import io.tallystick.cards.table.TableName;
 import io.tallystick.program.cli.FormOptions;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.cli.TerminalText;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TableSummary;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.tallystick.fx.exchange;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.fx.exchange.BankFolders.Taken;
 import io.tallystick.program.cli.Failures;
-import io.tallystick.program.cli.TerminalText;
 import io.tallystick.program.file.FileNames;
 import io.tallystick.program.file.WholeFile;
 import io.tallystick.program.inbox.MemberFolders;

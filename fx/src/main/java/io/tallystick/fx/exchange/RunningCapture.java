@@ -2,6 +2,7 @@ package io.tallystick.fx.exchange;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.exchange.CapturedFile.Counts;
@@ -12,7 +13,6 @@ import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.cli.Failures;
-import io.tallystick.program.cli.TerminalText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

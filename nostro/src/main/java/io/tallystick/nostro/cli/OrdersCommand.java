@@ -2,6 +2,7 @@ package io.tallystick.nostro.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
@@ -10,7 +11,6 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.cli.TerminalText;
 import io.tallystick.program.cli.TextTable;
 import io.tallystick.program.ledger.Ledger;
 import java.time.Instant;

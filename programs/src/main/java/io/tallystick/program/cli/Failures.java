@@ -2,6 +2,7 @@ package io.tallystick.program.cli;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.options.WrongUsage;
 import io.tallystick.tables.DiskFailure;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.tallystick.program.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TerminalText;
 import java.time.temporal.ChronoUnit;
 
 /**

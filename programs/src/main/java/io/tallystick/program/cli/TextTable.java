@@ -1,5 +1,6 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.base.TerminalText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;

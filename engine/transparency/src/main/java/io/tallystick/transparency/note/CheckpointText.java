@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public record CheckpointText(String origin, long size, Hash root, String extensions) {
   private static final Pattern FORM =
-      Pattern.compile("([^\n]+)\n(0|[1-9][0-9]{0,18})\n([A-Za-z0-9+/]{43}=)\n(([^\n]+\n)*)");
+      Pattern.compile("([^\n]+)\n(0|[1-9][0-9]{0,18})\n([A-Za-z0-9+/]{43}=)\n((?:[^\n]++\n)*+)");
 
   /** A checkpoint without extension lines. */
   public CheckpointText(String origin, long size, Hash root) {
@@ -33,8 +33,13 @@ public record CheckpointText(String origin, long size, Hash root, String extensi
     try {
       if (lines.matches()) {
         byte[] root = Base64.getDecoder().decode(lines.group(3));
-        return new CheckpointText(
-            lines.group(1), Long.parseLong(lines.group(2)), Hash.of(root, 0), lines.group(4));
+        CheckpointText checkpoint =
+            new CheckpointText(
+                lines.group(1), Long.parseLong(lines.group(2)), Hash.of(root, 0), lines.group(4));
+        // Signatures are verified over write(), and base64 has four spellings of each root.
+        if (checkpoint.write().equals(text)) {
+          return checkpoint;
+        }
       }
     } catch (IllegalArgumentException malformed) {
       // Handled below: the size is above 2^63-1, or the root is not base64.

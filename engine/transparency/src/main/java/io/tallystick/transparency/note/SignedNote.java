@@ -20,6 +20,9 @@ public record SignedNote(String text, List<NoteSignature> signatures) {
   /** Far above sixteen ML-DSA signatures, which verifiers must accept. */
   private static final int BYTES_MAX = 1 << 20;
 
+  /** Bounds the work of a verifier, which checks every signature of a known key. */
+  private static final int SIGNATURES_MAX = 256;
+
   private static final String SIGNATURE = "\u2014 ";
   private static final int KEY_ID_BYTES = 4;
 
@@ -43,8 +46,8 @@ public record SignedNote(String text, List<NoteSignature> signatures) {
     }
     String text = note.substring(0, end + 1);
     List<NoteSignature> signatures = signatures(note.substring(end + 2));
-    if (signatures.isEmpty()) {
-      throw malformed("at least one signature");
+    if (signatures.isEmpty() || signatures.size() > SIGNATURES_MAX) {
+      throw malformed("1 to " + SIGNATURES_MAX + " signatures");
     }
     return new SignedNote(text, signatures);
   }

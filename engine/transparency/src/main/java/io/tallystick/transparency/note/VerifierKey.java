@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public record VerifierKey(String name, SignatureType type, byte[] publicKey) {
 
-  private static final Pattern NAME = Pattern.compile("[^\\p{Z}\\s+\\p{Cntrl}]+");
+  private static final Pattern NAME = Pattern.compile("[^\\p{Z}+\\p{Cc}]+");
 
   /** Whether a text is a valid key name: without white space and plus signs. */
   static boolean isName(String text) {
@@ -80,6 +80,30 @@ public record VerifierKey(String name, SignatureType type, byte[] publicKey) {
   /** Whether a signature line refers to this key. */
   public boolean isOf(NoteSignature signature) {
     return signature.keyId() == keyId() && signature.name().equals(name);
+  }
+
+  /**
+   * Verifies every signature of this key on a checkpoint. One invalid signature of a known key
+   * invalidates the note (c2sp.org/signed-note).
+   *
+   * @return the time of the first in seconds since 1970, 0 if it has none; empty if the note has no
+   *     signature of this key
+   * @throws TallystickException {@code signature_wrong} (UNPROCESSABLE)
+   */
+  public OptionalLong signedAt(SignedNote note) {
+    CheckpointText checkpoint = CheckpointText.read(note.text());
+    OptionalLong first = OptionalLong.empty();
+    for (NoteSignature signature : note.signatures()) {
+      if (isOf(signature)) {
+        OptionalLong time = verify(checkpoint, signature);
+        if (time.isEmpty()) {
+          throw TallystickException.of(
+              ErrorKind.UNPROCESSABLE, "signature_wrong", "the signature of " + name + " is wrong");
+        }
+        first = first.isPresent() ? first : time;
+      }
+    }
+    return first;
   }
 
   /**

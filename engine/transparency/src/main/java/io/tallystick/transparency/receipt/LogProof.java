@@ -45,7 +45,8 @@ public record LogProof(byte[] extra, long index, List<Hash> path, SignedNote che
   }
 
   /** Parses a file. Fails with {@code proof_malformed} (INVALID). */
-  public static LogProof read(String text) {
+  public static LogProof read(String saved) {
+    String text = SavedText.normal(saved);
     int end = text.indexOf("\n\n");
     if (!text.startsWith(FIRST + '\n') || end < 0) {
       throw malformed("it does not start with " + FIRST + ", or is incomplete");

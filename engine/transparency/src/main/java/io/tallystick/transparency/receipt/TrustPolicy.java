@@ -3,19 +3,18 @@ package io.tallystick.transparency.receipt;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.transparency.note.CheckpointText;
-import io.tallystick.transparency.note.NoteSignature;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * A verifier's policy: trusted logs and witnesses, and the quorum of witnesses for a checkpoint
@@ -23,10 +22,11 @@ import java.util.Set;
  */
 public final class TrustPolicy {
   private static final String NONE = "none";
+  private static final Pattern WORD = Pattern.compile("[^ \t]+");
 
   private final List<LogEntry> logs = new ArrayList<>();
   private final Map<String, Witness> witnesses = new LinkedHashMap<>();
-  private final Map<String, Group> groups = new HashMap<>();
+  private final Map<String, Group> groups = new LinkedHashMap<>();
   private String quorum;
 
   /**
@@ -66,19 +66,21 @@ public final class TrustPolicy {
     TrustPolicy policy = new TrustPolicy();
     Set<String> grouped = new HashSet<>();
     int number = 0;
-    for (String line : text.split("\n", -1)) {
+    for (String line : SavedText.normal(text).split("\n")) {
       number++;
-      String[] words = line.strip().split("[ \t]+");
-      if (!words[0].isEmpty() && !words[0].startsWith("#")) {
-        try {
+      try {
+        require(line.chars().allMatch(TrustPolicy::isAllowed), "no control characters but tabs");
+        String[] words =
+            WORD.matcher(line).results().map(MatchResult::group).toArray(String[]::new);
+        if (words.length > 0 && !words[0].startsWith("#")) {
           policy.read(words, grouped);
-        } catch (TallystickException | IllegalArgumentException e) {
-          throw TallystickException.of(
-              ErrorKind.INVALID,
-              "policy_malformed",
-              "line " + number + " of the policy: " + e.getMessage(),
-              e);
         }
+      } catch (TallystickException | IllegalArgumentException e) {
+        throw TallystickException.of(
+            ErrorKind.INVALID,
+            "policy_malformed",
+            "line " + number + " of the policy: " + e.getMessage(),
+            e);
       }
     }
     if (policy.quorum == null) {
@@ -86,6 +88,10 @@ public final class TrustPolicy {
           ErrorKind.INVALID, "policy_malformed", "the policy has no line \"quorum …\"");
     }
     return policy;
+  }
+
+  private static boolean isAllowed(int c) {
+    return c == '\t' || (c >= ' ' && c != 0x7F);
   }
 
   private void read(String[] words, Set<String> grouped) {
@@ -161,19 +167,20 @@ public final class TrustPolicy {
   }
 
   /**
-   * Verifies the signatures on a checkpoint.
+   * Verifies every signature on a checkpoint whose key is in this policy.
    *
    * @throws TallystickException {@code log_not_trusted}, {@code signature_wrong} or {@code
    *     quorum_missing} (UNPROCESSABLE)
    */
   public Vouched check(SignedNote note) {
     CheckpointText checkpoint = CheckpointText.read(note.text());
-    Optional<VerifierKey> log =
-        logs.stream()
-            .map(LogEntry::key)
-            .filter(key -> key.name().equals(checkpoint.origin()))
-            .filter(key -> verify(key, checkpoint, note).isPresent())
-            .findFirst();
+    List<VerifierKey> log = new ArrayList<>();
+    for (LogEntry entry : logs) {
+      if (entry.key().signedAt(note).isPresent()
+          && entry.key().name().equals(checkpoint.origin())) {
+        log.add(entry.key());
+      }
+    }
     if (log.isEmpty()) {
       throw refused(
           "log_not_trusted",
@@ -183,11 +190,11 @@ public final class TrustPolicy {
     }
     Map<Witness, Long> vouching = new LinkedHashMap<>();
     for (Witness witness : witnesses.values()) {
-      verify(witness.key(), checkpoint, note).ifPresent(time -> vouching.put(witness, time));
+      witness.key().signedAt(note).ifPresent(time -> vouching.put(witness, time));
     }
-    Set<String> names = new HashSet<>();
+    Set<String> names = new LinkedHashSet<>();
     vouching.keySet().forEach(witness -> names.add(witness.name()));
-    if (!quorum.equals(NONE) && !isWitnessed(quorum, names)) {
+    if (!quorum.equals(NONE) && !hasQuorum(names)) {
       throw refused(
           "quorum_missing",
           "too few trusted witnesses signed this checkpoint: "
@@ -195,30 +202,19 @@ public final class TrustPolicy {
               + "; the policy requires "
               + quorum);
     }
-    return new Vouched(log.get(), vouching);
+    return new Vouched(log.get(0), vouching);
   }
 
-  private boolean isWitnessed(String name, Set<String> signed) {
-    Group group = groups.get(name);
-    return group == null
-        ? signed.contains(name)
-        : group.members().stream().filter(member -> isWitnessed(member, signed)).count()
-            >= group.threshold();
-  }
-
-  /** The time of a key's signature. An invalid signature by a known key invalidates the note. */
-  private static Optional<Long> verify(
-      VerifierKey key, CheckpointText checkpoint, SignedNote note) {
-    for (NoteSignature signature : note.signatures()) {
-      if (key.isOf(signature)) {
-        OptionalLong time = key.verify(checkpoint, signature);
-        if (time.isEmpty()) {
-          throw refused("signature_wrong", "the signature of " + key.name() + " is wrong");
-        }
-        return Optional.of(time.getAsLong());
-      }
-    }
-    return Optional.empty();
+  /** A group's members are defined before it, so one pass decides all groups. */
+  private boolean hasQuorum(Set<String> signed) {
+    Set<String> reached = new HashSet<>(signed);
+    groups.forEach(
+        (name, group) -> {
+          if (group.members().stream().filter(reached::contains).count() >= group.threshold()) {
+            reached.add(name);
+          }
+        });
+    return reached.contains(quorum);
   }
 
   private static TallystickException refused(String code, String text) {

@@ -3,7 +3,7 @@ package io.tallystick.fx.queue.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.cli.TerminalText;
+import io.tallystick.base.TerminalText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;

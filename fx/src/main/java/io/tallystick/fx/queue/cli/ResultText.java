@@ -1,11 +1,11 @@
 package io.tallystick.fx.queue.cli;
 
+import io.tallystick.base.TerminalText;
 import io.tallystick.fx.queue.Solution;
 import io.tallystick.fx.queue.file.Results;
 import io.tallystick.fx.queue.file.Results.Result;
 import io.tallystick.fx.queue.file.Results.Totals;
 import io.tallystick.fx.queue.payments.PaymentQueue;
-import io.tallystick.program.cli.TerminalText;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.stream.Collectors;

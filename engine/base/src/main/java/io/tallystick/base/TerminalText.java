@@ -1,4 +1,4 @@
-package io.tallystick.program.cli;
+package io.tallystick.base;
 
 /** Makes external text, such as names, references and file names, safe for terminals and logs. */
 public final class TerminalText {
