@@ -54,6 +54,7 @@ final class LauncherTest {
     script(
         project.resolve("mvnw"),
         "echo build >>builds",
+        "echo \"$*\" >arguments",
         "sleep \"${BUILD_SECONDS:-0}\"",
         "[ -z \"$BUILD_FAILS\" ] || exit 1",
         "mkdir -p engine/cli/target/lib persistence/cassandra-child/target/lib",
@@ -115,6 +116,24 @@ final class LauncherTest {
         .contains("io.tallystick.cli.Main status");
     Run second = run("status", "--json");
     assertThat(second.output()).doesNotContain("building").contains("Main status --json");
+    assertThat(builds()).isEqualTo(1);
+  }
+
+  @Test
+  void onlyTheFirstBuildOmitsErrorProne() throws Exception {
+    run("status");
+    assertThat(project.resolve("arguments")).content().contains("-Dquick");
+    Files.writeString(source, "class A { }");
+    run("status");
+    assertThat(project.resolve("arguments")).content().doesNotContain("-Dquick");
+  }
+
+  @Test
+  void aNewGatlingSimulationDoesNotRebuildTheEngine() throws Exception {
+    run("status");
+    Path simulations = Files.createDirectories(project.resolve("gatling/src/main/java"));
+    Files.writeString(simulations.resolve("Mine.java"), "class Mine {}");
+    run("status");
     assertThat(builds()).isEqualTo(1);
   }
 
