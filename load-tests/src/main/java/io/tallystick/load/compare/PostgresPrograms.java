@@ -62,6 +62,8 @@ record PostgresPrograms(Path bin, String user) {
   List<String> command(String program, List<String> arguments) {
     List<String> words = new ArrayList<>();
     if (!user.isEmpty()) {
+      // That user may not be allowed into the working folder, and the programs warn about it.
+      words.addAll(List.of("env", "--chdir=/"));
       words.addAll(
           List.of("setpriv", "--reuid=" + user, "--regid=" + user, "--clear-groups", "--"));
     }
