@@ -1,134 +1,69 @@
 package io.tallystick.gatling.signing;
 
 import io.gatling.http.client.Request;
+import io.tallystick.base.TallystickException;
 import io.tallystick.gatling.settings.Settings;
-import java.nio.charset.StandardCharsets;
+import io.tallystick.protocol.key.KeyFile;
+import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.protocol.member.KeyIds;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.PrivateKey;
-import java.security.SecureRandom;
-import java.security.Signature;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Signs requests as described in docs/security.md, "Signing a request" (RFC 9421, Ed25519).
- * Thread-safe.
- */
+/** Signs Gatling's requests with the signer that the Java client uses. Thread-safe. */
 public final class RequestSigner {
-  private static final int NONCE_BYTES = 16;
   private static final int KEY_ID_HEX_DIGITS = 32;
 
-  private final PrivateKey key;
-  private final String keyId;
-  private final SecureRandom random = new SecureRandom();
+  private final io.tallystick.protocol.signature.RequestSigner signer;
 
-  RequestSigner(PrivateKey key, String keyId) {
-    this.key = key;
-    this.keyId = keyId;
+  private RequestSigner(SigningKey key, Optional<String> keyId) {
+    signer =
+        new io.tallystick.protocol.signature.RequestSigner(
+            key, keyId.map(KeyIds::parse).orElse(key.id()), () -> Instant.now().getEpochSecond());
   }
 
   /** The signer with the key file {@code key}; empty if the parameter is not set. */
   public static Optional<RequestSigner> of(Settings settings) {
     Optional<Path> file = settings.file("key");
     Optional<String> id = settings.hex("keyId", KEY_ID_HEX_DIGITS);
-    return file.map(
-        path -> {
-          PrivateKey key = PemKey.read(path);
-          return new RequestSigner(key, id.orElseGet(() -> PemKey.id(key)));
-        });
+    return file.map(path -> new RequestSigner(read(path), id));
   }
 
-  /** The signer with a key file. */
   static RequestSigner of(Path file) {
-    PrivateKey key = PemKey.read(file);
-    return new RequestSigner(key, PemKey.id(key));
+    return new RequestSigner(read(file), Optional.empty());
+  }
+
+  private static SigningKey read(Path file) {
+    try {
+      return KeyFile.readShared(file);
+    } catch (IOException | TallystickException e) {
+      // No cause: it may quote the file's content.
+      throw new IllegalArgumentException(
+          "-Dkey=" + file + ": must be a readable Ed25519 private key in PKCS#8 PEM");
+    }
   }
 
   /** Adds the signature headers to a Gatling request. */
   public Request sign(Request request) {
     byte[] body = request.getBody() == null ? null : request.getBody().getBytes();
     String query = request.getUri().getQuery();
-    String path = request.getUri().getPath();
-    headers(request.getMethod().name(), path, query, body, nonce(), Instant.now())
+    String target = request.getUri().getPath() + (query == null ? "" : "?" + query);
+    headers(request.getMethod().name(), target, body)
         .forEach((name, value) -> request.getHeaders().set(name, value));
     return request;
-  }
-
-  /** The headers of a request with a body and without a query. */
-  public Map<String, String> headers(String method, String path, byte[] body) {
-    return headers(method, path, null, body, nonce(), Instant.now());
   }
 
   /**
    * The signature headers of a request.
    *
-   * @param query null for none
+   * @param target path and query, percent-encoded as sent
    * @param body null for none
    */
-  Map<String, String> headers(
-      String method, String path, String query, byte[] body, String nonce, Instant created) {
-    Map<String, String> covered = new LinkedHashMap<>();
-    Map<String, String> headers = new LinkedHashMap<>();
-    covered.put("@method", method);
-    covered.put("@path", path);
-    if (query != null) {
-      covered.put("@query", "?" + query);
-    }
-    if (body != null) {
-      String digest = "sha-256=:" + base64(sha256(body)) + ":";
-      covered.put("content-digest", digest);
-      headers.put("Content-Digest", digest);
-    }
-    String parameters =
-        "(\""
-            + String.join("\" \"", covered.keySet())
-            + "\");created="
-            + created.getEpochSecond()
-            + ";nonce=\""
-            + nonce
-            + "\";keyid=\""
-            + keyId
-            + "\";alg=\"ed25519\"";
-    StringBuilder base = new StringBuilder();
-    covered.forEach(
-        (name, value) -> base.append('"').append(name).append("\": ").append(value).append('\n'));
-    base.append("\"@signature-params\": ").append(parameters);
-    headers.put("Signature-Input", "sig1=" + parameters);
-    headers.put("Signature", "sig1=:" + base64(signature(base.toString())) + ":");
-    return headers;
-  }
-
-  private String nonce() {
-    byte[] nonce = new byte[NONCE_BYTES];
-    random.nextBytes(nonce);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(nonce);
-  }
-
-  private byte[] signature(String base) {
-    try {
-      Signature signature = Signature.getInstance("Ed25519");
-      signature.initSign(key);
-      signature.update(base.getBytes(StandardCharsets.ISO_8859_1));
-      return signature.sign();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java cannot sign with the key", e);
-    }
-  }
-
-  private static byte[] sha256(byte[] body) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(body);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no SHA-256", e);
-    }
-  }
-
-  private static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
+  public Map<String, String> headers(String method, String target, byte[] body) {
+    return body == null
+        ? signer.sign(method, target)
+        : signer.sign(method, target, body, body.length);
   }
 }

@@ -21,16 +21,23 @@ final class RequestSignerTest {
   private static final String KEY_ID = "7532bb0ecd5f7e3af54caa15c43253cf";
 
   @Test
-  void theBaseIsThatOfRfc9421() throws Exception {
+  void theBaseIsThatOfRfc9421(@TempDir Path folder) throws Exception {
     KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+    String pem = Base64.getMimeEncoder().encodeToString(keys.getPrivate().getEncoded());
+    // Readable by others, as a key in a checkout is.
+    Path file =
+        Files.writeString(
+            folder.resolve("key.pem"),
+            "-----BEGIN PRIVATE KEY-----\n" + pem + "\n-----END PRIVATE KEY-----\n");
+    Settings settings = new Settings(Map.of("key", file.toString(), "keyId", KEY_ID)::get);
     byte[] body = "{\"hello\": \"world\"}".getBytes(StandardCharsets.US_ASCII);
     Map<String, String> headers =
-        new RequestSigner(keys.getPrivate(), KEY_ID)
-            .headers(
-                "POST", "/v1/transfers", "a=b", body, "n1", Instant.ofEpochSecond(1_790_000_000));
-    String parameters =
-        "(\"@method\" \"@path\" \"@query\" \"content-digest\");created=1790000000;nonce=\"n1\";"
-            + "keyid=\"7532bb0ecd5f7e3af54caa15c43253cf\";alg=\"ed25519\"";
+        RequestSigner.of(settings).orElseThrow().headers("POST", "/v1/transfers?a=b", body);
+    String parameters = headers.get("Signature-Input").substring("sig1=".length());
+    assertThat(parameters)
+        .startsWith("(\"@method\" \"@path\" \"@query\" \"content-digest\");created=")
+        .containsPattern(";created=[0-9]{10};nonce=\"[A-Za-z0-9_-]{22}\";keyid=")
+        .endsWith(";keyid=\"" + KEY_ID + "\";alg=\"ed25519\"");
     // The digest shown in docs/security.md.
     String digest = "sha-256=:X48E9qOokqqrvdts8nOJRJN3OWDUoyWxBf7kbu9DBPE=:";
     assertThat(headers)

@@ -94,13 +94,22 @@ public final class KeyFile {
               null);
         }
       }
-      if (Files.size(file) > FILE_BYTES_MAX) {
-        throw malformed(file, null);
-      }
-      return parse(file, Files.readString(file, StandardCharsets.US_ASCII));
+      return readShared(file);
     } catch (NoSuchFileException e) {
       throw refused("key_file_missing", file, "the file does not exist", e);
     }
+  }
+
+  /**
+   * Reads a key that other users may read too, such as a load test's key in a checkout.
+   *
+   * @throws TallystickException {@code key_file_malformed} (INVALID)
+   */
+  public static SigningKey readShared(Path file) throws IOException {
+    if (Files.size(file) > FILE_BYTES_MAX) {
+      throw malformed(file, null);
+    }
+    return parse(file, Files.readString(file, StandardCharsets.US_ASCII));
   }
 
   private static SigningKey parse(Path file, String text) {

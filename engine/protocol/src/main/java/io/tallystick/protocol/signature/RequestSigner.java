@@ -1,5 +1,6 @@
 package io.tallystick.protocol.signature;
 
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import java.security.SecureRandom;
@@ -16,6 +17,7 @@ public final class RequestSigner {
   private static final String LABEL = "sig1";
 
   private final SigningKey key;
+  private final Id keyId;
   private final LongSupplier nowSeconds;
   private final SecureRandom random = new SecureRandom();
 
@@ -28,7 +30,16 @@ public final class RequestSigner {
    * @param nowSeconds clock, in seconds since 1970
    */
   public RequestSigner(SigningKey key, LongSupplier nowSeconds) {
+    this(key, key.id(), nowSeconds);
+  }
+
+  /**
+   * @param keyId the id under which the server looks up the key
+   * @param nowSeconds clock, in seconds since 1970
+   */
+  public RequestSigner(SigningKey key, Id keyId, LongSupplier nowSeconds) {
     this.key = key;
+    this.keyId = keyId;
     this.nowSeconds = nowSeconds;
   }
 
@@ -68,7 +79,7 @@ public final class RequestSigner {
     Map<String, Object> parameters = new LinkedHashMap<>();
     parameters.put("created", nowSeconds.getAsLong());
     parameters.put("nonce", nonce);
-    parameters.put("keyid", KeyIds.text(key.id()));
+    parameters.put("keyid", KeyIds.text(keyId));
     parameters.put("alg", key.type().wireName());
     String text = SignatureParameters.write(components, parameters);
     SignedMessage message =
