@@ -29,7 +29,7 @@ final class FileCommands {
   @Command(
       name = "submit",
       description = {
-        "Clear a file at once. Ends with 1 if a record was rejected.",
+        "Clear a file at once. The exit code is 1 if a record was rejected.",
         "Clearing the same file again has the same result, also after a failure."
       })
   static final class Submit extends LedgerCommand {

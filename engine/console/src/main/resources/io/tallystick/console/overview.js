@@ -16,7 +16,7 @@ const STORED = ['journal', 'holds', 'disk'];
 /** Name, heading, least top of the value axis, and lines: label, field or function, text. */
 const CHARTS = [
   ['transfers', 'Transfers a second', 5, [['settled', 'transfers_per_second', rate]]],
-  ['latency', 'Time of a submission', 2000, [['median', 'latency_p50_us', millis], ['99 of 100 within', 'latency_p99_us', millis]]],
+  ['latency', 'Submission latency', 2000, [['median', 'latency_p50_us', millis], ['p99', 'latency_p99_us', millis]]],
   ['journal', 'Batches behind the settled ones', 5, [
     ['not sealed', (one) => one.settled_height - one.sealed_height, count],
     ['not journalled', (one) => (one.journalled_height ? one.settled_height - one.journalled_height : null), count]]],
@@ -58,7 +58,7 @@ function newest(status, sample, isGateway) {
   const lag = status.settled_height - status.journalled_height;
   const passing = [
     figure('transfers a second', sample ? rate(sample.transfers_per_second) : 'measuring'),
-    figure('99 of 100 answered within', sample ? millis(sample.latency_p99_us) : 'measuring'),
+    figure('p99 latency', sample ? millis(sample.latency_p99_us) : 'measuring'),
   ];
   return isGateway ? passing : [
     ...passing,

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "capture",
     description = {
-      "Capture trades from CSV, a spreadsheet (.xlsx) or JSON. Ends with 1 if a trade is refused.",
+      "Capture trades from CSV, a spreadsheet (.xlsx) or JSON. Exit code 1 if a trade is refused.",
       "Capturing the same file again changes nothing and returns the same result."
     })
 final class CaptureCommand extends DeskCommand {

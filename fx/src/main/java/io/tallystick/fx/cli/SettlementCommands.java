@@ -25,7 +25,7 @@ final class SettlementCommands {
 
   @Command(
       name = "settle",
-      description = "Run one settlement of open value dates. Ends with 1 if trades remain waiting.")
+      description = "Run one settlement of open value dates. Exit code 1 if trades remain waiting.")
   static final class Settle extends DeskCommand {
     Settle(ProgramContext context) {
       super(context);

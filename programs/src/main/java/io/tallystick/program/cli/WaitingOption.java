@@ -10,7 +10,7 @@ public final class WaitingOption {
 
   @Option(
       names = "--fail-if-waiting",
-      description = "End with 4 if a second person has to approve (otherwise 0).")
+      description = "Exit with 4 if a second person has to approve (otherwise 0).")
   boolean isFailure;
 
   /**
