@@ -18,6 +18,9 @@ public record Account(
   static Account of(JsonNode json) {
     Set<AccountFlag> flags = EnumSet.noneOf(AccountFlag.class);
     Json.texts(json, "flags").forEach(name -> flags.add(AccountFlag.of(name)));
+    if (json.path("restricted").asBoolean()) {
+      flags.add(AccountFlag.RESTRICTED);
+    }
     return new Account(
         new NewAccount(
             Json.text(json, "id"),
@@ -29,6 +32,11 @@ public record Account(
         Balances.of(json),
         Json.number(json, "timestamp"),
         Json.number(json, "height"));
+  }
+
+  /** Whether it accepts credits only from its owner and operators. */
+  public boolean restricted() {
+    return opened.flags().contains(AccountFlag.RESTRICTED);
   }
 
   /** Its name, or its number. */

@@ -22,7 +22,12 @@ public enum AccountFlag {
   CLOSED(AccountFlags.CLOSED),
 
   /** Its policy limits debits and may require approvals. */
-  GUARDED(AccountFlags.GUARDED);
+  GUARDED(AccountFlags.GUARDED),
+  /**
+   * Accepts credits only from its owner and operators. {@link LedgerClient#restrictAccounts} adds
+   * it to existing accounts.
+   */
+  RESTRICTED(AccountFlags.RESTRICTED);
 
   private final int bit;
 

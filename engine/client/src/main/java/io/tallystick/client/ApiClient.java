@@ -246,7 +246,7 @@ public final class ApiClient {
     HttpRequest request =
         request("POST", "/v1/transfers", records, length)
             .header("Content-Type", type)
-            .header("Accept", BinaryResults.CONTENT_TYPE)
+            .header("Accept", BinaryResults.ACCEPT)
             .POST(HttpRequest.BodyPublishers.ofByteArray(records, 0, length))
             .build();
     HttpResponse<byte[]> response = exchange(request, true);

@@ -57,6 +57,9 @@ public final class LedgerClient implements AutoCloseable {
   /** Timestamp that means the current balance. */
   public static final long NOW = 0;
 
+  /** Error code while a node of the group cannot store restricted accounts; no row entered. */
+  public static final String UPGRADE_UNFINISHED = "upgrade_unfinished";
+
   private static final String TRANSFERS = "/v1/transfers";
   private static final String ACCOUNTS = "/v1/accounts";
   private static final String SEALED_TYPE = "application/vnd.tallystick.batch";
@@ -159,9 +162,22 @@ public final class LedgerClient implements AutoCloseable {
    *
    * @param accounts up to {@link #ROWS_MAX}
    * @return one result per account, in the same order
+   * @throws TallystickException as {@link #restrictAccounts} if one of them is restricted
    */
   public List<RowResult> createAccounts(List<NewAccount> accounts) {
     return submitter.accounts(accounts);
+  }
+
+  /**
+   * Restricts existing accounts for good: only their owner and operators can credit them.
+   *
+   * @param ids up to {@link #ROWS_MAX}
+   * @return for each, in order, {@code created}, {@code exists} (already restricted), {@code
+   *     account_not_found} or {@code account_not_owned}
+   * @throws TallystickException {@link #UPGRADE_UNFINISHED} (UNAVAILABLE), without retries
+   */
+  public List<RowResult> restrictAccounts(List<String> ids) {
+    return submitter.restrictions(ids);
   }
 
   // --- transfers ---

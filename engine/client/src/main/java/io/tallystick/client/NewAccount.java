@@ -1,5 +1,6 @@
 package io.tallystick.client;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -25,6 +26,13 @@ public record NewAccount(
   /** Returns a copy with these flags. */
   public NewAccount with(AccountFlag... properties) {
     return new NewAccount(id, ledger, code, Set.of(properties), userData);
+  }
+
+  /** Returns a copy with {@link AccountFlag#RESTRICTED} in addition to its flags. */
+  public NewAccount asRestricted() {
+    Set<AccountFlag> all = EnumSet.of(AccountFlag.RESTRICTED);
+    all.addAll(flags);
+    return new NewAccount(id, ledger, code, all, userData);
   }
 
   /** Returns a copy with these numbers. */

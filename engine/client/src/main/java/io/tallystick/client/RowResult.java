@@ -27,6 +27,9 @@ public record RowResult(String result, long timestampNs, long amount, String fir
   /** Refused earlier; this id can never settle. */
   public static final String ID_ALREADY_FAILED = "id_already_failed";
 
+  /** Refused because only the credit account's owner and operators may credit it. */
+  public static final String CREDIT_ACCOUNT_RESTRICTED = "credit_account_restricted";
+
   /** Waits for approvals. */
   public static final String WAITING = "waiting";
 

@@ -68,8 +68,22 @@ final class Submitter {
       return List.of();
     }
     checkRows(rows.size());
-    JsonNode answer = post(ACCOUNTS, TransferJson.accounts(rows));
+    byte[] body = TransferJson.accounts(rows);
+    boolean restricts = rows.stream().anyMatch(row -> row.flags().contains(AccountFlag.RESTRICTED));
+    JsonNode answer =
+        restricts ? RestrictingRequest.post(api, retries, ACCOUNTS, body) : post(ACCOUNTS, body);
     return Outcomes.afterSubmission(() -> results(answer, rows.size()));
+  }
+
+  List<RowResult> restrictions(List<String> ids) {
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    checkRows(ids.size());
+    JsonNode answer =
+        RestrictingRequest.post(
+            api, retries, ACCOUNTS + "/restrictions", TransferJson.restrictions(ids));
+    return Outcomes.afterSubmission(() -> results(answer, ids.size()));
   }
 
   /** Operations on transfers for {@link RepeatedChains}. */

@@ -34,6 +34,20 @@ final class TransferJson {
         });
   }
 
+  /** The body of a request that restricts accounts. */
+  static byte[] restrictions(List<String> ids) {
+    return Json.write(
+        json -> {
+          json.writeStartArray();
+          for (String id : ids) {
+            json.writeStartObject();
+            json.writeStringField("id", id);
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
+  }
+
   private static void transfer(JsonGenerator json, Transfer row) throws IOException {
     json.writeStartObject();
     json.writeStringField("id", row.id().text());
@@ -74,9 +88,15 @@ final class TransferJson {
     json.writeNumberField("code", row.code());
     json.writeArrayFieldStart("flags");
     for (AccountFlag flag : row.flags()) {
-      json.writeString(flag.wireName());
+      if (flag != AccountFlag.RESTRICTED) {
+        json.writeString(flag.wireName());
+      }
     }
     json.writeEndArray();
+    // Omitted unless set, since earlier releases refuse the field.
+    if (row.flags().contains(AccountFlag.RESTRICTED)) {
+      json.writeBooleanField("restricted", true);
+    }
     userData(json, row.userData());
     json.writeEndObject();
   }

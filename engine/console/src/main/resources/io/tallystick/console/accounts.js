@@ -8,6 +8,10 @@ export const title = 'Accounts';
 const LIVE_MS = 5000;
 const CHART_ROWS = 500;
 
+function properties(account) {
+  return [...account.flags, ...(account.restricted ? ['restricted'] : [])].join(', ');
+}
+
 export function show(page) {
   return page.id === null ? list(page) : one(page);
 }
@@ -62,7 +66,7 @@ function accountTable(rows) {
     { title: 'Ledger', text: (row) => row.ledger },
     { title: 'Held', number: true, text: (row) => (held(row) ? amount(held(row), row.scale) : '') },
     { title: 'Code', number: true, text: (row) => row.code },
-    { title: 'Properties', text: (row) => row.flags.join(', ') },
+    { title: 'Properties', text: properties },
   ], rows, 'No account matches.');
 }
 
@@ -101,7 +105,7 @@ function headline(account, scale) {
     h('p', { class: 'big' }, `${amount(now < 0n ? -now : now, scale)} ${account.ledger}`, ' ', h('small', { class: 'quiet' }, side)),
     facts(holds('Held, to be paid', 'debits_pending'), holds('Held, to be received', 'credits_pending'),
       ['Debits', amount(account.debits_posted, scale)], ['Credits', amount(account.credits_posted, scale)],
-      ['Owner', account.owner], ['Code', account.code], ['Properties', account.flags.join(', ')],
+      ['Owner', account.owner], ['Code', account.code], ['Properties', properties(account)],
       ['Created', time(account.time)]));
 }
 

@@ -21,7 +21,7 @@ public final class BatchDraft {
   private byte[] side = NOTHING;
   private int sideOffset;
   private int sideBytes;
-  private boolean annotated;
+  private int formatVersion = BatchFormat.FIRST;
   private Hash refusalDigest = Hash.OF_NOTHING;
   private long balanceCheckLow;
   private long balanceCheckHigh;
@@ -30,7 +30,7 @@ public final class BatchDraft {
   public BatchDraft clear() {
     order(0, 0, 0, 0);
     records(NOTHING, 0, 0);
-    side(NOTHING, 0, 0).annotated(false);
+    side(NOTHING, 0, 0).formatVersion(BatchFormat.FIRST);
     refusalDigest = Hash.OF_NOTHING;
     return balanceCheck(0, 0);
   }
@@ -68,9 +68,10 @@ public final class BatchDraft {
     return this;
   }
 
-  /** Sets whether the side section contains notes, names or submitting keys of transfers. */
-  public BatchDraft annotated(boolean transfersHaveValues) {
-    annotated = transfersHaveValues;
+  /** Sets the version of the format, see {@link BatchFormat#ofSealed}. */
+  public BatchDraft formatVersion(int version) {
+    formatVersion =
+        (int) Checks.inRange(version, BatchFormat.FIRST, BatchFormat.NEWEST, "format version");
     return this;
   }
 
@@ -131,8 +132,8 @@ public final class BatchDraft {
     return sideBytes;
   }
 
-  boolean annotated() {
-    return annotated;
+  int formatVersion() {
+    return formatVersion;
   }
 
   Hash refusalDigest() {

@@ -15,8 +15,7 @@ import java.util.UUID;
  * The header of a sealed batch: {@value #BYTES} bytes, little-endian (docs/batch-format.md,
  * "Header"). Its SHA-256 is the batch's hash, which the next header contains.
  *
- * @param formatVersion {@value #FORMAT_VERSION}, or {@value #ANNOTATED_VERSION} with notes, names
- *     or submitting keys of transfers
+ * @param formatVersion see {@link BatchFormat}; all versions have this layout
  * @param rulesVersion version of the ledger rules that produced the records, 1 … 65535, never
  *     decreasing
  * @param flags see {@link BatchFlags}
@@ -55,12 +54,6 @@ public record BatchHeader(
     Hash merkleRoot,
     long balanceCheckLow,
     long balanceCheckHigh) {
-
-  /** Version of this layout. */
-  public static final int FORMAT_VERSION = 1;
-
-  /** The same layout, for a side section with notes, names or submitting keys of transfers. */
-  public static final int ANNOTATED_VERSION = 2;
 
   static final int VERSION = 0;
   static final int RULES_VERSION = 2;
@@ -143,7 +136,7 @@ public record BatchHeader(
 
   /** Whether the side section may contain notes, names or submitting keys of transfers. */
   public boolean isAnnotated() {
-    return formatVersion >= ANNOTATED_VERSION;
+    return formatVersion >= BatchFormat.ANNOTATED;
   }
 
   /** Whether the batch is the last one of its journal unit. */

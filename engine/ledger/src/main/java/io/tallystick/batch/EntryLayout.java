@@ -2,13 +2,10 @@ package io.tallystick.batch;
 
 /** Offsets of the entry (docs/batch-format.md, "Entry"). */
 final class EntryLayout {
-  static final int FORMAT_VERSION = 1;
-
-  /** The version of an entry with notes, names or submitters beside transfers. */
-  static final int ANNOTATED_VERSION = 2;
-
-  /** Kind of a body of transfers. */
+  // Kinds of bodies that affect the version.
   static final int TRANSFERS = 1;
+  static final int ACCOUNTS = 2;
+  static final int RESTRICTIONS = 7;
 
   static final int VERSION = 0;
   static final int FLAGS = 2;

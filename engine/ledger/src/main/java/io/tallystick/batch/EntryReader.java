@@ -92,8 +92,8 @@ public final class EntryReader {
 
   private static Optional<BatchFault> checkHeader(byte[] entry, int offset, int length) {
     int version = getShort(entry, offset + EntryLayout.VERSION);
-    if (version < EntryLayout.FORMAT_VERSION || version > EntryLayout.ANNOTATED_VERSION) {
-      return fault(EntryLayout.VERSION, 2, "format_version", "1 or 2", version);
+    if (version < BatchFormat.FIRST || version > BatchFormat.NEWEST) {
+      return fault(EntryLayout.VERSION, 2, "format_version", "1 … " + BatchFormat.NEWEST, version);
     }
     int flags = getShort(entry, offset + EntryLayout.FLAGS);
     if ((flags & ~BatchFlags.KNOWN) != 0) {
@@ -177,9 +177,14 @@ public final class EntryReader {
     return getLong(bytes, start + EntryLayout.STAMP);
   }
 
+  /** The format version, which selects the ledger's rules; see {@link BatchFormat}. */
+  public int version() {
+    return getShort(bytes, start + EntryLayout.VERSION);
+  }
+
   /** Whether the side section may contain notes, names or submitting keys of transfers. */
   public boolean isAnnotated() {
-    return getShort(bytes, start + EntryLayout.VERSION) == EntryLayout.ANNOTATED_VERSION;
+    return version() >= BatchFormat.ANNOTATED;
   }
 
   /** The batch's flags, see {@link BatchFlags}. */

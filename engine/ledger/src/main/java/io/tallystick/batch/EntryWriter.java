@@ -32,6 +32,7 @@ public final class EntryWriter {
   private int lastBodyFirstEvent;
   private int lastBodyKind;
   private boolean annotated;
+  private int rowsVersion;
 
   /**
    * @param initialBytes initial length of the array, which grows as needed
@@ -51,6 +52,7 @@ public final class EntryWriter {
     bodyCount = 0;
     lastBodyFirstEvent = 0;
     annotated = false;
+    rowsVersion = BatchFormat.FIRST;
   }
 
   /**
@@ -88,6 +90,7 @@ public final class EntryWriter {
     length += recordBytes;
     lastBodyFirstEvent = eventCount;
     lastBodyKind = kind;
+    rowsVersion = Math.max(rowsVersion, BatchFormat.ofRows(kind, rows, records, offset));
     eventCount += rows;
     bodyCount++;
   }
@@ -162,9 +165,9 @@ public final class EntryWriter {
     return total;
   }
 
-  /** Entries without annotations use the older version, so that older releases can read them. */
+  /** The lowest version that the content allows, so that older releases can read them. */
   private int version() {
-    return annotated ? EntryLayout.ANNOTATED_VERSION : EntryLayout.FORMAT_VERSION;
+    return Math.max(rowsVersion, annotated ? BatchFormat.ANNOTATED : BatchFormat.FIRST);
   }
 
   private void ensure(int bytes) {

@@ -19,6 +19,7 @@ final class RecordChecks {
   private final int offset;
   private final long stampNs;
   private final int events;
+  private final int lastType;
   private final long firstRecord;
   private long lastTimestamp;
   private boolean releasing = true;
@@ -28,6 +29,8 @@ final class RecordChecks {
     this.offset = offset;
     this.stampNs = getLong(bytes, offset + BatchHeader.STAMP);
     this.events = getInt(bytes, offset + BatchHeader.EVENT_COUNT);
+    boolean restricts = getShort(bytes, offset + BatchHeader.VERSION) >= BatchFormat.RESTRICTED;
+    this.lastType = restricts ? RecordType.ACCOUNT_RESTRICTED : RecordType.PARTICIPANT_CHANGED;
     this.firstRecord = getLong(bytes, offset + BatchHeader.FIRST_RECORD);
     this.lastTimestamp = BatchStamps.ofEvent(stampNs, events, 0) - 1;
   }
@@ -48,8 +51,8 @@ final class RecordChecks {
   private Optional<BatchFault> checkRecord(int position) {
     int at = SealedBatch.PREAMBLE_BYTES + position * BatchLimits.RECORD_BYTES;
     int type = getShort(bytes, offset + at + StoredRecord.TYPE);
-    if (type < RecordType.LEDGER_DECLARED || type > RecordType.LAST) {
-      return fault(at + StoredRecord.TYPE, 2, "record_type", "1 … " + RecordType.LAST, type);
+    if (type < RecordType.LEDGER_DECLARED || type > lastType) {
+      return fault(at + StoredRecord.TYPE, 2, "record_type", "1 … " + lastType, type);
     }
     int submitter = getShort(bytes, offset + at + StoredRecord.SUBMITTER);
     if (submitter != 0 && type == RecordType.PENDING_EXPIRED) {

@@ -30,8 +30,8 @@ public final class SealedBatchChecker {
           length);
     }
     int version = getShort(bytes, offset);
-    if (version < BatchHeader.FORMAT_VERSION || version > BatchHeader.ANNOTATED_VERSION) {
-      return fault(BatchHeader.VERSION, 2, "format_version", "1 or 2", version);
+    if (version < BatchFormat.FIRST || version > BatchFormat.NEWEST) {
+      return fault(BatchHeader.VERSION, 2, "format_version", "1 … " + BatchFormat.NEWEST, version);
     }
     Optional<BatchFault> hash =
         digest("header_hash", bytes, offset, 0, BatchHeader.BYTES, BatchHeader.BYTES, 0);

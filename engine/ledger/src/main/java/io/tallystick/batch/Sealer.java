@@ -46,7 +46,7 @@ public final class Sealer {
     log.root(digest, 0);
     BatchHeader header =
         new BatchHeader(
-            draft.annotated() ? BatchHeader.ANNOTATED_VERSION : BatchHeader.FORMAT_VERSION,
+            draft.formatVersion(),
             draft.rulesVersion(),
             draft.flags(),
             head.groupId(),

@@ -3,6 +3,7 @@ package io.tallystick.ledger;
 import static io.tallystick.protocol.AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS;
 import static io.tallystick.protocol.AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.ledger.state.AccountTable;
 import io.tallystick.ledger.state.IdMap;
 import io.tallystick.ledger.state.LedgerState;
@@ -13,16 +14,23 @@ import io.tallystick.protocol.AccountResult;
 
 /**
  * Decides account creations, in TigerBeetle's order of precedence (its 2026 releases). Unlike
- * TigerBeetle, it returns {@code exists} for a retry even if a transfer has closed the account
- * since.
+ * TigerBeetle, it returns {@code exists} for a retry even if the account has been closed or
+ * restricted since.
  */
 final class AccountRules {
   private final LedgerState state;
   private final LedgerLimits limits;
+  private int reservedFlags;
 
   AccountRules(LedgerState state, LedgerLimits limits) {
     this.state = state;
     this.limits = limits;
+  }
+
+  /** Begins a batch under the rules of a {@link BatchFormat} version. */
+  void beginBatch(int format) {
+    reservedFlags =
+        AccountFlags.RESERVED | (format < BatchFormat.RESTRICTED ? AccountFlags.RESTRICTED : 0);
   }
 
   /**
@@ -43,7 +51,7 @@ final class AccountRules {
     if (AccountRequest.reserved(b, at) != 0) {
       return AccountResult.RESERVED_FIELD;
     }
-    if ((AccountRequest.flags(b, at) & AccountFlags.RESERVED) != 0) {
+    if ((AccountRequest.flags(b, at) & reservedFlags) != 0) {
       return AccountResult.RESERVED_FLAG;
     }
     long high = AccountRequest.idHigh(b, at);

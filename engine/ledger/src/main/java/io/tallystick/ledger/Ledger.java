@@ -1,6 +1,7 @@
 package io.tallystick.ledger;
 
 import io.tallystick.base.Checks;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.ledger.guard.ClaimRules;
 import io.tallystick.ledger.member.Authority;
 import io.tallystick.ledger.member.KeyRules;
@@ -19,7 +20,7 @@ import io.tallystick.protocol.member.Roles;
  * <p>An exception means a defect or damage, never invalid input, and makes the ledger unusable.
  */
 public final class Ledger {
-  /** Version of the rules below. */
+  /** Version of the rules in headers. Later additions are selected by {@link BatchFormat}. */
   public static final int RULES_VERSION = 1;
 
   private final LedgerLimits limits;
@@ -28,6 +29,7 @@ public final class Ledger {
   private final PastTransfers past;
   private final TransferEffects effects;
   private final TransferRules transferRules;
+  private final AccountRules accountRules;
   private final BodyRunner runner;
   private final TransferRows transferRows;
   private final AccountRows accountRows;
@@ -35,6 +37,7 @@ public final class Ledger {
   private final ParticipantRows participantRows;
   private final KeyRows keyRows;
   private final ClaimRows claimRows;
+  private final RestrictionRows restrictionRows;
   private final Authority authority;
   private final LedgerReplay replay;
 
@@ -54,7 +57,7 @@ public final class Ledger {
     this.effects = new TransferEffects(state, past);
     this.runner = new BodyRunner(state.changes(), past);
     this.transferRules = new TransferRules(state, past);
-    AccountRules accountRules = new AccountRules(state, limits);
+    this.accountRules = new AccountRules(state, limits);
     LedgerRules ledgerRules = new LedgerRules(state, limits);
     this.authority = new Authority(state);
     ParticipantRules participantRules = new ParticipantRules(state, authority);
@@ -66,6 +69,7 @@ public final class Ledger {
     this.keyRows = new KeyRows(state, keyRules, authority);
     ClaimRules claimRules = new ClaimRules(state, authority);
     this.claimRows = new ClaimRows(state, claimRules);
+    this.restrictionRows = new RestrictionRows(state, authority);
     this.replay =
         new LedgerReplay(
             state,
@@ -76,6 +80,7 @@ public final class Ledger {
             ledgerRules,
             new MemberReplay(state, participantRules, keyRules, authority),
             claimRules,
+            restrictionRows,
             authority);
   }
 
@@ -87,14 +92,15 @@ public final class Ledger {
     return new Ledger(state, limits, lookup);
   }
 
-  /** Begins a batch with the default limit on open pending transfers. */
+  /** Begins a batch of the newest format with the default limit on open pending transfers. */
   public void beginBatch(long timestampT, int events, long firstNumber, ApplyOutput output) {
-    beginBatch(timestampT, events, 0, false, firstNumber, output);
+    beginBatch(BatchFormat.NEWEST, timestampT, events, 0, false, firstNumber, output);
   }
 
   /**
    * Begins a batch and releases expired pending transfers, at most {@link LedgerLimits#EVENTS_MAX}.
    *
+   * @param format the entry's version, which selects the rules; see {@link BatchFormat}
    * @param timestampT the batch's timestamp, ns since 1970; at least that of the last batch +
    *     events + 8,190
    * @param events total number of events in its bodies
@@ -106,6 +112,7 @@ public final class Ledger {
    * @param output is cleared, and filled until {@link #endBatch}
    */
   public void beginBatch(
+      int format,
       long timestampT,
       int events,
       int pendingsMax,
@@ -121,7 +128,7 @@ public final class Ledger {
     out = output;
     batchTimestamp = timestampT;
     batchEvents = events;
-    begin(timestampT, output);
+    begin(format, timestampT, output);
     transferRules.beginBatch(pendingsMax == 0 ? limits.pendingsMax() : pendingsMax, sharesPendings);
     runner.begin(output, timestampT - events + 1, events);
     ExpiryHeap expiries = state.pendings().expiries();
@@ -135,11 +142,12 @@ public final class Ledger {
     output.endOfExpiries();
   }
 
-  private void begin(long timestampT, ApplyOutput output) {
+  private void begin(int format, long timestampT, ApplyOutput output) {
     output.begin(state.nextNumber(), state.balanceEntries());
     past.begin(timestampT, output);
     effects.begin(output);
     authority.beginBatch();
+    accountRules.beginBatch(format);
   }
 
   /** Applies a body of transfers submitted without a key. */
@@ -190,6 +198,13 @@ public final class Ledger {
     boolean may = begins(count, submittingKey, Roles.SUBMIT | Roles.ADMIN);
     accountRows.body(out, buffer, offset, names, authority, full);
     run(may, accountRows, count);
+  }
+
+  /** Applies a body of restrictions of existing accounts: {@code count} requests of 128 bytes. */
+  public void applyRestrictions(byte[] buffer, int offset, int count, int submittingKey) {
+    boolean may = begins(count, submittingKey, Roles.SUBMIT | Roles.ADMIN);
+    restrictionRows.begin(out, buffer, offset);
+    run(may, restrictionRows, count);
   }
 
   /** Applies a body of ledger declarations submitted without a key. */
@@ -274,7 +289,7 @@ public final class Ledger {
       Names names,
       ApplyOutput output) {
     Checks.that(out == null, "batches do not nest");
-    begin(timestampT, output);
+    begin(BatchFormat.NEWEST, timestampT, output);
     transferRules.beginBatch(LedgerLimits.PENDINGS_MAX_MAX, false);
     replay.batch(timestampT, firstNumber, records, offset, count, names, output);
   }

@@ -4,6 +4,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.PagedLongs;
 import java.nio.ByteBuffer;
@@ -19,9 +20,10 @@ import java.util.Arrays;
  * time. A batch of 8,190 transfers between random accounts changes at most 16,380 account pages, 64
  * MiB.
  *
- * <p>{@link #meta()}, little-endian: 0 version u32 = 1 | 4 sections u32 | 8 length of each section
- * in 64-bit words, u64. Sections are only ever added: those missing in an older checkpoint are
- * restored as empty.
+ * <p>{@link #meta()}, little-endian: 0 version u32 | 4 sections u32 | 8 length of each section in
+ * 64-bit words, u64. Sections are only ever added: those missing in an older checkpoint are
+ * restored as empty. The version is {@link LedgerState#format()}, so a release that would ignore
+ * part of the state refuses the checkpoint.
  */
 public final class LedgerCheckpoint {
   /** Sections of pages. */
@@ -30,7 +32,6 @@ public final class LedgerCheckpoint {
   /** 64-bit words of a page. */
   public static final int PAGE_LONGS = PagedLongs.PAGE_LONGS;
 
-  private static final int VERSION = 1;
   private static final int LENGTHS = 8;
 
   /** Number of sections in checkpoints of the first release. */
@@ -38,12 +39,14 @@ public final class LedgerCheckpoint {
 
   private final LedgerState state;
   private final long[] lengths;
+  private final int version;
   private final long pagesTotal;
   private boolean over;
 
   LedgerCheckpoint(LedgerState state, PageSink sink) {
     this.state = state;
     this.lengths = state.lengths();
+    this.version = state.format();
     long pages = 0;
     for (int i = 0; i < SECTIONS; i++) {
       pages += pages(i);
@@ -75,7 +78,7 @@ public final class LedgerCheckpoint {
   public byte[] meta() {
     ByteBuffer meta =
         ByteBuffer.allocate(LENGTHS + SECTIONS * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    meta.putInt(VERSION).putInt(SECTIONS).asLongBuffer().put(lengths);
+    meta.putInt(version).putInt(SECTIONS).asLongBuffer().put(lengths);
     requirePages(meta.array());
     return meta.array();
   }
@@ -126,9 +129,12 @@ public final class LedgerCheckpoint {
     if (sections < SECTIONS_MIN
         || sections > SECTIONS
         || meta.length != LENGTHS + sections * Long.BYTES
-        || LittleEndian.getInt(meta, 0) != VERSION) {
+        || LittleEndian.getInt(meta, 0) < BatchFormat.FIRST
+        || LittleEndian.getInt(meta, 0) > BatchFormat.NEWEST) {
       throw TallystickException.of(
-          ErrorKind.DAMAGED, "checkpoint_unknown", "not a ledger checkpoint of version " + VERSION);
+          ErrorKind.DAMAGED,
+          "checkpoint_unknown",
+          "not a ledger checkpoint of version 1 … " + BatchFormat.NEWEST);
     }
     long[] lengths = new long[SECTIONS];
     for (int i = 0; i < sections; i++) {

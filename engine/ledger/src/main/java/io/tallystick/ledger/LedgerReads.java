@@ -272,6 +272,11 @@ public final class LedgerReads {
     return state.rulesVersion();
   }
 
+  /** The batch format that a release must support to continue from this state. */
+  public int format() {
+    return state.format();
+  }
+
   /**
    * Low half of the header's balance check; see {@link io.tallystick.ledger.state.BalanceCheck}.
    */

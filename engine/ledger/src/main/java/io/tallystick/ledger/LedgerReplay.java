@@ -15,6 +15,7 @@ import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.LedgerResult;
 import io.tallystick.protocol.Names;
+import io.tallystick.protocol.RestrictionResult;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.member.Roles;
@@ -33,6 +34,7 @@ final class LedgerReplay {
   private final LedgerRules ledgerRules;
   private final MemberReplay members;
   private final ClaimRules claimRules;
+  private final RestrictionRows restrictions;
   private final Authority authority;
   private final TransferEvent t = new TransferEvent();
 
@@ -45,6 +47,7 @@ final class LedgerReplay {
       LedgerRules ledgerRules,
       MemberReplay members,
       ClaimRules claimRules,
+      RestrictionRows restrictions,
       Authority authority) {
     this.state = state;
     this.past = past;
@@ -54,6 +57,7 @@ final class LedgerReplay {
     this.ledgerRules = ledgerRules;
     this.members = members;
     this.claimRules = claimRules;
+    this.restrictions = restrictions;
     this.authority = authority;
   }
 
@@ -140,6 +144,13 @@ final class LedgerReplay {
         AccountResult result = accountRules.judgeStamped(records, at);
         require(result == AccountResult.CREATED, number, result.wireName());
         AccountRows.create(state, out, records, at, timestamp, names, position, authority);
+      }
+      case RecordType.ACCOUNT_RESTRICTED -> {
+        require(
+            authority.may(Roles.SUBMIT | Roles.ADMIN), number, "its submitter lacks permission");
+        RestrictionResult result = restrictions.judgeStamped(records, at);
+        require(result == RestrictionResult.CREATED, number, result.wireName());
+        restrictions.create(out, records, at, position, timestamp);
       }
       case RecordType.LEDGER_DECLARED -> {
         require(authority.may(Roles.OPERATOR), number, "its submitter lacks permission");

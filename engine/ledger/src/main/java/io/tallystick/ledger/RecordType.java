@@ -32,7 +32,8 @@ public final class RecordType {
   /** A participant was created or changed. */
   public static final int PARTICIPANT_CHANGED = 9;
 
-  public static final int LAST = PARTICIPANT_CHANGED;
+  /** An existing account was restricted. From format 3 on. */
+  public static final int ACCOUNT_RESTRICTED = 10;
 
   private RecordType() {}
 
@@ -48,6 +49,7 @@ public final class RecordType {
       case KEY_CHANGED -> "key_changed";
       case SETTING_CHANGED -> "setting_changed";
       case PARTICIPANT_CHANGED -> "participant_changed";
+      case ACCOUNT_RESTRICTED -> "account_restricted";
       default -> "unknown_" + type;
     };
   }

@@ -95,8 +95,9 @@ final class ResolutionRules {
       if ((t.debitFlags & AccountFlags.CLOSED) != 0) {
         return TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED;
       }
-      if ((t.creditFlags & AccountFlags.CLOSED) != 0) {
-        return TransferResult.CREDIT_ACCOUNT_ALREADY_CLOSED;
+      TransferResult refused = TransferRules.creditable(t, accounts, credit);
+      if (refused != null) {
+        return refused;
       }
     }
     t.pendingSlot = slot;

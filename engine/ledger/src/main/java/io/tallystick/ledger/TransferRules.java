@@ -178,9 +178,19 @@ final class TransferRules {
     if ((t.debitFlags & AccountFlags.CLOSED) != 0) {
       return TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED;
     }
-    return (t.creditFlags & AccountFlags.CLOSED) != 0
-        ? TransferResult.CREDIT_ACCOUNT_ALREADY_CLOSED
-        : null;
+    return creditable(t, accounts, credit);
+  }
+
+  /** Checks that the credit account accepts a transfer, hold or post; null if so. */
+  static TransferResult creditable(TransferEvent t, AccountTable accounts, int credit) {
+    // One test covers both flags, since nearly all accounts have neither.
+    if ((t.creditFlags & (AccountFlags.CLOSED | AccountFlags.RESTRICTED)) == 0) {
+      return null;
+    }
+    if ((t.creditFlags & AccountFlags.CLOSED) != 0) {
+      return TransferResult.CREDIT_ACCOUNT_ALREADY_CLOSED;
+    }
+    return t.mayDecideFor(accounts.owner(credit)) ? null : TransferResult.CREDIT_ACCOUNT_RESTRICTED;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.tallystick.settlement;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.batch.SideKind;
 import io.tallystick.batch.SideWriter;
@@ -101,15 +102,29 @@ public record Body(
       return this;
     }
     if (kind != BodyKind.TRANSFERS || hasNotes()) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "upgrade_unfinished",
-          (kind == BodyKind.TRANSFERS ? "notes" : "names with these characters")
-              + " can be stored once all nodes of the group run this release; GET /v1/status lists"
-              + " those that do not",
-          UPGRADE_RETRY_MS);
+      throw upgradeUnfinished(kind == BodyKind.TRANSFERS ? "notes" : "names with these characters");
     }
     return new Body(kind, rows, records, List.of(), balances, values, submitter);
+  }
+
+  /** The format that its rows require, see {@link BatchFormat#ofRows}. */
+  public int rowsFormat() {
+    return BatchFormat.ofRows(kind.wireNumber(), rows, records, 0);
+  }
+
+  /** The refusal of this body while a member of the group cannot read {@link #rowsFormat}. */
+  public TallystickException rowsUnreadable() {
+    return upgradeUnfinished("restricted accounts");
+  }
+
+  private static TallystickException upgradeUnfinished(String what) {
+    return TallystickException.retry(
+        ErrorKind.UNAVAILABLE,
+        "upgrade_unfinished",
+        what
+            + " can be stored once all nodes of the group run this release; GET /v1/status lists"
+            + " those that do not",
+        UPGRADE_RETRY_MS);
   }
 
   /** A copy with grants, which never come from a client. */

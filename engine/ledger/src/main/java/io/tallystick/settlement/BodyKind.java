@@ -9,7 +9,9 @@ public enum BodyKind {
   KEYS(5),
 
   /** Claims of account actors, never of clients. */
-  CLAIMS(6);
+  CLAIMS(6),
+  /** Existing accounts to restrict. */
+  RESTRICTIONS(7);
 
   private final int wireNumber;
 

@@ -47,7 +47,7 @@ final class GoldenMembers {
   private GoldenMembers(GoldenAnnotations second) {
     firstHeight();
     second.height(writer, refusals);
-    finish(GoldenAnnotations.STAMP_NS, second.records, 6, second.side, second.balances, true);
+    finish(GoldenAnnotations.STAMP_NS, second.records, 6, second.side, second.balances, 2);
   }
 
   /** The same height 1, and a height 2 with the additions of format version 2 for transfers. */
@@ -199,16 +199,11 @@ final class GoldenMembers {
   }
 
   private void finish(long stampNs, byte[] records, int count, SideWriter side, long[][] balances) {
-    finish(stampNs, records, count, side, balances, false);
+    finish(stampNs, records, count, side, balances, 1);
   }
 
   private void finish(
-      long stampNs,
-      byte[] records,
-      int count,
-      SideWriter side,
-      long[][] balances,
-      boolean annotated) {
+      long stampNs, byte[] records, int count, SideWriter side, long[][] balances, int version) {
     writer.finish(stampNs, 0);
     entries.add(writer.copy());
     BigInteger check = GoldenBatch.naiveBalanceCheck(balances);
@@ -217,7 +212,7 @@ final class GoldenMembers {
             .order(1, stampNs, 0, writer.eventCount())
             .records(records, 0, count)
             .side(side.bytes(), 0, side.length())
-            .annotated(annotated)
+            .formatVersion(version)
             .refusals(refusals.finish())
             .balanceCheck(check.longValue(), check.shiftRight(64).longValue());
     sealer.seal(draft);

@@ -28,7 +28,7 @@ class SealedBatchPropertyTest {
     Random random = new Random(seed);
     BatchHeader header =
         new BatchHeader(
-            BatchHeader.FORMAT_VERSION,
+            BatchFormat.FIRST,
             random.nextInt(1 << 16),
             random.nextInt(2),
             new UUID(random.nextLong(), random.nextLong()),

@@ -2,6 +2,7 @@ package io.tallystick.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.ledger.member.Authority;
 import io.tallystick.ledger.model.NaiveAccount;
@@ -30,6 +31,7 @@ final class Harness {
     ACCOUNTS,
     TRANSFERS,
     CLAIMS,
+    RESTRICTIONS,
     PARTICIPANTS,
     KEYS
   }
@@ -42,8 +44,8 @@ final class Harness {
 
   /**
    * @param names of accounts, and notes of transfers, by row
-   * @param owner owner of the accounts: number of a participant and of its key, 0 for the operator.
-   *     Everything else is submitted without a key, which allows everything.
+   * @param owner submitter of accounts, restrictions and transfers: number of a participant and of
+   *     its key. 0 and everything else is submitted without a key, which allows everything.
    */
   record Body(
       Kind kind, byte[] bytes, Map<Integer, String> names, Map<Integer, Long> grants, int owner) {
@@ -65,6 +67,9 @@ final class Harness {
   final ApplyOutput out = new ApplyOutput();
   Ledger ledger;
   long clock = START;
+
+  /** Format version of the next batches. */
+  int format = BatchFormat.NEWEST;
 
   /** Limit of open pending transfers in the next batches; 0 for none. */
   int pendingsMax;
@@ -92,8 +97,8 @@ final class Harness {
         Math.max(clock, ledger.reads().lastTimestamp() + events + LedgerLimits.EVENTS_MAX);
     clock = timestamp;
     ledger.beginBatch(
-        timestamp, events, pendingsMax, sharesPendings, ledger.reads().nextNumber(), out);
-    naive.beginBatch(timestamp, events, pendingsMax, sharesPendings);
+        format, timestamp, events, pendingsMax, sharesPendings, ledger.reads().nextNumber(), out);
+    naive.beginBatch(format, timestamp, events, pendingsMax, sharesPendings);
     List<NaiveLedger.Answer> expected = new ArrayList<>();
     for (Body body : bodies) {
       expected.addAll(apply(body));
@@ -137,10 +142,15 @@ final class Harness {
         long[] grants = grants(body);
         Names beside = body.names().isEmpty() ? Names.EMPTY : MemoryLog.notesOf(body.names());
         ledger.applyTransfers(
-            body.bytes(), 0, body.rows(), true, row -> grants[row], beside, Authority.NO_KEY);
-        List<NaiveLedger.Answer> answers = naive.transfers(body.bytes(), 0, body.rows(), grants);
+            body.bytes(), 0, body.rows(), true, row -> grants[row], beside, body.owner());
+        List<NaiveLedger.Answer> answers =
+            naive.transfers(body.bytes(), 0, body.rows(), grants, body.owner());
         notes.take(body.bytes(), body.names(), answers);
         yield answers;
+      }
+      case RESTRICTIONS -> {
+        ledger.applyRestrictions(body.bytes(), 0, body.rows(), body.owner());
+        yield naive.restrictions(body.bytes(), 0, body.rows(), body.owner());
       }
       case CLAIMS -> {
         ledger.applyClaims(body.bytes(), 0, body.rows(), Authority.NO_KEY);

@@ -2,6 +2,7 @@ package io.tallystick.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.protocol.TransferResult;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +34,7 @@ class ModelPropertyTest {
       Harness harness = run(seed, 60, 25);
       seen.addAll(resultsOf(harness, seed));
     }
-    assertThat(seen).hasSizeGreaterThan(50);
+    assertThat(seen).hasSizeGreaterThan(50).contains(TransferResult.CREDIT_ACCOUNT_RESTRICTED);
   }
 
   private static Set<TransferResult> resultsOf(Harness done, long seed) {
@@ -62,6 +63,7 @@ class ModelPropertyTest {
   private static void scarcity(Harness harness, int batch) {
     harness.sharesPendings = batch % 3 > 0;
     harness.accountsFull = batch % 5 == 0;
+    harness.format = batch < 8 ? BatchFormat.ANNOTATED : BatchFormat.NEWEST;
   }
 
   private static Harness run(long seed, int ids, int batches) {

@@ -53,6 +53,7 @@ final class RandomBatches {
             case 3, 4 -> AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS | AccountFlags.HISTORY;
             case 5 -> AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS;
             case 6 -> AccountFlags.HISTORY;
+            case 2 -> AccountFlags.RESTRICTED;
             case 7, 0 -> AccountFlags.GUARDED;
             default -> 0;
           };
@@ -75,6 +76,7 @@ final class RandomBatches {
           switch (random.nextInt(12)) {
             case 0 -> accounts();
             case 1 -> claims();
+            case 2 -> rare(3) ? restrictions() : transfers();
             default -> transfers();
           });
     }
@@ -102,10 +104,24 @@ final class RandomBatches {
       AccountRequest.code(b, i * 128, random.nextInt(8) == 0 ? 0 : 1);
       int flags = random.nextInt(3) == 0 ? AccountFlags.LINKED : 0;
       flags |= random.nextInt(4) == 0 ? AccountFlags.HISTORY : 0;
+      flags |= rare(4) ? AccountFlags.RESTRICTED : 0;
       AccountRequest.flags(b, i * 128, flags);
     }
     return accounts(
         b, random.nextBoolean() ? Map.of(0, "a:" + rows) : Map.of(), random.nextInt(OWNERS));
+  }
+
+  private Harness.Body restrictions() {
+    int rows = random.nextInt(3) + 1;
+    byte[] b = new byte[rows * 128];
+    for (int i = 0; i < rows; i++) {
+      AccountRequest.id(b, i * 128, 0, random.nextInt(ACCOUNTS + 3));
+      if (rare(10)) {
+        b[i * 128 + 16 + random.nextInt(112)] = 1;
+      }
+    }
+    return new Harness.Body(
+        Harness.Kind.RESTRICTIONS, b, Map.of(), Map.of(), random.nextInt(OWNERS));
   }
 
   private Harness.Body claims() {
@@ -152,7 +168,8 @@ final class RandomBatches {
     for (int i = 0; rare(4) && i < rows; i++) {
       notes.put(i, "note " + random.nextInt(1_000));
     }
-    return new Harness.Body(Harness.Kind.TRANSFERS, b, notes, grants, 0);
+    return new Harness.Body(
+        Harness.Kind.TRANSFERS, b, notes, grants, rare(3) ? random.nextInt(OWNERS) : 0);
   }
 
   /** Repeats an earlier row, sometimes with a different value in one field. */

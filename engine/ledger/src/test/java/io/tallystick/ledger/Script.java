@@ -13,6 +13,7 @@ import io.tallystick.protocol.Amounts;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.LedgerResult;
+import io.tallystick.protocol.RestrictionResult;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -32,6 +33,7 @@ import java.util.Map;
  * post     t2 of=t1 amount=4                         =&gt; created
  * void     t3 of=t1                                  =&gt; pending_transfer_already_posted
  * claim    vault c1 version=1 digest=2               =&gt; created
+ * restrict alice                                     =&gt; created
  * body                            starts a new body
  * batch                           starts a new batch
  * tick     5                      advances the clock by 5 s (and ends the batch)
@@ -39,6 +41,8 @@ import java.util.Map;
  * limit    3 shared               the same, and participants share the places
  * accounts full                   refuses the next new accounts as too many; or: accounts free
  * owner    2                      owner of the next accounts; 0: the operator
+ * by       2                      submitter of the next transfers and restrictions; 0: an operator
+ * format   2                      format version of the next batches
  * balances alice 0 4 0 0          debits pending, posted, credits pending, posted
  * closed   alice                  or: open alice
  * pendings 0                      open pending transfers
@@ -60,6 +64,7 @@ final class Script {
   private final List<Expected> expected = new ArrayList<>();
   private Harness.Kind kind = Harness.Kind.LEDGERS;
   private int owner;
+  private int submitter;
 
   Script(Harness harness) {
     this.harness = harness;
@@ -107,6 +112,8 @@ final class Script {
         harness.sharesPendings = words.length > 2 && words[2].equals("shared");
       }
       case "accounts" -> harness.accountsFull = words[1].equals("full");
+      case "by" -> submitter = Integer.parseInt(words[1]);
+      case "format" -> harness.format = Integer.parseInt(words[1]);
       case "owner" -> owner = Integer.parseInt(words[1]);
       case "balances" -> {
         List<BigInteger> balances = new ArrayList<>();
@@ -137,6 +144,7 @@ final class Script {
         switch (words[0]) {
           case "ledger" -> Harness.Kind.LEDGERS;
           case "account" -> Harness.Kind.ACCOUNTS;
+          case "restrict" -> Harness.Kind.RESTRICTIONS;
           case "claim" -> Harness.Kind.CLAIMS;
           default -> Harness.Kind.TRANSFERS;
         };
@@ -150,6 +158,7 @@ final class Script {
       case "account" -> account(row, words);
       case "transfer" -> transfer(row, words, 5, 0, 1, 1);
       case "post" -> transfer(row, words, 2, TransferFlags.POST_PENDING_TRANSFER, 0, 0);
+      case "restrict" -> restriction(row, words);
       case "claim" -> claim(row, words);
       case "void" -> transfer(row, words, 2, TransferFlags.VOID_PENDING_TRANSFER, 0, 0);
       default -> throw new IllegalArgumentException(line);
@@ -203,6 +212,12 @@ final class Script {
         default -> throw new IllegalArgumentException(words[i]);
       }
     }
+  }
+
+  private static void restriction(byte[] row, String[] words) {
+    account(row, words);
+    AccountRequest.ledger(row, 0, 0);
+    AccountRequest.code(row, 0, 0);
   }
 
   private static void claim(byte[] row, String[] words) {
@@ -314,7 +329,7 @@ final class Script {
     for (int i = 0; i < rows.size(); i++) {
       System.arraycopy(rows.get(i), 0, bytes, i * 128, 128);
     }
-    int whose = kind == Harness.Kind.ACCOUNTS ? owner : 0;
+    int whose = kind == Harness.Kind.ACCOUNTS ? owner : submitter;
     bodies.add(new Harness.Body(kind, bytes, Map.copyOf(names), Map.copyOf(grants), whose));
     rows.clear();
     names.clear();
@@ -343,6 +358,7 @@ final class Script {
     return switch (kind) {
       case LEDGERS -> LedgerResult.of(answer.result()).wireName();
       case ACCOUNTS -> AccountResult.of(answer.result()).wireName();
+      case RESTRICTIONS -> RestrictionResult.of(answer.result()).wireName();
       case CLAIMS -> ClaimResult.of(answer.result()).wireName();
       case PARTICIPANTS, KEYS -> throw new IllegalArgumentException("no row of a script");
       case TRANSFERS -> {

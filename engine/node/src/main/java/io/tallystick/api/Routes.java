@@ -30,6 +30,7 @@ final class Routes {
   static final String TRANSFERS = "/v1/transfers";
 
   private static final String BALANCES = "/v1/accounts/balances";
+  private static final String RESTRICTIONS = "/v1/accounts/restrictions";
   private static final String STREAM = "/v1/batches/stream";
 
   private Routes() {}
@@ -103,6 +104,7 @@ final class Routes {
         new Router()
             .post(TRANSFERS, proxy::rows)
             .post("/v1/accounts", proxy::rows)
+            .post(RESTRICTIONS, proxy::rows)
             .post("/v1/ledgers", proxy::rows)
             .get("/v1/status", proxy.ifLet(node::statusForAll))
             .get("/metrics", proxy.ifLet(node::metricsForAll));
@@ -153,6 +155,7 @@ final class Routes {
     return new Router()
         .post(TRANSFERS, writes::transfers)
         .post("/v1/accounts", writes::accounts)
+        .post(RESTRICTIONS, writes::restrictions)
         .post("/v1/ledgers", writes::ledgers);
   }
 

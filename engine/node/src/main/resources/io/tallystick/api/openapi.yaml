@@ -371,6 +371,57 @@ paths:
         '422': {$ref: '#/components/responses/Unprocessable'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/accounts/restrictions:
+    post:
+      operationId: restrictAccounts
+      tags: [settling]
+      summary: Restricts up to 8,190 existing accounts.
+      description: |
+        From then on, only an account's owner and operators can credit it. This cannot be undone. The results are
+        `created`, `exists` (already restricted), `account_not_found` and `account_not_owned`.
+      parameters:
+        - $ref: '#/components/parameters/RequestTimeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              oneOf:
+                - $ref: '#/components/schemas/Restriction'
+                - type: array
+                  minItems: 1
+                  maxItems: 8190
+                  items: {$ref: '#/components/schemas/Restriction'}
+            examples:
+              one:
+                value:
+                  - {id: 'customer:1'}
+      responses:
+        '200':
+          description: The result of each row, in order.
+          headers:
+            Tallystick-Height: {$ref: '#/components/headers/TallystickHeight'}
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - $ref: '#/components/schemas/RowAnswer'
+                  - type: array
+                    items: {$ref: '#/components/schemas/RowAnswer'}
+              examples:
+                one:
+                  value:
+                    - {id: 'customer:1', result: created, timestamp: '1790000000000000002'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/TooSlow'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/accounts/balances:
     post:
       operationId: readBalances
@@ -1722,6 +1773,7 @@ components:
         - history
         - closed
         - guarded
+        - restricted
     TransferFlag:
       type: string
       enum:
@@ -1910,12 +1962,21 @@ components:
             - type: integer
               minimum: 0
               maximum: 65535
+        restricted:
+          type: boolean
+          description: Whether only its owner and operators can credit it. The same as the flag `restricted`.
         user_data_128: {$ref: '#/components/schemas/IdIn'}
         user_data_64: {$ref: '#/components/schemas/DigitsIn'}
         user_data_32: {$ref: '#/components/schemas/DigitsIn'}
         timestamp:
           $ref: '#/components/schemas/DigitsIn'
           description: Must be zero in a request.
+    Restriction:
+      type: object
+      additionalProperties: false
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/IdIn'}
     NewTransfer:
       type: object
       additionalProperties: false
@@ -2234,6 +2295,9 @@ components:
         flags:
           type: array
           items: {type: string}
+        restricted:
+          type: boolean
+          description: Whether only its owner and operators can credit it now, also with `at`. Never listed in `flags`.
         debits_pending: {$ref: '#/components/schemas/Digits'}
         debits_posted: {$ref: '#/components/schemas/Digits'}
         credits_pending: {$ref: '#/components/schemas/Digits'}
@@ -2329,13 +2393,13 @@ components:
       additionalProperties: true
       description: |
         A stored record. Transfers have all transfer fields; a batch also holds ledgers
-        (`ledger_declared`), accounts (`account_created`), expiries (`pending_expired`), participants
-        (`participant_changed`) and keys (`key_changed`).
+        (`ledger_declared`), accounts (`account_created`, `account_restricted`), expiries (`pending_expired`),
+        participants (`participant_changed`) and keys (`key_changed`).
       required: [type, timestamp, time, number, height]
       properties:
         type:
           type: string
-          x-extensible-enum: [ledger_declared, account_created, transfer_created, transfer_refused, pending_expired, actor_claimed, key_changed, setting_changed, participant_changed]
+          x-extensible-enum: [ledger_declared, account_created, transfer_created, transfer_refused, pending_expired, actor_claimed, key_changed, setting_changed, participant_changed, account_restricted]
         id: {$ref: '#/components/schemas/Id'}
         internal_id: {type: string, pattern: '^0x[0-9a-f]{32}$'}
         name:
@@ -2364,6 +2428,9 @@ components:
         flags:
           type: array
           items: {type: string}
+        restricted:
+          type: boolean
+          description: Whether an account was created as a restricted one.
         pending_id: {type: [string, 'null']}
         timeout: {type: integer, format: int64}
         pending_state:

@@ -110,7 +110,7 @@ final class EdgeSpeed {
     time("encode JSON, one row", 1, () -> OutcomeJson.write(decodedOne, createdOne));
     time("encode JSON, 8,190 rows", ROWS, () -> OutcomeJson.write(decodedMany, createdMany));
     time("check binary, 8,190 rows", ROWS, () -> BinaryTransfers.check(binary));
-    time("encode binary, 8,190 rows created", ROWS, () -> BinaryResults.write(createdMany));
+    time("encode binary, 8,190 rows created", ROWS, () -> BinaryResults.write(createdMany, null));
   }
 
   private static void time(String what, int rows, Runnable work) {

@@ -71,7 +71,7 @@ abstract class FakeLedger {
                     timestamp,
                     rows);
             case TRANSFERS -> transfer(body.records(), at, outcome, row, rows);
-            case PARTICIPANTS, KEYS, CLAIMS -> 0;
+            case PARTICIPANTS, KEYS, CLAIMS, RESTRICTIONS -> 0;
           };
       outcome.results()[row] = result;
       if (outcome.balances() != null) {

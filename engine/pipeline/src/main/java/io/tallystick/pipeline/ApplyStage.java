@@ -130,6 +130,7 @@ final class ApplyStage implements EventHandler<CommitSlot> {
     records.begin(slot.output);
     ids.beginBatch(firstNumber);
     ledger.beginBatch(
+        entry.version(),
         entry.stampNs(),
         entry.eventCount(),
         entry.pendingsMax(),
@@ -178,6 +179,8 @@ final class ApplyStage implements EventHandler<CommitSlot> {
     } else if (kind == BodyKind.ACCOUNTS.wireNumber()) {
       boolean full = (entry.bodyFlags() & BodyFlags.CREATES_NO_ACCOUNTS) != 0;
       ledger.applyAccounts(b, at, rows, beside, key, full);
+    } else if (kind == BodyKind.RESTRICTIONS.wireNumber()) {
+      ledger.applyRestrictions(b, at, rows, key);
     } else if (kind == BodyKind.LEDGERS.wireNumber()) {
       ledger.applyLedgers(b, at, rows, key);
     } else if (kind == BodyKind.PARTICIPANTS.wireNumber()) {

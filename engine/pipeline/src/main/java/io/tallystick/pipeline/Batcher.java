@@ -99,7 +99,7 @@ final class Batcher implements EventHandler<IngressSlot> {
   }
 
   private void gather(IngressSlot slot) throws InterruptedException {
-    boolean annotates = format.current() >= GroupFormat.ANNOTATED;
+    boolean annotates = format.allows(GroupFormat.ANNOTATED);
     Body body;
     try {
       require(slot);
@@ -124,6 +124,9 @@ final class Batcher implements EventHandler<IngressSlot> {
           "deadline_passed",
           "the deadline passed before the body was proposed",
           1_000);
+    }
+    if (!format.allows(slot.body.rowsFormat())) {
+      throw slot.body.rowsUnreadable();
     }
     TallystickException full = room.refusal(slot.body.kind());
     if (full != null) {

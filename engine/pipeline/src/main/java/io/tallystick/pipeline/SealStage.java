@@ -5,6 +5,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchDraft;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.EntryReader;
 import io.tallystick.batch.RefusalDigest;
@@ -79,7 +80,7 @@ final class SealStage implements EventHandler<CommitSlot> {
         .order(termBase + slot.entry.term(), reader.stampNs(), reader.flags(), reader.eventCount())
         .records(output.records(), 0, output.recordCount())
         .side(side.bytes(), 0, side.length())
-        .annotated(side.isAnnotated())
+        .formatVersion(BatchFormat.ofSealed(reader.version(), side.isAnnotated()))
         .refusals(refusalDigest(output))
         .balanceCheck(slot.balanceCheckLow, slot.balanceCheckHigh);
     BatchHeader header = sealer.seal(draft);

@@ -89,6 +89,7 @@ final class Stages {
             parts.background(),
             new LogCutter(parts.ordering(), logIndex)::checkpointDurable,
             failures);
+    parts.format().stored(parts.recovered().ledger().reads().format());
     apply = applyStage(listeners);
     seal = sealStage(listeners);
     batcher = newBatcher();
@@ -121,9 +122,7 @@ final class Stages {
         parts.termBase(),
         sealedIndex,
         (header, headerBytes, hash) -> {
-          if (header.isAnnotated()) {
-            parts.format().stored(GroupFormat.ANNOTATED);
-          }
+          parts.format().stored(header.formatVersion());
           listeners.sealed().sealed(header, headerBytes, hash);
         });
   }

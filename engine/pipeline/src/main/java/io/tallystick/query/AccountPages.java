@@ -67,7 +67,7 @@ final class AccountPages {
   /** Apply thread: a record with the names and owners of its accounts. */
   TransferRow named(byte[] record, long number, long height) {
     return switch (StoredRecord.type(record, 0)) {
-      case RecordType.ACCOUNT_CREATED -> {
+      case RecordType.ACCOUNT_CREATED, RecordType.ACCOUNT_RESTRICTED -> {
         long high = TransferRequest.idHigh(record, 0);
         long low = TransferRequest.idLow(record, 0);
         yield new TransferRow(

@@ -22,6 +22,12 @@ public final class AccountFlags {
   /** Debits require a grant from the account's actor. */
   public static final int GUARDED = 64;
 
+  /**
+   * Accepts credits only from its owner and operators; set at creation or later, and never cleared.
+   * Requires format 3.
+   */
+  public static final int RESTRICTED = 128;
+
   /** Bits refused with {@code reserved_flag}; 16 is TigerBeetle's {@code imported}. */
   public static final int RESERVED =
       0xFFFF
@@ -30,7 +36,8 @@ public final class AccountFlags {
               | CREDITS_MUST_NOT_EXCEED_DEBITS
               | HISTORY
               | CLOSED
-              | GUARDED);
+              | GUARDED
+              | RESTRICTED);
 
   private static final FlagNames NAMES =
       new FlagNames(
@@ -40,25 +47,34 @@ public final class AccountFlags {
           "history",
           null,
           "closed",
-          "guarded");
+          "guarded",
+          "restricted");
 
   private AccountFlags() {}
 
   /**
-   * Whether a request may be a retry of the one that created the account, which a transfer may have
-   * closed since. An account created closed can never be reopened, since nothing can be pending on
-   * it.
+   * Whether a request may be a retry of the one that created the account, which may have been
+   * closed or restricted since. An account created closed can never be reopened, since nothing can
+   * be pending on it.
    *
    * @param asked flags in the request
    * @param now flags of the account
    */
   public static boolean mayHaveCreated(int asked, int now) {
-    return (asked | (now & CLOSED)) == now;
+    return (asked | (now & (CLOSED | RESTRICTED))) == now;
   }
 
   /** Names of the set bits, lowest bit first; {@code reserved_N} for a bit without a name. */
   public static List<String> names(int flags) {
     return NAMES.names(flags);
+  }
+
+  /**
+   * Names for the field {@code flags} of a response. Released clients refuse names that they do not
+   * know, so {@link #RESTRICTED} has a field of its own.
+   */
+  public static List<String> namesInResponse(int flags) {
+    return names(flags & ~RESTRICTED);
   }
 
   /**

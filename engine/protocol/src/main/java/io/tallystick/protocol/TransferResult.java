@@ -89,6 +89,11 @@ public enum TransferResult {
   PENDING_TRANSFER_EXPIRED(35),
   DEBIT_ACCOUNT_ALREADY_CLOSED(65),
   CREDIT_ACCOUNT_ALREADY_CLOSED(66),
+  /**
+   * The credit account is restricted, and the submitter is neither its owner nor an operator.
+   * Applies to transfers, holds and posts of any amount, never to voids.
+   */
+  CREDIT_ACCOUNT_RESTRICTED(1049),
   OVERFLOWS_DEBITS_PENDING(47),
   OVERFLOWS_CREDITS_PENDING(48),
   OVERFLOWS_DEBITS_POSTED(49),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchStamps;
 import io.tallystick.batch.BodyFlags;
 import io.tallystick.batch.EntryReader;
@@ -15,6 +16,8 @@ import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.participant.Submitter;
+import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.AccountRequest;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -145,6 +148,41 @@ class BatcherTest {
     submit(BodyKind.TRANSFERS, "invoice:2", "July");
     assertThat(settled.subList(1, 4).stream().map(BatcherTest::sideOf))
         .containsExactly("1: key", "1: customer:1 key", "2: invoice:2 key July");
+  }
+
+  @Test
+  void restrictionsWaitUntilEveryNodeReadsFormatThree() throws Exception {
+    byte[] account = new byte[2 * Body.RECORD_BYTES];
+    AccountRequest.flags(account, Body.RECORD_BYTES, AccountFlags.RESTRICTED);
+    List<Body> bodies =
+        List.of(
+            new Body(BodyKind.ACCOUNTS, 2, account, List.of(), false),
+            new Body(BodyKind.RESTRICTIONS, 1, new byte[Body.RECORD_BYTES], List.of(), false));
+    format.reported(2, GroupFormat.ANNOTATED, 0);
+    for (Body body : bodies) {
+      CompletableFuture<Outcome> refused = new CompletableFuture<>();
+      submit(body, refused, Long.MAX_VALUE);
+      assertThat(refused)
+          .failsWithin(Duration.ZERO)
+          .withThrowableThat()
+          .havingCause()
+          .isInstanceOfSatisfying(
+              TallystickException.class,
+              why -> assertThat(why.code()).isEqualTo("upgrade_unfinished"));
+    }
+
+    format.reported(2, GroupFormat.RESTRICTED, 0);
+    for (Body body : bodies) {
+      submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
+    }
+    submit(BodyKind.ACCOUNTS, Long.MAX_VALUE);
+    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 3, 3, 1);
+  }
+
+  /** The stages pass the version of a batch to the group as its format. */
+  @Test
+  void groupsAndBatchesNumberTheirFormatsAlike() {
+    assertThat(GroupFormat.NEWEST).isEqualTo(BatchFormat.NEWEST);
   }
 
   /** Version of an entry, and the contents of its side section. */

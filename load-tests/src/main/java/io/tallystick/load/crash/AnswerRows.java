@@ -71,7 +71,8 @@ record AnswerRows(int[] results, long[] timestamps) {
       case LEDGERS -> LedgerResult.valueOf(name).number();
       case PARTICIPANTS -> ParticipantResult.valueOf(name).number();
       case KEYS -> KeyResult.valueOf(name).number();
-      case CLAIMS -> throw new IllegalArgumentException("clients send no claims");
+      case CLAIMS, RESTRICTIONS ->
+          throw new IllegalArgumentException("no client of a campaign sends " + kind);
     };
   }
 

@@ -40,7 +40,10 @@ final class AccountDifference {
     List<String> differences = new ArrayList<>();
     compare("currency", there.ledger(), here.ledger(), differences);
     compare("code", Integer.toString(there.code()), Integer.toString(here.code()), differences);
-    compare("flags", flags(there), flags(here), differences);
+    // The server accepts the old flags of an account that has been restricted since.
+    if (!flags(there).equals(flags(here.asRestricted()))) {
+      compare("flags", flags(there), flags(here), differences);
+    }
     compare(
         "user_data_128",
         there.userData().data128().toText(),

@@ -9,6 +9,7 @@ import io.tallystick.batch.BatchLimits;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
 import io.tallystick.cli.format.Times;
+import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
@@ -43,6 +44,7 @@ public final class ExportJob {
   private static final int RECORDS_OF_BATCH_MAX = BatchLimits.RECORDS_MAX;
   private static final long NANOS_PER_MS = 1_000_000L;
   private static final String CLOSED = AccountFlags.names(AccountFlags.CLOSED).get(0);
+  private static final String RESTRICTED = AccountFlag.RESTRICTED.wireName();
   private static final String GUARDED = AccountFlags.names(AccountFlags.GUARDED).get(0);
 
   private final ApiClient first;
@@ -162,6 +164,9 @@ public final class ExportJob {
       if (!Pages.first(api, path, "transfers", 1).isEmpty()) {
         flags.remove(CLOSED);
       }
+    }
+    if (row.path("restricted").asBoolean()) {
+      flags.add(RESTRICTED);
     }
     return flags;
   }

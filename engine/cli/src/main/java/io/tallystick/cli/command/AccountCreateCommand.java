@@ -50,6 +50,11 @@ final class AccountCreateCommand extends ClientCommand {
               + " history, closed, guarded.")
   List<String> flags = new ArrayList<>();
 
+  @Option(
+      names = "--restricted",
+      description = "Accept credits only from its owner and operators. Cannot be undone.")
+  boolean restricted;
+
   @Option(names = "--user-data-128", paramLabel = "N", description = "A number for your own use.")
   String userData128;
 
@@ -68,6 +73,9 @@ final class AccountCreateCommand extends ClientCommand {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
     row.put("id", id("account", name)).put("ledger", ledger).put("code", code);
     flags.forEach(row.putArray("flags")::add);
+    if (restricted) {
+      row.put("restricted", true);
+    }
     UserData.put(row, userData128, userData64, userData32);
     ArrayNode body = JsonNodeFactory.instance.arrayNode().add(row);
     JsonNode answer = RowAnswer.only(client.api().post("/v1/accounts", body));

@@ -23,6 +23,8 @@ public final class AccountView {
     table.fact("ledger", ledger.code());
     table.fact("code", Json.text(account, "code"));
     table.fact("flags", String.join(", ", Json.texts(account, "flags")));
+    boolean restricted = account.path("restricted").asBoolean();
+    table.fact("restricted", restricted ? "yes: only its owner and operators can credit it" : "");
     table.fact("debits posted", ledger.amount(debits));
     table.fact("credits posted", ledger.amount(credits));
     table.fact("balance", balance(debits, credits, ledger));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.LedgerResult;
+import io.tallystick.protocol.RestrictionResult;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.member.KeyResult;
 import io.tallystick.protocol.member.ParticipantResult;
@@ -25,6 +26,7 @@ final class RefusalsTest {
         Stream.of(
                 names(AccountResult.values(), AccountResult::wireName),
                 names(TransferResult.values(), TransferResult::wireName),
+                names(RestrictionResult.values(), RestrictionResult::wireName),
                 names(LedgerResult.values(), LedgerResult::wireName),
                 names(ParticipantResult.values(), ParticipantResult::wireName),
                 names(KeyResult.values(), KeyResult::wireName))

@@ -3,6 +3,7 @@ package io.tallystick.cli.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.merkle.MemorySubtreeStore;
 import io.tallystick.batch.merkle.MerkleLog;
@@ -40,7 +41,7 @@ public final class SampleProof {
             .inclusion(number, size);
     BatchHeader header =
         new BatchHeader(
-            BatchHeader.FORMAT_VERSION,
+            BatchFormat.FIRST,
             1,
             0,
             new UUID(1, 2),

@@ -46,6 +46,7 @@ final class NaiveDeclarations {
   }
 
   static AccountResult judgeAccount(
+      int format,
       byte[] b,
       int at,
       BigInteger id,
@@ -61,17 +62,16 @@ final class NaiveDeclarations {
       return AccountResult.TIMESTAMP_MUST_BE_ZERO;
     } else if (AccountRequest.reserved(b, at) != 0) {
       return AccountResult.RESERVED_FIELD;
-    } else if ((flags & ~(1 | 2 | 4 | 8 | 32 | 64)) != 0) {
+    } else if ((flags & ~(1 | 2 | 4 | 8 | 32 | 64 | (format >= 3 ? 128 : 0))) != 0) {
       return AccountResult.RESERVED_FLAG;
     } else if (id.signum() == 0) {
       return AccountResult.ID_MUST_NOT_BE_ZERO;
     } else if (NaiveTransfer.isIntMax(id)) {
       return AccountResult.ID_MUST_NOT_BE_INT_MAX;
     } else if (existing != null) {
-      boolean closed = ((int) existing.get(0) & AccountFlags.CLOSED) != 0;
-      // Its creator may not know that it has been closed since.
-      List<Object> fields =
-          withFlags(accountFields(b, at), closed ? flags | AccountFlags.CLOSED : flags);
+      int since = (int) existing.get(0) & (AccountFlags.CLOSED | AccountFlags.RESTRICTED);
+      // Its creator may not know that it has been closed or restricted since.
+      List<Object> fields = withFlags(accountFields(b, at), flags | since);
       for (int i = 0; i < DIFFERENT.length; i++) {
         if (!fields.get(i).equals(existing.get(i))) {
           return DIFFERENT[i];

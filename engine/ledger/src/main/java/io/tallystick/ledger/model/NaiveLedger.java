@@ -49,6 +49,7 @@ public final class NaiveLedger {
   private final NaiveChains chains = new NaiveChains();
   private final NaiveGuards guards = new NaiveGuards();
   private final List<BigInteger> releasedInBatch = new ArrayList<>();
+  private int format;
   private int pendingsMax;
   private boolean sharesPendings;
 
@@ -57,10 +58,13 @@ public final class NaiveLedger {
   }
 
   /**
-   * Begins a batch with timestamp T and a number of events, and releases expired transfers. The
-   * limit on open pending transfers is 0 for the default; participants may share the places.
+   * Begins a batch with a format version, timestamp T and a number of events, and releases expired
+   * transfers. The limit on open pending transfers is 0 for the default; participants may share the
+   * places.
    */
-  public void beginBatch(long timestampT, int events, int newPendingsMax, boolean shares) {
+  public void beginBatch(
+      int version, long timestampT, int events, int newPendingsMax, boolean shares) {
+    format = version;
     pendingsMax = newPendingsMax == 0 ? limits.pendingsMax() : newPendingsMax;
     sharesPendings = shares;
     BigInteger released = BigInteger.valueOf(timestampT - events - LedgerLimits.EVENTS_MAX);
@@ -118,8 +122,10 @@ public final class NaiveLedger {
     return guards;
   }
 
-  /** Applies a body of transfers. Grants are by row, 0 for none. */
-  public List<Answer> transfers(byte[] b, int offset, int count, long[] grants) {
+  /**
+   * Applies a body of transfers of a participant, 0 for an operator. Grants are by row, 0 for none.
+   */
+  public List<Answer> transfers(byte[] b, int offset, int count, long[] grants, int submitter) {
     List<NaiveTransfer> rows = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       rows.add(NaiveTransfer.of(b, offset + i * 128));
@@ -127,7 +133,7 @@ public final class NaiveLedger {
     return chains.run(
         count,
         i -> rows.get(i).is(TransferFlags.LINKED),
-        i -> transfer(rows.get(i), grants[i]),
+        i -> transfer(rows.get(i), grants[i], submitter),
         i -> {
           NaiveTransfer t = rows.get(i);
           return result -> {
@@ -147,6 +153,17 @@ public final class NaiveLedger {
         i -> (AccountRequest.flags(b, offset + i * 128) & AccountFlags.LINKED) != 0,
         i -> account(b, offset + i * 128, owner, full),
         i -> result -> {});
+  }
+
+  /** Applies a body of restrictions of a participant, 0 for an operator. */
+  public List<Answer> restrictions(byte[] b, int offset, int count, int submitter) {
+    return chains.run(
+        count, i -> false, i -> restriction(b, offset + i * 128, submitter), i -> result -> {});
+  }
+
+  private Answer restriction(byte[] b, int at, int submitter) {
+    NaiveAccount account = accounts.get(NaiveTransfer.number(b, at, 16));
+    return NaiveOwners.restrict(b, at, account, submitter, chains);
   }
 
   /** Applies new participants or keys that the rules have accepted. */
@@ -202,6 +219,7 @@ public final class NaiveLedger {
     long ledger = Integer.toUnsignedLong(AccountRequest.ledger(b, at));
     AccountResult result =
         NaiveDeclarations.judgeAccount(
+            format,
             b,
             at,
             id,
@@ -220,7 +238,7 @@ public final class NaiveLedger {
     return own(result.number());
   }
 
-  private Answer transfer(NaiveTransfer t, long grant) {
+  private Answer transfer(NaiveTransfer t, long grant, int submitter) {
     TransferResult early = NaiveRules.beforeId(t);
     if (early != null) {
       return own(early.number());
@@ -246,11 +264,11 @@ public final class NaiveLedger {
           ? new Answer(same.number(), e.timestamp(), 0, 0)
           : own(same.number());
     }
-    TransferResult result = t.resolves() ? resolve(t) : move(t, grant);
+    TransferResult result = t.resolves() ? resolve(t, submitter) : move(t, grant, submitter);
     return own(result.number());
   }
 
-  private TransferResult move(NaiveTransfer t, long grant) {
+  private TransferResult move(NaiveTransfer t, long grant, int submitter) {
     TransferResult malformed = NaiveRules.fields(t, ledgers.containsKey(t.ledger()));
     if (malformed != null) {
       return malformed;
@@ -259,7 +277,9 @@ public final class NaiveLedger {
     NaiveAccount cr = accounts.get(t.credit());
     boolean guarded = dr != null && dr.is(AccountFlags.GUARDED);
     TransferResult unauthorised = guarded ? guards.judge(t.debit(), grant) : null;
-    if (unauthorised != null) {
+    if (NaiveOwners.trespasses(t, dr, cr, submitter)) {
+      return TransferResult.ACCOUNT_NOT_OWNED;
+    } else if (unauthorised != null) {
       return unauthorised;
     } else if (dr == null) {
       return TransferResult.DEBIT_ACCOUNT_NOT_FOUND;
@@ -269,10 +289,10 @@ public final class NaiveLedger {
       return TransferResult.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER;
     } else if (dr.ledger != t.ledger()) {
       return TransferResult.TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS;
-    } else if (dr.is(AccountFlags.CLOSED)) {
-      return TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED;
-    } else if (cr.is(AccountFlags.CLOSED)) {
-      return TransferResult.CREDIT_ACCOUNT_ALREADY_CLOSED;
+    }
+    TransferResult refused = NaiveOwners.accept(dr, cr, submitter);
+    if (refused != null) {
+      return refused;
     }
     BigInteger amount = t.amount();
     if (t.is(BALANCING_DEBIT)) {
@@ -317,7 +337,7 @@ public final class NaiveLedger {
     }
   }
 
-  private TransferResult resolve(NaiveTransfer t) {
+  private TransferResult resolve(NaiveTransfer t, int submitter) {
     TransferResult malformed = NaiveRules.resolutionFields(t);
     if (malformed != null) {
       return malformed;
@@ -325,6 +345,12 @@ public final class NaiveLedger {
     Past p = transfers.get(t.pendingId());
     if (p == null || p.result() != TransferResult.CREATED) {
       return TransferResult.PENDING_TRANSFER_NOT_FOUND;
+    }
+    NaiveAccount dr = accounts.get(p.request().debit());
+    NaiveAccount cr = accounts.get(p.request().credit());
+    TransferResult foreign = NaiveOwners.resolves(dr, cr, submitter);
+    if (foreign != null) {
+      return foreign;
     }
     BigInteger amount = NaiveRules.resolvedAmount(t, p.amount());
     TransferResult different = NaiveRules.matches(t, p.request(), p.amount(), amount);
@@ -338,13 +364,10 @@ public final class NaiveLedger {
     if (expiry.signum() != 0 && expiry.compareTo(BigInteger.valueOf(chains.timestamp())) <= 0) {
       return TransferResult.PENDING_TRANSFER_EXPIRED;
     }
-    NaiveAccount dr = accounts.get(p.request().debit());
-    NaiveAccount cr = accounts.get(p.request().credit());
     boolean post = t.is(POST_PENDING_TRANSFER);
-    if (post && dr.is(AccountFlags.CLOSED)) {
-      return TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED;
-    } else if (post && cr.is(AccountFlags.CLOSED)) {
-      return TransferResult.CREDIT_ACCOUNT_ALREADY_CLOSED;
+    TransferResult refused = post ? NaiveOwners.accept(dr, cr, submitter) : null;
+    if (refused != null) {
+      return refused;
     }
     transfers.put(t.id(), new Past(t, amount, chains.timestamp(), TransferResult.CREATED));
     chains.undo(() -> transfers.remove(t.id()));

@@ -1,6 +1,8 @@
 package io.tallystick.ledger.state;
 
 import io.tallystick.base.Checks;
+import io.tallystick.batch.BatchFormat;
+import io.tallystick.protocol.AccountFlags;
 import java.util.BitSet;
 
 /**
@@ -193,6 +195,17 @@ public final class LedgerState {
     return (int) scalars.get(Scalars.RULES_VERSION);
   }
 
+  /** The batch format that a release must support to continue from this state. */
+  public int format() {
+    return Math.max(BatchFormat.FIRST, (int) scalars.get(Scalars.FORMAT));
+  }
+
+  /** Makes an account refuse credits from everyone but its owner and operators. */
+  public void restrict(int slot) {
+    accounts.flags(slot, accounts.flags(slot) | AccountFlags.RESTRICTED);
+    scalars.set(Scalars.FORMAT, Math.max(format(), BatchFormat.RESTRICTED));
+  }
+
   /** T of the last batch, ns since 1970; 0 before the first. */
   public long lastTimestamp() {
     return scalars.get(Scalars.LAST_TIMESTAMP);
@@ -252,6 +265,9 @@ public final class LedgerState {
             kept);
     ledgers.countAccount(ledgerIndex);
     check.account(slot);
+    if ((flags & AccountFlags.RESTRICTED) != 0) {
+      restrict(slot);
+    }
     return slot;
   }
 

@@ -24,6 +24,9 @@ final class Scalars {
 
   static final int GUARD_MAP_DEPTH = 24;
 
+  /** The newest batch format whose rules shaped the state; 0 if every release understands it. */
+  static final int FORMAT = 25;
+
   static final int COUNT = 32;
 
   private Scalars() {}

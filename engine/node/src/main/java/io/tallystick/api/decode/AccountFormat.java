@@ -19,9 +19,18 @@ final class AccountFormat implements RowFormat {
   private static final int USER_DATA_64 = 5;
   private static final int USER_DATA_32 = 6;
   private static final int TIMESTAMP = 7;
+  private static final int RESTRICTED = 8;
 
   private static final String[] NAMES = {
-    "id", "ledger", "code", "flags", "user_data_128", "user_data_64", "user_data_32", "timestamp"
+    "id",
+    "ledger",
+    "code",
+    "flags",
+    "user_data_128",
+    "user_data_64",
+    "user_data_32",
+    "timestamp",
+    "restricted"
   };
 
   private static final int[] REQUIRED = {ID, LEDGER, CODE};
@@ -56,6 +65,7 @@ final class AccountFormat implements RowFormat {
       case "user_data_64" -> USER_DATA_64;
       case "user_data_32" -> USER_DATA_32;
       case "timestamp" -> TIMESTAMP;
+      case "restricted" -> RESTRICTED;
       default -> NO_FIELD;
     };
   }
@@ -75,7 +85,8 @@ final class AccountFormat implements RowFormat {
       }
       case LEDGER -> AccountRequest.ledger(b, at, ledgers.read(in));
       case CODE -> AccountRequest.code(b, at, (int) in.unsigned(U16_MAX));
-      case FLAGS -> AccountRequest.flags(b, at, FlagsField.read(in, AccountFlags::of));
+      case FLAGS -> addFlags(b, at, FlagsField.read(in, AccountFlags::of));
+      case RESTRICTED -> addFlags(b, at, in.flag() ? AccountFlags.RESTRICTED : 0);
       case USER_DATA_128 -> {
         Id bits = in.bits128();
         AccountRequest.userData128(b, at, bits.high(), bits.low());
@@ -84,6 +95,10 @@ final class AccountFormat implements RowFormat {
       case USER_DATA_32 -> AccountRequest.userData32(b, at, (int) in.unsigned(U32_MAX));
       default -> AccountRequest.timestamp(b, at, in.unsigned(U64_MAX));
     }
+  }
+
+  private static void addFlags(byte[] b, int at, int flags) {
+    AccountRequest.flags(b, at, AccountRequest.flags(b, at) | flags);
   }
 
   @Override

@@ -44,6 +44,11 @@ public final class RowDecoder {
     return decode(body, scope, new AccountFormat(ledgers));
   }
 
+  /** Decodes the ids of accounts to restrict. */
+  public static DecodedRows restrictions(byte[] body, String scope) {
+    return decode(body, scope, new RestrictionFormat());
+  }
+
   public static DecodedRows ledgers(byte[] body) {
     return decode(body, Id.OPERATOR, new LedgerFormat());
   }

@@ -43,13 +43,19 @@ public final class AccountJson {
     json.writeStringField("owner", names.owner(row.owner()));
     json.writeStringField("ledger", ledgers.of(row.ledger()));
     json.writeNumberField("code", row.code());
-    Fields.names(json, "flags", AccountFlags.names(row.flags()));
+    flags(json, row.flags());
     Fields.balances(
         json, row.debitsPending(), row.debitsPosted(), row.creditsPending(), row.creditsPosted());
     Fields.userData(
         json, row.userData128High(), row.userData128Low(), row.userData64(), row.userData32());
     Fields.time(json, row.timestamp());
     json.writeNumberField("height", row.height());
+  }
+
+  /** Writes an account's {@code flags} and {@code restricted}. */
+  static void flags(JsonGenerator json, int flags) throws IOException {
+    Fields.names(json, "flags", AccountFlags.namesInResponse(flags));
+    json.writeBooleanField("restricted", (flags & AccountFlags.RESTRICTED) != 0);
   }
 
   public void writePage(JsonGenerator json, Page<AccountRow> page) throws IOException {

@@ -3,7 +3,11 @@ package io.tallystick.api.encode;
 import static io.tallystick.base.LittleEndian.putInt;
 import static io.tallystick.base.LittleEndian.putLong;
 
+import io.tallystick.batch.BatchFormat;
+import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Outcome;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Writes the binary response: 16 bytes, little-endian, for each row with a result other than {@code
@@ -22,10 +26,17 @@ public final class BinaryResults {
   private static final int TIMESTAMP = 8;
   private static final byte[] NONE = new byte[0];
 
+  private static final Pattern FORMAT = Pattern.compile("(?i);\\s*format=\"?([0-9]{1,4})");
+
   private BinaryResults() {}
 
-  /** The rows of an outcome that are not {@code created}; empty if all are. */
-  public static byte[] write(Outcome outcome) {
+  /**
+   * The rows of an outcome that are not {@code created}; empty if all are.
+   *
+   * @param accept the request's header {@code Accept}, or null. Its parameter {@code format} is the
+   *     newest format whose results the client knows
+   */
+  public static byte[] write(Outcome outcome, String accept) {
     int[] results = outcome.results();
     int others = 0;
     for (int result : results) {
@@ -37,15 +48,32 @@ public final class BinaryResults {
       return NONE;
     }
     byte[] bytes = new byte[others * BYTES];
+    int format = format(accept);
     int at = 0;
     for (int row = 0; row < results.length; row++) {
       if (results[row] != 0) {
         putInt(bytes, at, row);
-        putInt(bytes, at + RESULT, results[row]);
+        putInt(bytes, at + RESULT, known(results[row], format));
         putLong(bytes, at + TIMESTAMP, outcome.timestamps()[row]);
         at += BYTES;
       }
     }
     return bytes;
+  }
+
+  private static int format(String accept) {
+    Matcher parameter = FORMAT.matcher(accept == null ? "" : accept);
+    return parameter.find() ? Integer.parseInt(parameter.group(1)) : BatchFormat.FIRST;
+  }
+
+  /**
+   * A released client that meets an unknown number loses the results of the whole body. It gets the
+   * closest result that it knows, which does not use up the id either.
+   */
+  private static int known(int result, int format) {
+    return result == TransferResult.CREDIT_ACCOUNT_RESTRICTED.number()
+            && format < BatchFormat.RESTRICTED
+        ? TransferResult.ACCOUNT_NOT_OWNED.number()
+        : result;
   }
 }

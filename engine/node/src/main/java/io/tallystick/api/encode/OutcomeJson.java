@@ -7,6 +7,7 @@ import io.tallystick.ledger.guard.ClaimResult;
 import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.LedgerResult;
+import io.tallystick.protocol.RestrictionResult;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.member.KeyResult;
 import io.tallystick.protocol.member.ParticipantResult;
@@ -60,6 +61,7 @@ public final class OutcomeJson {
       case LEDGERS -> LedgerResult.of(result).wireName();
       case PARTICIPANTS -> ParticipantResult.of(result).wireName();
       case KEYS -> KeyResult.of(result).wireName();
+      case RESTRICTIONS -> RestrictionResult.of(result).wireName();
       case CLAIMS -> ClaimResult.of(result).wireName();
     };
   }

@@ -3,7 +3,6 @@ package io.tallystick.api.encode;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
-import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
@@ -47,6 +46,7 @@ public final class RecordJson {
     switch (type) {
       case RecordType.LEDGER_DECLARED -> ledger(json, record);
       case RecordType.ACCOUNT_CREATED -> account(json, row);
+      case RecordType.ACCOUNT_RESTRICTED -> accountId(json, row);
       case RecordType.TRANSFER_CREATED, RecordType.TRANSFER_REFUSED, RecordType.PENDING_EXPIRED ->
           transfer(json, row, type);
       case RecordType.PARTICIPANT_CHANGED, RecordType.KEY_CHANGED ->
@@ -107,15 +107,20 @@ public final class RecordJson {
     Fields.unsigned(json, "scale", LedgerRequest.scale(record, 0));
   }
 
-  private void account(JsonGenerator json, TransferRow row) throws IOException {
+  private void accountId(JsonGenerator json, TransferRow row) throws IOException {
     byte[] record = row.record();
     long high = AccountRequest.idHigh(record, 0);
     long low = AccountRequest.idLow(record, 0);
     json.writeStringField("id", names.of(high, low, row.debitAccountName(), row.debitOwner()));
     json.writeStringField("internal_id", IdText.internal(high, low));
+  }
+
+  private void account(JsonGenerator json, TransferRow row) throws IOException {
+    byte[] record = row.record();
+    accountId(json, row);
     json.writeStringField("ledger", ledgers.of(AccountRequest.ledger(record, 0)));
     json.writeNumberField("code", AccountRequest.code(record, 0));
-    Fields.names(json, "flags", AccountFlags.names(AccountRequest.flags(record, 0)));
+    AccountJson.flags(json, AccountRequest.flags(record, 0));
     Fields.userData(
         json,
         AccountRequest.userData128High(record, 0),

@@ -1,10 +1,13 @@
 package io.tallystick.api.endpoint;
 
 import io.tallystick.ledger.StoredRecord;
+import io.tallystick.participant.Submitter;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.RestrictionResult;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.member.KeyRequest;
 import io.tallystick.protocol.member.ParticipantRequest;
@@ -13,6 +16,7 @@ import io.tallystick.query.TransferRetry;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.Optional;
@@ -63,6 +67,10 @@ final class RowFates {
                               Fate.of(
                                   RetryResults.account(request, at, stored).number(),
                                   stored.timestamp())));
+      case RESTRICTIONS ->
+          lookups
+              .account(AccountRequest.idHigh(request, at), AccountRequest.idLow(request, at))
+              .thenApply(found -> found.flatMap(stored -> restriction(stored, body.submitter())));
       case LEDGERS ->
           lookups
               .ledgerByCode(LedgerRequest.code(request, at))
@@ -95,6 +103,14 @@ final class RowFates {
                               known -> MemberRetries.key(request, at, known, WallClock.nowNanos()))
                           .map(RowFates::fate));
     };
+  }
+
+  /** Empty unless the account is restricted and the submitter could have restricted it. */
+  private static Optional<Fate> restriction(AccountRow account, Submitter submitter) {
+    boolean own = submitter.isOperator() || submitter.owner() == account.owner();
+    return own && (account.flags() & AccountFlags.RESTRICTED) != 0
+        ? Optional.of(Fate.of(RestrictionResult.EXISTS.number(), 0))
+        : Optional.empty();
   }
 
   private static Fate fate(MemberRetries.Known known) {

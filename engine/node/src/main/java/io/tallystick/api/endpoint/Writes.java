@@ -119,6 +119,19 @@ public final class Writes {
         body -> RowDecoder.accounts(body, scope(request), lookups::knownLedger));
   }
 
+  /** {@code POST /v1/accounts/restrictions}. */
+  public CompletionStage<Answer> restrictions(ApiRequest request) {
+    long deadlineNanos = request.deadlineNanos(settings.timeouts());
+    ContentKind.of(request, false);
+    request.parameters();
+    return json(
+        request,
+        Roles.SUBMIT | Roles.ADMIN,
+        deadlineNanos,
+        false,
+        body -> RowDecoder.restrictions(body, scope(request)));
+  }
+
   /** {@code POST /v1/ledgers}. */
   public CompletionStage<Answer> ledgers(ApiRequest request) {
     long deadlineNanos = request.deadlineNanos(settings.timeouts());
@@ -168,18 +181,18 @@ public final class Writes {
     request.require(Roles.SUBMIT);
     int rows = BinaryTransfers.check(records);
     if (elsewhere.isPresent() && Accounts.concern(records, rows)) {
-      return pass(request, records, () -> lookUp(binaryBody(request, records)));
+      return pass(request, records, () -> lookUp(request, binaryBody(request, records)));
     }
     return submissions.submit(
-        binaryBody(request, records), null, deadlineNanos, Writes::binaryAnswer);
+        binaryBody(request, records), null, deadlineNanos, binaryAnswer(request));
   }
 
   private CompletionStage<Answer> annotated(ApiRequest request, byte[] bytes, long deadlineNanos) {
     request.require(Roles.SUBMIT);
     Body body = AnnotatedTransfers.read(bytes, request.submitter());
     return elsewhere.isPresent() && Accounts.concern(body.records(), body.rows())
-        ? pass(request, bytes, () -> lookUp(body))
-        : submissions.submit(body, null, deadlineNanos, Writes::binaryAnswer);
+        ? pass(request, bytes, () -> lookUp(request, body))
+        : submissions.submit(body, null, deadlineNanos, binaryAnswer(request));
   }
 
   private static Body binaryBody(ApiRequest request, byte[] records) {
@@ -194,8 +207,8 @@ public final class Writes {
         request.submitter());
   }
 
-  private CompletionStage<Answer> lookUp(Body body) {
-    return submissions.lookUp(body, null, Writes::binaryAnswer);
+  private CompletionStage<Answer> lookUp(ApiRequest request, Body body) {
+    return submissions.lookUp(body, null, binaryAnswer(request));
   }
 
   private CompletionStage<Answer> pass(
@@ -229,8 +242,12 @@ public final class Writes {
             });
   }
 
-  private static Answer binaryAnswer(Outcome outcome) {
-    return () -> withHeight(Answers.response(OK, RESULTS, BinaryResults.write(outcome)), outcome);
+  private static Function<Outcome, Answer> binaryAnswer(ApiRequest request) {
+    String accept = request.header("Accept");
+    return outcome ->
+        () ->
+            withHeight(
+                Answers.response(OK, RESULTS, BinaryResults.write(outcome, accept)), outcome);
   }
 
   private static HttpResponse withHeight(HttpResponse response, Outcome outcome) {

@@ -350,7 +350,7 @@ public final class NodeCluster implements AutoCloseable {
   private Intake readableAnswers(Intake intake) {
     return (body, deadlineNanos) -> {
       CompletionStage<Outcome> outcome = intake.submit(body, deadlineNanos);
-      return format.current() >= GroupFormat.ANNOTATED
+      return format.allows(GroupFormat.ANNOTATED)
           ? outcome
           : outcome.thenApply(Outcome::withoutAmounts);
     };

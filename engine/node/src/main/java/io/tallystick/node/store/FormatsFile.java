@@ -80,8 +80,9 @@ public final class FormatsFile {
   public void search(SealedBatchStore store) {
     long last = store.lastHeight();
     for (long height = last; height > Math.max(0, last - BATCHES_SEARCHED_MAX); height--) {
-      if (BatchHeader.decode(store.readHeader(height), 0).isAnnotated()) {
-        format.stored(GroupFormat.ANNOTATED);
+      BatchHeader header = BatchHeader.decode(store.readHeader(height), 0);
+      if (header.isAnnotated()) {
+        format.stored(header.formatVersion());
         return;
       }
     }

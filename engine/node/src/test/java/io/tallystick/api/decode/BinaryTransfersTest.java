@@ -86,7 +86,7 @@ final class BinaryTransfersTest {
         expected.add(row + ":" + numbers[row] + ":" + timestamps[row]);
       }
     }
-    byte[] bytes = BinaryResults.write(new Outcome(1, numbers, timestamps, null, null, null));
+    byte[] bytes = BinaryResults.write(new Outcome(1, numbers, timestamps, null, null, null), null);
     List<String> found = new ArrayList<>();
     for (int at = 0; at < bytes.length; at += BinaryResults.BYTES) {
       found.add(

@@ -2,6 +2,7 @@ package io.tallystick.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.EntryWriter;
 import io.tallystick.node.store.HealDecision.Covered;
@@ -41,7 +42,7 @@ class HealDecisionTest {
   private static Optional<BatchHeader> sealed(long height) {
     return Optional.of(
         new BatchHeader(
-            BatchHeader.FORMAT_VERSION,
+            BatchFormat.FIRST,
             1,
             0,
             new UUID(1, 2),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchFlags;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.persistence.file.FileAccess;
@@ -52,7 +53,7 @@ class SegmentUnitsTest {
     long height = store.lastHeight() + 1;
     BatchHeader header =
         new BatchHeader(
-            BatchHeader.FORMAT_VERSION,
+            BatchFormat.FIRST,
             1,
             closes ? BatchFlags.CLOSES_JOURNAL_UNIT : 0,
             new UUID(1, 1),

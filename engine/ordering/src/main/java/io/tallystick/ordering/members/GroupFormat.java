@@ -30,8 +30,11 @@ public final class GroupFormat {
    */
   public static final int ANNOTATED = 2;
 
+  /** Adds restricted accounts. */
+  public static final int RESTRICTED = 3;
+
   /** The newest format that this release writes. */
-  public static final int NEWEST = ANNOTATED;
+  public static final int NEWEST = RESTRICTED;
 
   /**
    * A node that announces itself for this long without a report is running an earlier release
@@ -74,7 +77,7 @@ public final class GroupFormat {
   }
 
   /** A stored batch has this format, so every member can read it. */
-  public void stored(int format) {
+  public synchronized void stored(int format) {
     if (format > stored) {
       stored = format;
     }
@@ -90,6 +93,11 @@ public final class GroupFormat {
       common = Math.min(common, readBy(member.node()));
     }
     return Math.max(common, stored);
+  }
+
+  /** Whether a format can be written. Costs one read if stored batches already use it. */
+  public boolean allows(int format) {
+    return format <= FIRST || format <= stored || format <= current();
   }
 
   private int readBy(int node) {

@@ -31,11 +31,13 @@ class GroupFormatTest {
       textBlock =
           """
           node 1 alone is upgraded                 |         | 0 | 1 | 2 3
-          node 3 runs the first release or is down | 2=2     | 0 | 1 | 3
-          all have reported                        | 2=2 3=2 | 0 | 2 |
-          node 3 runs a later release              | 2=2 3=3 | 0 | 2 |
-          stored batches have it                   |         | 2 | 2 |
-          stored batches are of the first release  | 2=2     | 1 | 1 | 3
+          node 3 runs the first release or is down | 2=3     | 0 | 1 | 3
+          node 3 reads format 2                    | 2=3 3=2 | 2 | 2 | 3
+          all have reported                        | 2=3 3=3 | 0 | 3 |
+          node 3 runs a later release              | 2=3 3=4 | 0 | 3 |
+          stored batches have it                   |         | 3 | 3 |
+          stored batches have format 2             |         | 2 | 2 | 2 3
+          stored batches are of the first release  | 2=3     | 1 | 1 | 3
           """)
   void aNewerFormatIsWrittenOnceAllReadIt(
       String when, String reported, int stored, int written, String waitsFor) {
@@ -45,6 +47,8 @@ class GroupFormatTest {
     }
     format.stored(stored);
     assertThat(format.current()).isEqualTo(written);
+    assertThat(format.allows(written)).isTrue();
+    assertThat(format.allows(written + 1)).isFalse();
     List<Integer> nodes =
         waitsFor == null
             ? List.of()
@@ -54,32 +58,32 @@ class GroupFormatTest {
 
   @Test
   void aLearnerHasToReadItToo() {
-    format.reported(2, 2, 0);
-    format.reported(3, 2, 0);
+    format.reported(2, 3, 0);
+    format.reported(3, 3, 0);
     members = members.withLearner(FOUR);
     assertThat(format.current()).isEqualTo(1);
     assertThat(format.waitsFor()).containsExactly(4);
-    format.reported(4, 2, 0);
-    assertThat(format.current()).isEqualTo(2);
+    format.reported(4, 3, 0);
+    assertThat(format.current()).isEqualTo(3);
   }
 
   @Test
   void aMemberThatIsDownCountsUntilItIsRemoved() {
-    format.reported(2, 2, 0);
+    format.reported(2, 3, 0);
     assertThat(format.waitsFor()).containsExactly(3);
     members = members.without(new ReplicaId(3, 10));
-    assertThat(format.current()).isEqualTo(2);
+    assertThat(format.current()).isEqualTo(3);
     assertThat(format.waitsFor()).isEmpty();
   }
 
   /** A node that reported its release before it stopped still runs that release when it returns. */
   @Test
   void aMemberThatReportedMayBeDownForLong() {
-    format.reported(3, 2, 0);
-    format.reported(2, 2, s(3_600));
+    format.reported(3, 3, 0);
+    format.reported(2, 3, s(3_600));
     format.announced(2, s(3_600));
-    assertThat(format.current()).isEqualTo(2);
-    assertThat(format.reports()).isEqualTo(Map.of(2, 2, 3, 2));
+    assertThat(format.current()).isEqualTo(3);
+    assertThat(format.reports()).isEqualTo(Map.of(2, 3, 3, 3));
   }
 
   /**
@@ -87,10 +91,10 @@ class GroupFormatTest {
    */
   @Test
   void aMemberThatWentBackToAnEarlierReleaseCountsAsSuch() {
-    format.reported(2, 2, 0);
-    format.reported(3, 2, 0);
+    format.reported(2, 3, 0);
+    format.reported(3, 3, 0);
     format.announced(3, s(3));
-    assertThat(format.current()).isEqualTo(2);
+    assertThat(format.current()).isEqualTo(3);
     format.announced(3, s(3) + 1);
     assertThat(format.current()).isEqualTo(1);
     assertThat(format.waitsFor()).containsExactly(3);

@@ -59,7 +59,7 @@ public final class RingAccountEngine implements AccountEngine {
   }
 
   private boolean isAnnotated() {
-    return format.current() >= GroupFormat.ANNOTATED;
+    return format.allows(GroupFormat.ANNOTATED);
   }
 
   @Override

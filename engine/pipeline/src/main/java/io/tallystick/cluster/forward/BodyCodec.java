@@ -1,5 +1,6 @@
 package io.tallystick.cluster.forward;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.batch.SideKind;
 import io.tallystick.cluster.wire.WireReader;
@@ -19,7 +20,8 @@ import java.util.List;
  *
  * <pre>
  * u8   kind (BodyKind's wire number)
- * u8   flags: 1 balances are wanted, 2 notes or names stand beside transfers
+ * u8   flags: 1 balances are wanted, 2 notes or names stand beside transfers,
+ *      4 the rows require format 3
  * i32  rows, 1 … 8190
  *      rows × 128 bytes, the request records as they are
  * i32  names; each: i32 row (ascending), u8 length 1 … 64, that many bytes of UTF-8
@@ -28,13 +30,15 @@ import java.util.List;
  *      values; each: i32 row (ascending, then by kind), u8 kind, u16 length 1 … 1024, the bytes
  * </pre>
  *
- * <p>An earlier release refuses the second flag, and with it a body whose notes it would lose.
+ * <p>An earlier release refuses flags that it does not know, and with them a body whose notes it
+ * would lose or whose rows it would misjudge.
  *
  * <p>Of who submits, the key's number alone travels: it is all that is ordered.
  */
 final class BodyCodec {
   private static final int BALANCES = 1;
   private static final int ANNOTATED = 2;
+  private static final int RESTRICTED = 4;
   private static final int FIXED_BYTES = 2 + 3 * Integer.BYTES;
   private static final int NAME_HEAD_BYTES = Integer.BYTES + 1;
 
@@ -79,6 +83,7 @@ final class BodyCodec {
 
   static void write(WireWriter out, Body body) {
     int flags = (body.balances() ? BALANCES : 0) | (body.isAnnotated() ? ANNOTATED : 0);
+    flags |= body.rowsFormat() >= BatchFormat.RESTRICTED ? RESTRICTED : 0;
     out.u8(body.kind().wireNumber()).u8(flags).i32(body.rows());
     out.bytes(body.records(), 0, body.rows() * Body.RECORD_BYTES);
     List<String> names = body.names();
@@ -104,7 +109,7 @@ final class BodyCodec {
   static Body read(WireReader in) throws Unknown {
     BodyKind kind = kind(in.u8());
     int flags = in.u8();
-    if ((flags & ~(BALANCES | ANNOTATED)) != 0) {
+    if ((flags & ~(BALANCES | ANNOTATED | RESTRICTED)) != 0) {
       throw new Unknown("a body with the unknown flags " + flags);
     }
     int rows = in.count(1, Body.ROWS_MAX, "rows of a body");

@@ -8,6 +8,7 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.Checks;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.cluster.forward.LeaderView.Leader;
 import io.tallystick.ordering.transport.PeerAddresses;
 import io.tallystick.settlement.Body;
@@ -110,6 +111,13 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     TallystickException refusal = refusal(address, deadlineNanos);
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
+    }
+    if (body.rowsFormat() > BatchFormat.FIRST) {
+      return send(body, deadlineNanos, leader, address)
+          .exceptionallyCompose(
+              problem ->
+                  CompletableFuture.failedStage(
+                      ForwardErrors.isUnreadable(problem) ? body.rowsUnreadable() : problem));
     }
     if (!body.isAnnotated()) {
       return send(body, deadlineNanos, leader, address);

@@ -10,6 +10,8 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SideKind;
 import io.tallystick.cluster.forward.LeaderView.Leader;
+import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.AccountRequest;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -82,6 +84,21 @@ class ForwardingTest extends ForwardingCase {
     ring1.answer = body -> CompletableFuture.completedFuture(Samples.created(1));
     join(node2.submit(noted, inMs(10_000)));
     assertThat(ring1.submitted.get(3).isAnnotated()).isTrue();
+  }
+
+  @Test
+  void aLeaderOfAnEarlierReleaseMakesRestrictionsWaitForTheUpgrade() {
+    byte[] account = new byte[Body.RECORD_BYTES];
+    AccountRequest.flags(account, 0, AccountFlags.RESTRICTED);
+    for (BodyKind kind : List.of(BodyKind.ACCOUNTS, BodyKind.RESTRICTIONS)) {
+      Body body = new Body(kind, 1, account, List.of(), false);
+      ring1.answer = any -> CompletableFuture.failedFuture(ForwardErrors.unreadable("flags 4"));
+      assertRefused(
+          gateway.submit(body, inMs(10_000)), ErrorKind.UNAVAILABLE, "upgrade_unfinished");
+
+      ring1.answer = any -> CompletableFuture.completedFuture(Samples.created(1));
+      assertThat(join(gateway.submit(body, inMs(10_000))).results()).containsExactly(0);
+    }
   }
 
   @Test

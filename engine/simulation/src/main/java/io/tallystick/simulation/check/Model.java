@@ -145,7 +145,11 @@ public final class Model {
   private SettledBatch decide(CommittedEntry entry) {
     reader.wrap(entry.bytes(), entry.offset(), entry.length());
     ledger.beginBatch(
-        reader.stampNs(), reader.eventCount(), reader.pendingsMax(), reader.sharesPendings());
+        reader.version(),
+        reader.stampNs(),
+        reader.eventCount(),
+        reader.pendingsMax(),
+        reader.sharesPendings());
     List<SettledBatch.SettledBody> bodies = new ArrayList<>();
     List<NaiveLedger.Answer> answers = new ArrayList<>();
     while (reader.nextBody()) {
@@ -162,7 +166,10 @@ public final class Model {
     int kind = reader.bodyKind();
     if (kind == BodyKind.TRANSFERS.wireNumber()) {
       // Simulated clients have no grants: none of their accounts is guarded.
-      return ledger.transfers(bytes, at, rows, new long[rows]);
+      return ledger.transfers(bytes, at, rows, new long[rows], 0);
+    }
+    if (kind == BodyKind.RESTRICTIONS.wireNumber()) {
+      return ledger.restrictions(bytes, at, rows, 0);
     }
     return kind == BodyKind.ACCOUNTS.wireNumber()
         ? ledger.accounts(

@@ -1,0 +1,52 @@
+package io.tallystick.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+
+/**
+ * Sends requests that restrict accounts. An upgrade can take days, so {@code upgrade_unfinished} is
+ * reported at once instead of being retried, and the caller can continue without the restriction.
+ */
+final class RestrictingRequest {
+  private RestrictingRequest() {}
+
+  /** Sends the body, with the usual retries for all other failures. */
+  static JsonNode post(ApiClient api, Retries retries, String path, byte[] body) {
+    try {
+      return retries.run(() -> attempt(api, path, body));
+    } catch (TallystickException failure) {
+      if (failure.code().equals(LedgerClient.UPGRADE_UNFINISHED)) {
+        throw unfinished(ErrorKind.UNAVAILABLE, failure.getCause());
+      }
+      throw failure;
+    }
+  }
+
+  private static JsonNode attempt(ApiClient api, String path, byte[] body) {
+    try {
+      return api.post(path, body);
+    } catch (TallystickException refusal) {
+      // This kind ends the retries.
+      throw requiresUpgrade(refusal) ? unfinished(ErrorKind.UNSUPPORTED, refusal) : refusal;
+    }
+  }
+
+  /** An earlier release lacks the field, and reads the path as that of an account. */
+  private static boolean requiresUpgrade(TallystickException refusal) {
+    return switch (refusal.code()) {
+      case LedgerClient.UPGRADE_UNFINISHED, "method_not_allowed" -> true;
+      case "field_unknown" -> "restricted".equals(refusal.field());
+      default -> false;
+    };
+  }
+
+  private static TallystickException unfinished(ErrorKind kind, Throwable cause) {
+    return TallystickException.of(
+        kind,
+        LedgerClient.UPGRADE_UNFINISHED,
+        "Accounts can be restricted once all nodes and gateways run a release that supports it."
+            + " ./tallystick status lists the nodes that are down or still to be upgraded.",
+        cause);
+  }
+}

@@ -1,0 +1,57 @@
+package io.tallystick.batch;
+
+import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.AccountRequest;
+
+/**
+ * Format versions of entries and sealed batches (docs/batch-format.md, "Versions"). Each version
+ * includes the earlier ones. An entry has the lowest version that its content requires, so that
+ * earlier releases can read it, and it is always applied by the rules of that version.
+ */
+public final class BatchFormat {
+  /** Readable by every release. */
+  public static final int FIRST = 1;
+
+  /** Adds names, notes and submitting keys of transfers, and account names in all scripts. */
+  public static final int ANNOTATED = 2;
+
+  /** Adds the account flag {@code restricted} and bodies of restrictions. */
+  public static final int RESTRICTED = 3;
+
+  /** The newest version that this release reads and writes. */
+  public static final int NEWEST = RESTRICTED;
+
+  private BatchFormat() {}
+
+  /**
+   * The lowest version whose rules cover a body's rows. Names and notes are not considered, since
+   * they affect no decision.
+   *
+   * @param kind the body kind's wire number
+   * @param records contains {@code rows} request records from {@code offset} on
+   */
+  public static int ofRows(int kind, int rows, byte[] records, int offset) {
+    if (kind == EntryLayout.ACCOUNTS) {
+      for (int row = 0; row < rows; row++) {
+        int flags = AccountRequest.flags(records, offset + row * AccountRequest.BYTES);
+        if ((flags & AccountFlags.RESTRICTED) != 0) {
+          return RESTRICTED;
+        }
+      }
+    }
+    return kind == EntryLayout.RESTRICTIONS ? RESTRICTED : FIRST;
+  }
+
+  /**
+   * The version of an entry's sealed batch. Version 2 is only kept if annotations were stored. A
+   * later version is always kept, since its rules decided the results.
+   *
+   * @param annotated whether the batch's side section contains items of version 2
+   */
+  public static int ofSealed(int entryVersion, boolean annotated) {
+    if (entryVersion > ANNOTATED) {
+      return entryVersion;
+    }
+    return annotated ? ANNOTATED : FIRST;
+  }
+}
