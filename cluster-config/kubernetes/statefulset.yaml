@@ -150,6 +150,9 @@ spec:
             - name: tls
               mountPath: /etc/tallystick/tls
               readOnly: true
+            - name: log-keys
+              mountPath: /etc/tallystick/log
+              readOnly: true
             - name: tmp
               mountPath: /tmp
       volumes:
@@ -161,6 +164,12 @@ spec:
         - name: tls
           secret:
             secretName: tallystick-tls
+            defaultMode: 0440
+        # The folder that ./tallystick log key new writes. Nodes read it when they start.
+        - name: log-keys
+          secret:
+            secretName: tallystick-log
+            optional: true
             defaultMode: 0440
         # Libraries unpack their native code here.
         - name: tmp

@@ -187,8 +187,8 @@ run_command() {
       TALLYSTICK_JAVA_OPTS=
       class_path=$(server_class_path)
       ;;
-    # These first check the nodes' settings, with the classes that nodes use to read them.
-    "cluster restart" | "cluster rolling-restart")
+    # These read the nodes' settings, with the classes that nodes use for them.
+    log | "cluster start" | "cluster restart" | "cluster rolling-restart")
       options=$client_options
       class_path=$(whole_class_path)
       ;;

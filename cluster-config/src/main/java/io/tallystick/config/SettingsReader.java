@@ -115,7 +115,7 @@ final class SettingsReader {
   List<Path> files(String path) {
     List<Path> files = new ArrayList<>();
     for (String value : get(path, config::getStringList, List.<String>of())) {
-      Path file = Path.of(value);
+      Path file = located(Path.of(value), config.getList(path).get(files.size()));
       requireAt(
           path,
           Files.isReadable(file),
@@ -123,6 +123,12 @@ final class SettingsReader {
       files.add(file);
     }
     return files;
+  }
+
+  /** A file that the working folder lacks may be beside the settings file that names it. */
+  private static Path located(Path file, ConfigValue setting) {
+    String namedIn = setting.origin().filename();
+    return namedIn == null || Files.exists(file) ? file : Path.of(namedIn).resolveSibling(file);
   }
 
   /** Whole numbers by name. */

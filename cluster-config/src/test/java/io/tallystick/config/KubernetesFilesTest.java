@@ -190,6 +190,21 @@ final class KubernetesFilesTest {
   }
 
   @Test
+  void theKeysOfThePublicLogComeFromAnOptionalSecret() throws IOException {
+    Object volume = named(at(statefulSet(), "spec", "template", "spec", "volumes"), "log-keys");
+    assertThat(at(volume, "secret", "secretName")).isEqualTo("tallystick-log");
+    assertThat(at(volume, "secret", "optional")).isEqualTo(true);
+    Object mounted = at(named(container().get("volumeMounts"), "log-keys"), "mountPath");
+    assertThat(Files.readString(FOLDER.resolve("node.conf")))
+        .contains("\ninclude file(\"" + mounted + "/log.conf\")\n");
+  }
+
+  private static Object named(Object list, String name) {
+    return ((List<?>) list)
+        .stream().filter(one -> name.equals(at(one, "name"))).findFirst().orElseThrow();
+  }
+
+  @Test
   void remotingIsForNodesAloneAndMetricsForPrometheus() throws IOException {
     Map<String, Object> policy = documents("network.yaml").get(0);
     List<?> rules = (List<?>) at(policy, "spec", "ingress");

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.console.ExitCode;
+import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeSettings.Publication;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.publiclog.LogKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +54,25 @@ final class ClusterCommandsTest extends ClusterCase {
     assertThat(Files.readString(data.resolve("node.conf")))
         .contains("include classpath(\"three-local-nodes.conf\")");
     assertThat(Files.readString(data.resolve("cluster.json"))).contains("-Xmx700m");
+    assertThat(publicLog().origin()).startsWith("tallystick/cluster-");
+    assertThat(LogKeys.read(publicLog().keys(), publicLog().origin())).hasSize(2);
+  }
+
+  @Test
+  void existingSettingsGetAnOriginOnceAndKeepTheirValues() throws IOException {
+    Files.createDirectories(data);
+    Files.writeString(data.resolve("node.conf"), "tallystick.log.public-tiles = on");
+    start("--nodes", "1");
+    Publication first = publicLog();
+    assertThat(first.hasPublicTiles()).isTrue();
+    assertThat(first.keys()).hasSize(2);
+    cluster("stop");
+    start("--nodes", "1");
+    assertThat(publicLog()).isEqualTo(first);
+  }
+
+  private Publication publicLog() {
+    return NodeConfiguration.ofFile(data.resolve("node.conf")).settings().log().publication();
   }
 
   @Test

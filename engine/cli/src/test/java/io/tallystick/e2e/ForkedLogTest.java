@@ -86,7 +86,24 @@ final class ForkedLogTest extends PublicLogCase {
       try (TestNode node = start(Map.of("log.witnesses", policy.toString()))) {
         await(() -> state(node).startsWith("log_forked"));
         assertThat(state(node)).contains("witness w signed 6 records", "4 records with root");
+        transfer(node);
+        transfer(node);
+        transfer(node);
       }
+    }
+    try (TestNode node = start(Map.of())) {
+      assertThat(state(node)).as("without the witness").startsWith("log_forked");
+      assertThat(signedSize(node)).isEqualTo(4);
+      assertThat(node.get("/metrics").body()).contains("\ntallystick_public_log_forked 1.0");
+    }
+    try (TestNode node = start(signing("ledger.example/second", "second.key"))) {
+      awaitSigned(node, 4);
+      assertThat(node.get("/log/former").body())
+          .startsWith("first lost record: 4\n\ntallystick/main-")
+          .contains("\n6\n");
+    }
+    try (TestNode node = start(Map.of())) {
+      assertThat(state(node)).as("back under the first origin").startsWith("log_forked");
     }
   }
 

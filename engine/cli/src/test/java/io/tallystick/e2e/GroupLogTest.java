@@ -3,8 +3,12 @@ package io.tallystick.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.node.FreePorts;
+import io.tallystick.protocol.hash.Hash;
+import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
+import io.tallystick.transparency.note.SignedNote;
+import io.tallystick.transparency.witness.Witness.Answer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -48,8 +52,25 @@ final class GroupLogTest extends PublicLogCase {
         await(() -> cluster.leader() != 0);
         transfer(cluster.node(cluster.leader()));
         awaitEverywhere(cluster, witness, 3);
+
+        cluster.start(2);
+        forkStopsTheNextLeaderToo(cluster, witness);
       }
     }
+  }
+
+  private void forkStopsTheNextLeaderToo(TestCluster cluster, TestWitness witness)
+      throws Exception {
+    CheckpointText other = new CheckpointText(ORIGIN, 50, Hash.ZERO);
+    String proof = new SignedNote(other.write(), List.of(KEY.sign(other, 1))).write();
+    witness.answerWith(new Answer(409, "text/plain", "50\n"), new Answer(200, "text/plain", proof));
+    transfer(cluster.node(1));
+    for (TestNode node : cluster.nodes().values()) {
+      await(() -> state(node).startsWith("log_forked: witness w signed 50 records"));
+    }
+    witness.goAway();
+    cluster.lead(2);
+    assertThat(state(cluster.node(2))).startsWith("log_forked");
   }
 
   /** The witness only signs checkpoints that extend the previous one. */
@@ -57,6 +78,7 @@ final class GroupLogTest extends PublicLogCase {
     for (TestNode node : cluster.nodes().values()) {
       awaitSigned(node, transfers);
       await(() -> isSignedBy(node, witness.verifier()));
+      await(() -> node.get("/v1/status").body().contains("\"signed_size\":" + signedSize(node)));
     }
   }
 

@@ -2,9 +2,9 @@ package io.tallystick.e2e;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
+import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
 import io.tallystick.transparency.witness.Witness;
 import java.io.IOException;
@@ -18,14 +18,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-/** A witness that can disappear, return with its state, and respond late. */
+/** A witness that can disappear, return with its state, respond late, and refuse. */
 final class TestWitness implements AutoCloseable {
   private final NoteKey key =
       NoteKey.create("witness.example", SignatureType.COSIGNATURE_ED25519, new SecureRandom());
-  private final Map<String, CheckpointText> signed = new ConcurrentHashMap<>();
+  private final Map<String, SignedNote> signed = new ConcurrentHashMap<>();
   private final int port;
   private volatile Executor executor = Runnable::run;
   private volatile Witness witness;
+  private volatile Witness.Answer fixedAdd;
+  private volatile Witness.Answer fixedGet;
   private HttpServer server;
 
   TestWitness(int port) throws IOException {
@@ -40,13 +42,13 @@ final class TestWitness implements AutoCloseable {
             List.of(key),
             new Witness.State() {
               @Override
-              public Optional<CheckpointText> newest(String origin) {
+              public Optional<SignedNote> newest(String origin) {
                 return Optional.ofNullable(signed.get(origin));
               }
 
               @Override
-              public void store(CheckpointText checkpoint) {
-                signed.put(checkpoint.origin(), checkpoint);
+              public void store(String origin, SignedNote checkpoint) {
+                signed.put(origin, checkpoint);
               }
             },
             () -> 1_800_000_000L);
@@ -61,9 +63,10 @@ final class TestWitness implements AutoCloseable {
     return key.verifier();
   }
 
-  /** The newest checkpoint of a log that the witness signed. */
-  Optional<CheckpointText> signed(String origin) {
-    return Optional.ofNullable(signed.get(origin));
+  /** Replaces its answers to new checkpoints and to GET; null restores the real one. */
+  void answerWith(Witness.Answer toAdd, Witness.Answer toGet) {
+    fixedGet = toGet;
+    fixedAdd = toAdd;
   }
 
   /** Sets the executor for its responses. */
@@ -74,13 +77,19 @@ final class TestWitness implements AutoCloseable {
   void comeBack() throws IOException {
     server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
     server.setExecutor(work -> executor.execute(work));
-    server.createContext("/add-checkpoint", this::answer);
+    server.createContext("/", this::answer);
     server.start();
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
-      Witness.Answer answer = witness.add(exchange.getRequestBody().readAllBytes());
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      String path = exchange.getRequestURI().getPath();
+      boolean adds = path.equals("/add-checkpoint");
+      Witness.Answer answer = adds ? fixedAdd : fixedGet;
+      if (answer == null) {
+        answer = adds ? witness.add(body) : witness.get(path);
+      }
       byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", answer.type());
       exchange.sendResponseHeaders(answer.status(), text.length);

@@ -52,6 +52,9 @@ function ofNode(status) {
   if (status.public_log?.startsWith('log_forked')) {
     todo.push({ urgent: true, what: 'The public log signs nothing', why: status.public_log });
   }
+  for (const witness of (status.witnesses ?? []).filter((one) => one.problem)) {
+    todo.push({ urgent: witness.disputes, what: `Witness ${witness.name} does not sign`, why: `It ${witness.problem}` });
+  }
   if (status.upgrade_waits_for) {
     todo.push({ what: 'An upgrade is unfinished', why: `Nodes to upgrade: ${status.upgrade_waits_for.join(', ')}` });
   }

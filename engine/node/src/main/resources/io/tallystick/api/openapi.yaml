@@ -2566,6 +2566,20 @@ components:
         journal_lag_batches: {type: integer, format: int64}
         journal_lag_bytes: {type: integer, format: int64}
         public_log: {type: string, description: 'How many records are signed, or why nothing is.'}
+        public_log_size: {type: integer, format: int64, description: Records that the newest checkpoint covers.}
+        witnesses:
+          type: array
+          description: The witnesses of the public log. Only the leader reports their problems.
+          items:
+            type: object
+            additionalProperties: true
+            required: [name, signed_size, disputes]
+            properties:
+              name: {type: string}
+              signed_size: {type: integer, format: int64, description: Records under its last signature; 0 if none is known.}
+              signed_at: {type: string, description: Time of that signature.}
+              problem: {type: string, description: Why it did not sign when it was last asked.}
+              disputes: {type: boolean, description: Whether it claims to have signed another history.}
         records: {type: integer, format: int64}
         accounts: {type: integer, format: int64}
         open_pending_transfers: {type: integer, format: int64}

@@ -2,6 +2,7 @@ package io.tallystick.api;
 
 import io.tallystick.api.endpoint.PublicLog;
 import io.tallystick.transparency.log.Tile;
+import java.util.List;
 import java.util.Optional;
 
 /** A log whose first tile is published. */
@@ -22,8 +23,12 @@ final class TestPublicLog implements PublicLog {
   }
 
   @Override
-  public String state() {
-    return "signed 256 records";
+  public Status status() {
+    return new Status(
+        "signed 256 records",
+        Tile.FULL,
+        false,
+        List.of(new WitnessState("w", 200, 1_800_000_000, "answers 500", false)));
   }
 
   @Override

@@ -27,6 +27,11 @@ public record ClusterFolder(Path root) {
     return root.resolve("node.conf");
   }
 
+  /** Origin and keys of the public log; {@link #settings} includes them. */
+  Path logKeys() {
+    return root.resolve("log-keys");
+  }
+
   public Path node(int node) {
     return root.resolve("node-" + node);
   }

@@ -9,8 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +23,6 @@ public final class ClusterStart {
 
   /** A process ended by a signal exits with this number plus the signal's. */
   private static final int SIGNALLED = 128;
-
-  private static final String SETTINGS =
-      """
-      # Settings of all nodes of this cluster, over the defaults of tallystick.conf. Change them here; a node
-      # takes them at its next start (./tallystick cluster rolling-restart).
-      include classpath("three-local-nodes.conf")
-      """;
 
   private final ClusterControl control;
   private final ClusterProbe probe;
@@ -78,9 +69,7 @@ public final class ClusterStart {
     requireFree(file);
     store.create(file);
     try {
-      if (!Files.exists(folder.settings())) {
-        Files.writeString(folder.settings(), SETTINGS, StandardCharsets.UTF_8);
-      }
+      ClusterSettings.prepare(folder);
     } catch (IOException problem) {
       throw new UncheckedIOException(problem);
     }

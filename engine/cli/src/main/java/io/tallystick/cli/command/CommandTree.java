@@ -97,6 +97,13 @@ public final class CommandTree {
             new CommandLine(new ReceiptCommand())
                 .addSubcommand(new ReceiptCheckCommand(console))
                 .addSubcommand(new ReceiptPageCommand(console)));
+    commands.put(
+        "log",
+        () ->
+            new CommandLine(new LogCommand())
+                .addSubcommand(
+                    new CommandLine(new LogKeyCommand())
+                        .addSubcommand(new LogKeyNewCommand(console))));
     commands.put("witness", () -> new CommandLine(new WitnessCommand(console)));
     commands.put("monitor", () -> new CommandLine(new MonitorCommand(console)));
     commands.put(

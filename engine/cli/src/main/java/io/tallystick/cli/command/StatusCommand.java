@@ -51,6 +51,9 @@ final class StatusCommand extends ClientCommand {
     table.fact("head", Json.text(status, "sealed_hash"));
     table.fact("journalled", journalled(status));
     table.fact("public log", Json.text(status, "public_log"));
+    for (JsonNode witness : status.path("witnesses")) {
+      table.fact("witness", witness(witness));
+    }
     table.fact("records", Quantities.count(Json.number(status, "records")));
     table.fact("accounts", Quantities.count(Json.number(status, "accounts")));
     table.fact("open pendings", Quantities.count(Json.number(status, "open_pending_transfers")));
@@ -63,6 +66,19 @@ final class StatusCommand extends ClientCommand {
     table.fact("version", Json.text(status, "version"));
     table.fact("upgrade", upgrade(status.path("upgrade_waits_for")));
     return table;
+  }
+
+  private static String witness(JsonNode witness) {
+    long size = Json.number(witness, "signed_size");
+    String problem = Json.text(witness, "problem", "");
+    return Json.text(witness, "name")
+        + (witness.has("signed_at")
+            ? ": signed "
+                + Quantities.count(size)
+                + " records at "
+                + Json.text(witness, "signed_at")
+            : ": no signature known")
+        + (problem.isEmpty() ? "" : "; " + problem);
   }
 
   /** Empty, and so not shown, once all nodes run this release. */

@@ -8,9 +8,11 @@ import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.receipt.WitnessFiles;
 import io.tallystick.transparency.note.NoteKey;
+import io.tallystick.transparency.note.SignatureType;
 import io.tallystick.transparency.note.VerifierKey;
 import io.tallystick.transparency.witness.Witness;
 import io.tallystick.transparency.witness.Witness.Answer;
+import io.tallystick.transparency.witness.WitnessPaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -18,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -38,13 +42,28 @@ import picocli.CommandLine.Option;
       "      --name witness.example.com --key witness.key --listen 127.0.0.1:7380"
     })
 final class WitnessCommand implements Callable<Integer> {
-  private static final String PATH = "/add-checkpoint";
-
   /** Fits a checkpoint with sixteen large signatures and a full proof. */
   private static final int BODY_BYTES_MAX = 1 << 17;
 
   private static final int TOO_LARGE = 413;
   private static final int METHOD_NOT_ALLOWED = 405;
+
+  /** The values of {@code --algorithm}. */
+  enum Algorithm {
+    ED25519(SignatureType.COSIGNATURE_ED25519),
+    ML_DSA_44(SignatureType.COSIGNATURE_ML_DSA_44);
+
+    private final SignatureType type;
+
+    Algorithm(SignatureType type) {
+      this.type = type;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
 
   @Mixin final HelpOption help = new HelpOption();
 
@@ -69,6 +88,14 @@ final class WitnessCommand implements Callable<Integer> {
   String name;
 
   @Option(
+      names = "--algorithm",
+      paramLabel = "NAME",
+      description =
+          "For a new key: ml-dsa-44 (default), which resists quantum computers, or ed25519, which"
+              + " browsers can verify.")
+  Algorithm algorithm;
+
+  @Option(
       names = "--listen",
       required = true,
       paramLabel = "HOST:PORT",
@@ -91,7 +118,7 @@ final class WitnessCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     WitnessFiles files = new WitnessFiles(folder);
-    NoteKey own = files.key(key, name);
+    NoteKey own = files.key(key, name, Optional.ofNullable(algorithm).map(chosen -> chosen.type));
     Witness witness =
         new Witness(
             logKeys.stream().map(VerifierKey::parse).toList(),
@@ -99,10 +126,10 @@ final class WitnessCommand implements Callable<Integer> {
             files,
             () -> Instant.now().getEpochSecond());
     HttpServer server = HttpServer.create(address(), 0);
-    server.createContext(PATH, exchange -> answer(exchange, witness));
+    server.createContext("/", exchange -> answer(exchange, witness));
     server.start();
     console.out().println("witness key: " + own.verifier());
-    console.out().println("Signs checkpoints at http://" + listen + PATH);
+    console.out().println("Signs checkpoints at http://" + listen + WitnessPaths.ADD);
     console.out().flush();
     new CountDownLatch(1).await();
     return ExitCode.DONE;
@@ -125,7 +152,10 @@ final class WitnessCommand implements Callable<Integer> {
   private static void answer(HttpExchange exchange, Witness witness) throws IOException {
     try (exchange) {
       Answer answer;
-      if (exchange.getRequestMethod().equals("POST")) {
+      String path = exchange.getRequestURI().getPath();
+      if (!path.startsWith(WitnessPaths.ADD)) {
+        answer = witness.get(exchange.getRequestMethod().equals("GET") ? path : "");
+      } else if (exchange.getRequestMethod().equals("POST")) {
         byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
         answer =
             body.length > BODY_BYTES_MAX

@@ -2,9 +2,9 @@ package io.tallystick.cli.receipt;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
+import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.witness.Witness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 
 /** The files of a witness: its key, and one checkpoint per log. */
@@ -28,10 +29,21 @@ public final class WitnessFiles implements Witness.State {
     this.folder = Files.createDirectories(folder);
   }
 
-  /** Reads the key, or creates an ML-DSA-44 key if the file does not exist. */
-  public NoteKey key(Path file, String name) throws IOException {
+  /**
+   * Reads the key, or creates one if the file does not exist.
+   *
+   * @param type required type; if empty, any existing key is used, and a new one is ML-DSA-44
+   */
+  public NoteKey key(Path file, String name, Optional<SignatureType> type) throws IOException {
     if (Files.exists(file)) {
-      return NoteKey.parse(Files.readString(file));
+      NoteKey key = NoteKey.parse(Files.readString(file));
+      if (type.isPresent() && type.get() != key.verifier().type()) {
+        throw TallystickException.of(
+            ErrorKind.INVALID,
+            "witness_algorithm_differs",
+            file + " holds a key of another type: omit --algorithm, or name a new file with --key");
+      }
+      return key;
     }
     if (name == null) {
       throw TallystickException.of(
@@ -39,7 +51,8 @@ public final class WitnessFiles implements Witness.State {
           "witness_name_missing",
           file + " does not exist: use --name to create a key with that name");
     }
-    NoteKey key = NoteKey.create(name, SignatureType.COSIGNATURE_ML_DSA_44, new SecureRandom());
+    NoteKey key =
+        NoteKey.create(name, type.orElse(SignatureType.COSIGNATURE_ML_DSA_44), new SecureRandom());
     if (Files.getFileStore(file.toAbsolutePath().getParent()).supportsFileAttributeView("posix")) {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -55,20 +68,26 @@ public final class WitnessFiles implements Witness.State {
   }
 
   @Override
-  public Optional<CheckpointText> newest(String origin) {
+  public Optional<SignedNote> newest(String origin) {
     try {
       Path file = file(origin);
-      return Files.exists(file)
-          ? Optional.of(CheckpointText.read(Files.readString(file)))
-          : Optional.empty();
+      if (!Files.exists(file)) {
+        return Optional.empty();
+      }
+      // A file may hold a checkpoint's bare text, which has no empty line.
+      String text = Files.readString(file);
+      return Optional.of(
+          text.contains("\n\n")
+              ? SignedNote.read(text.getBytes(StandardCharsets.UTF_8))
+              : new SignedNote(text, List.of()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   @Override
-  public void store(CheckpointText checkpoint) {
-    Path file = file(checkpoint.origin());
+  public void store(String origin, SignedNote checkpoint) {
+    Path file = file(origin);
     Path next = file.resolveSibling(file.getFileName() + ".next");
     try {
       try (FileChannel out =

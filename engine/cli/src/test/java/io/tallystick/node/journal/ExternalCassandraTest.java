@@ -165,6 +165,31 @@ final class ExternalCassandraTest {
     assertThat(refusal("lost", config)).as("found again").isEqualTo("history_newer_epoch");
   }
 
+  @Test
+  void anOlderCopySignsNothingOnceTheJournalHasShownThatItIsOne() throws Exception {
+    Path config = config("older", DATACENTER + " = 1");
+    Path data = folder.resolve("older");
+    try (RunningNode node = start("older", config)) {
+      NodeFixture.begin(node.url());
+      allIsJournalled(node);
+    }
+    NodeFixture.copyTree(data, folder.resolve("backup"));
+    try (RunningNode node = start("older", config)) {
+      settle(node, 1);
+    }
+    Files.move(data, folder.resolve("newer"));
+    Files.move(folder.resolve("backup"), data);
+    try (RunningNode node = start("older", config)) {
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> node.awaitStop() == NodeExit.OTHER_HISTORY);
+    }
+    try (RunningNode withoutJournal = NodeFixture.start(data, NodeFixture.settings(64))) {
+      assertThat(NodeFixture.get(withoutJournal.url(), "/v1/status"))
+          .contains("log_forked: the journal holds batches that this history lacks");
+    }
+  }
+
   private String refusal(String name, Path config) {
     return catchThrowableOfType(TallystickException.class, () -> start(name, config).close())
         .code();

@@ -1,6 +1,7 @@
 package io.tallystick.api.encode;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.api.format.Json;
 import io.tallystick.settlement.Views.StatusRow;
 import java.io.IOException;
 
@@ -8,9 +9,13 @@ import java.io.IOException;
 public final class StatusJson {
   private StatusJson() {}
 
-  /** Writes the response to {@code /v1/status}. */
+  /**
+   * Writes the response to {@code /v1/status}.
+   *
+   * @param publicLog writes the fields of the public log
+   */
   public static void write(
-      JsonGenerator json, StatusRow row, String notReadyBecause, String publicLog)
+      JsonGenerator json, StatusRow row, String notReadyBecause, Json.Document publicLog)
       throws IOException {
     json.writeStartObject();
     json.writeBooleanField("ready", notReadyBecause == null);
@@ -38,7 +43,7 @@ public final class StatusJson {
     json.writeStringField("journal", row.journal());
     json.writeNumberField("journal_lag_batches", row.journalLagBatches());
     json.writeNumberField("journal_lag_bytes", row.journalLagBytes());
-    json.writeStringField("public_log", publicLog);
+    publicLog.writeTo(json);
     json.writeNumberField("records", row.records());
     json.writeNumberField("accounts", row.accounts());
     json.writeNumberField("open_pending_transfers", row.openPendings());

@@ -4,6 +4,7 @@ import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpCharsets;
 import akka.http.javadsl.model.MediaTypes;
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.encode.StatusJson;
 import io.tallystick.api.format.Json;
@@ -18,6 +19,7 @@ import io.tallystick.settlement.Views.StatusRow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +82,29 @@ public final class NodeReads {
     request.parameters();
     StatusRow row = node.status();
     Optional<String> because = node.notReadyBecause();
-    return Answers.jsonNow(json -> StatusJson.write(json, row, because.orElse(null), log.state()));
+    return Answers.jsonNow(
+        json -> StatusJson.write(json, row, because.orElse(null), this::writeLog));
+  }
+
+  private void writeLog(JsonGenerator json) throws IOException {
+    PublicLog.Status status = log.status();
+    json.writeStringField("public_log", status.text());
+    json.writeNumberField("public_log_size", status.size());
+    json.writeArrayFieldStart("witnesses");
+    for (PublicLog.WitnessState witness : status.witnesses()) {
+      json.writeStartObject();
+      json.writeStringField("name", witness.name());
+      json.writeNumberField("signed_size", witness.signedSize());
+      if (witness.signedAt() > 0) {
+        json.writeStringField("signed_at", Instant.ofEpochSecond(witness.signedAt()).toString());
+      }
+      if (!witness.problem().isEmpty()) {
+        json.writeStringField("problem", witness.problem());
+      }
+      json.writeBooleanField("disputes", witness.disputes());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 
   /** {@code GET /health/live}: succeeds whenever the process responds. */

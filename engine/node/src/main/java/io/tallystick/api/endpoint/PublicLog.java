@@ -1,6 +1,7 @@
 package io.tallystick.api.endpoint;
 
 import io.tallystick.transparency.log.Tile;
+import java.util.List;
 import java.util.Optional;
 
 /** The public view of the log of all records: signed checkpoints and tiles. */
@@ -31,8 +32,8 @@ public interface PublicLog {
       }
 
       @Override
-      public String state() {
-        return why;
+      public Status status() {
+        return new Status(why, 0, false, List.of());
       }
 
       @Override
@@ -61,8 +62,28 @@ public interface PublicLog {
   /** The keys that sign checkpoints, one per line. */
   String keys();
 
-  /** Description for the status: the signed size, or why nothing is signed. */
-  String state();
+  /**
+   * The log in the status and the metrics.
+   *
+   * @param text the signed size, or why nothing is signed
+   * @param size records that the newest checkpoint covers
+   * @param forked whether signing has stopped because of a fork
+   * @param witnesses always the same ones, in the same order
+   */
+  record Status(String text, long size, boolean forked, List<WitnessState> witnesses) {}
+
+  /**
+   * A witness as this node knows it.
+   *
+   * @param signedSize records under its last signature; 0 if none is known
+   * @param signedAt time of that signature in seconds since 1970; 0 if none is known
+   * @param problem why it did not sign when the leader last asked; otherwise empty
+   * @param disputes whether it claims to have signed another history
+   */
+  record WitnessState(
+      String name, long signedSize, long signedAt, String problem, boolean disputes) {}
+
+  Status status();
 
   /** Whether tiles are public, or restricted to operators and auditors. */
   boolean hasPublicTiles();

@@ -57,7 +57,8 @@ public final class PublicLogReads {
     request.parameters();
     return text(
         log.checkpoint()
-            .orElseThrow(() -> notFound("checkpoint_missing", "no checkpoint: " + log.state())),
+            .orElseThrow(
+                () -> notFound("checkpoint_missing", "no checkpoint: " + log.status().text())),
         BRIEFLY);
   }
 

@@ -28,6 +28,7 @@ import io.tallystick.node.journal.NodeCassandra;
 import io.tallystick.node.journal.PolicyJournal;
 import io.tallystick.node.journal.WriteBehind;
 import io.tallystick.node.publiclog.LogLink;
+import io.tallystick.node.publiclog.LogMeters;
 import io.tallystick.node.store.CapacityWatch;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LocalStore;
@@ -134,8 +135,7 @@ public final class LocalNode implements RunningNode {
     LocalStore store = LocalStore.open(folder, settings, identity, end::failed);
     teardown.add("local store", store);
     if (cassandra != null && history) {
-      cassandra.requireSameHistory(
-          JournalFollower.historyOf(identity), settings.journal().startWaitMs());
+      requireSameHistory(cassandra, identity);
     }
     Ordering ordering = order(cluster, system, identity, store);
     teardown.add("ordering", ordering);
@@ -154,7 +154,10 @@ public final class LocalNode implements RunningNode {
             () -> ordering.status().role() == Role.LEADER,
             cluster == null ? new JournalReach() : cluster.journalReach(),
             pipelines::sealedBarrier,
-            end::failed);
+            failure -> {
+              publicLog(identity).journalFailed(failure);
+              end.failed(failure);
+            });
     teardown.add("journal", journal);
     pipelines.onUnitClosed(journal::unitClosed);
     pipelines.whileLeading(journal);
@@ -172,6 +175,21 @@ public final class LocalNode implements RunningNode {
       teardown.add("lead", cluster::resign);
     }
     started.complete(null);
+  }
+
+  private void requireSameHistory(NodeCassandra cassandra, GroupIdentity identity) {
+    try {
+      cassandra.requireSameHistory(
+          JournalFollower.historyOf(identity), settings.journal().startWaitMs());
+    } catch (TallystickException refused) {
+      publicLog(identity).journalFailed(refused);
+      throw refused;
+    }
+  }
+
+  private NodePublicLog publicLog(GroupIdentity identity) {
+    return new NodePublicLog(
+        settings.log().publication(), folder, identity, options.place().isAlone(), progress);
   }
 
   private NodeCluster cluster(ActorSystem<Void> system) {
@@ -338,11 +356,9 @@ public final class LocalNode implements RunningNode {
             started,
             end::downed);
     components.meters().accept(registry);
-    // Only what would come back after a loss: what Cassandra holds, or the disk without one.
-    LongSupplier safe = cassandra == null ? store.store()::forcedHeight : journal::height;
     PublicLog log =
-        new NodePublicLog(settings.log().publication(), folder, identity, progress)
-            .start(options.place(), store.store(), safe, components.log(), pipelines, teardown);
+        publicLog(identity).start(store.store(), journal, components.log(), pipelines, teardown);
+    new LogMeters(registry, log).bind();
     NodeHttp http = new NodeHttp(options, settings);
     ApiServer server =
         NodeHttp.opened(

@@ -2,9 +2,11 @@ package io.tallystick.node.launch;
 
 import io.tallystick.api.endpoint.PublicLog;
 import io.tallystick.config.NodeSettings.Publication;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.StartProgress;
 import io.tallystick.node.Teardown;
+import io.tallystick.node.journal.JournalFollower;
+import io.tallystick.node.publiclog.JournalObjection;
+import io.tallystick.node.publiclog.LogHistory;
 import io.tallystick.node.publiclog.LogLink;
 import io.tallystick.node.publiclog.LogPublisher;
 import io.tallystick.node.publiclog.PublicLogTerms;
@@ -18,29 +20,41 @@ import java.util.function.LongSupplier;
 
 /** Starts the public log of a node by its settings. */
 record NodePublicLog(
-    Publication settings, NodeFolder folder, GroupIdentity identity, StartProgress progress) {
+    Publication settings,
+    NodeFolder folder,
+    GroupIdentity identity,
+    boolean isAlone,
+    StartProgress progress) {
+
+  /** Call this with a failure of the journal before the node stops. */
+  void journalFailed(Throwable failure) {
+    String origin = PublicLogTerms.origin(settings, identity, isAlone);
+    new JournalObjection(folder.publicLog(), origin, identity.epoch()).record(failure);
+  }
 
   /**
    * The log as the node's HTTP shows it.
    *
-   * @param safeHeight the batch up to which everything would come back after a loss
    * @param others the ledger nodes beside this one
    */
   PublicLog start(
-      NodeOptions.Place place,
       SealedBatchStore store,
-      LongSupplier safeHeight,
+      JournalFollower journal,
       LogLink others,
       Pipelines pipelines,
       Teardown teardown) {
     Optional<LogPublisher.Terms> terms =
-        PublicLogTerms.of(settings, folder, identity, place.isAlone(), progress);
+        PublicLogTerms.of(settings, folder, identity, isAlone, progress);
     if (terms.isEmpty()) {
-      return PublicLog.off("off: a group signs checkpoints once log.origin and log.keys are set");
+      return PublicLog.off(
+          "off: a group signs checkpoints once log.origin and log.keys are set; see ./tallystick"
+              + " log key new");
     }
+    // Only what would come back after a loss: what Cassandra holds, or the disk without one.
+    LongSupplier safe = journal.isOn() ? journal::height : store::forcedHeight;
+    LogHistory history = new LogHistory(store, identity.epoch(), safe, pipelines::sealedBarrier);
     LogPublisher publisher =
-        new LogPublisher(
-            terms.get(), folder.publicLog(), store, safeHeight, others, InstantSource.system());
+        new LogPublisher(terms.get(), folder.publicLog(), history, others, InstantSource.system());
     teardown.add("public log", publisher);
     pipelines.whileLeading(publisher);
     return publisher;

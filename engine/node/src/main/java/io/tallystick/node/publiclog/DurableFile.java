@@ -52,6 +52,14 @@ final class DurableFile {
     }
   }
 
+  void remove() {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw unusable("removed", e);
+    }
+  }
+
   private TallystickException unusable(String what, IOException cause) {
     return TallystickException.of(
         ErrorKind.INTERNAL, "checkpoint_file", file + " cannot be " + what, cause);

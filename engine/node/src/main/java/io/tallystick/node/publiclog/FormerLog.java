@@ -8,15 +8,20 @@ import java.util.Optional;
 
 /**
  * The log that this ledger published under its previous origin: the last checkpoint, and the first
- * record that the ledger has lost since. Written when the loss is detected, before new records
- * replace the lost ones.
+ * record that the ledger has lost since. Written at the first start under the new origin.
  */
 final class FormerLog {
   private static final String LOST = "first lost record: ";
   private static final String NONE = "none";
 
+  /** Records were lost, and others have replaced them. */
+  static final String UNKNOWN = "unknown";
+
   private final String origin;
   private final DurableFile file;
+
+  /** A checkpoint reported as partly lost, although this replica may merely lag; or null. */
+  private SignedCheckpoint beyondReplica;
 
   /**
    * @param origin of the log as published now
@@ -43,17 +48,37 @@ final class FormerLog {
     return CheckpointText.read(SignedNote.read(note.getBytes(StandardCharsets.UTF_8)).text());
   }
 
-  /** Stores a log some of whose records are missing here, unless one is stored already. */
-  void keep(SignedCheckpoint last, StoredTree tree) {
-    if (!holds(last.note())) {
-      String lost = tree.differsFrom(last.text()) ? Long.toString(tree.size()) : NONE;
-      write(last, lost);
+  /** The number of a checkpoint's first record that the history lacks, "none" or "unknown". */
+  static String firstLost(CheckpointText signed, StoredTree tree) {
+    if (signed.size() > tree.size()) {
+      return Long.toString(tree.size());
+    }
+    return tree.differsFrom(signed) ? UNKNOWN : NONE;
+  }
+
+  /**
+   * Stores the end of the previous origin, unless it is stored already.
+   *
+   * @param last this node's last checkpoint under that origin
+   * @param fork what stopped that origin, if anything; it was found before new records replaced the
+   *     lost ones
+   */
+  void keep(SignedCheckpoint last, Optional<Fork> fork, StoredTree tree) {
+    SignedCheckpoint end = fork.flatMap(Fork::proof).orElse(last);
+    if (!holds(end.note())) {
+      write(end, fork.map(Fork::firstLost).orElseGet(() -> firstLost(last.text(), tree)));
+      beyondReplica = fork.isEmpty() && last.text().size() > tree.size() ? last : null;
     }
   }
 
-  /** Stores a log of which a witness signed more records than this ledger has. */
-  void keepShortened(SignedCheckpoint last, long firstLost) {
-    write(last, Long.toString(firstLost));
+  /** Withdraws the report of a loss if this replica has caught up with the same records. */
+  void review(StoredTree tree) {
+    if (beyondReplica != null && beyondReplica.text().size() <= tree.size()) {
+      if (!tree.differsFrom(beyondReplica.text())) {
+        write(beyondReplica, NONE);
+      }
+      beyondReplica = null;
+    }
   }
 
   private void write(SignedCheckpoint last, String lost) {
@@ -76,7 +101,11 @@ final class FormerLog {
                   + last.origin()
                   + ", which signed "
                   + StoredTree.describe(last)
-                  + (lost.equals(NONE) ? "" : "; records from number " + lost + " on were lost");
+                  + switch (lost) {
+                    case NONE -> "";
+                    case UNKNOWN -> "; records were lost";
+                    default -> "; records from number " + lost + " on were lost";
+                  };
             })
         .orElse("");
   }

@@ -8,6 +8,7 @@ import io.tallystick.transparency.note.SignatureType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
@@ -20,7 +21,16 @@ public final class LogKeys {
   private static final Set<PosixFilePermission> OWNER =
       PosixFilePermissions.fromString("rw-------");
 
+  /** A log signs with both: browsers verify the first, and the second resists quantum computers. */
+  static final List<SignatureType> TYPES =
+      List.of(SignatureType.ED25519, SignatureType.COSIGNATURE_ML_DSA_44);
+
   private LogKeys() {}
+
+  /** The algorithm in the names of key files. */
+  static String algorithm(SignatureType type) {
+    return type == SignatureType.ED25519 ? "ed25519" : "ml-dsa-44";
+  }
 
   /** Reads key files; all keys must have the log's name. */
   public static List<NoteKey> read(List<Path> files, String origin) {
@@ -46,9 +56,8 @@ public final class LogKeys {
       Files.createDirectories(folder);
       List<Path> files = new ArrayList<>();
       boolean isNew = false;
-      for (SignatureType type :
-          List.of(SignatureType.ED25519, SignatureType.COSIGNATURE_ML_DSA_44)) {
-        Path file = folder.resolve(type == SignatureType.ED25519 ? "ed25519.key" : "ml-dsa-44.key");
+      for (SignatureType type : TYPES) {
+        Path file = folder.resolve(algorithm(type) + ".key");
         if (!Files.exists(file)) {
           create(file, NoteKey.create(origin, type, new SecureRandom()));
           isNew = true;
@@ -64,7 +73,7 @@ public final class LogKeys {
     }
   }
 
-  private static void create(Path file, NoteKey key) throws IOException {
+  static void create(Path file, NoteKey key) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     Files.deleteIfExists(next);
     boolean hasPermissions =
@@ -72,11 +81,16 @@ public final class LogKeys {
     if (hasPermissions) {
       Files.createFile(next, PosixFilePermissions.asFileAttribute(OWNER));
     }
-    Files.writeString(next, key.write() + "\n");
+    Files.writeString(
+        next,
+        key.write() + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.SYNC);
     Files.move(next, file);
   }
 
-  private static TallystickException refused(String what, IOException cause) {
+  static TallystickException refused(String what, Exception cause) {
     return TallystickException.of(ErrorKind.INVALID, "log_key_unusable", what, cause);
   }
 }

@@ -2,7 +2,7 @@ package io.tallystick.node.publiclog;
 
 import java.util.function.Consumer;
 
-/** Sends checkpoints from the leader to the other ledger nodes. Any of them may be lost. */
+/** Sends checkpoints and findings of forks to the other ledger nodes. Any of them may be lost. */
 public interface LogLink {
   /** For a single node. */
   LogLink NONE =
@@ -14,9 +14,9 @@ public interface LogLink {
         public void onReceived(Consumer<byte[]> receiver) {}
       };
 
-  /** Sends the newest checkpoint, a signed note, to the others. */
+  /** Sends the newest checkpoint as a signed note, or a {@link Fork}, to the others. */
   void send(byte[] checkpoint);
 
-  /** Sets the receiver of the leader's checkpoints, which must return immediately. */
+  /** Sets the receiver of the others' messages, which must return immediately. */
   void onReceived(Consumer<byte[]> receiver);
 }

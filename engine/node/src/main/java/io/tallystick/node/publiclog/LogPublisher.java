@@ -2,14 +2,15 @@ package io.tallystick.node.publiclog;
 
 import io.tallystick.api.endpoint.PublicLog;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.publiclog.ForkGuard.Evidence;
 import io.tallystick.node.publiclog.StoredTree.Head;
 import io.tallystick.node.publiclog.WitnessCall.Answer;
-import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.Duty;
 import io.tallystick.transparency.log.Tile;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignedNote;
+import io.tallystick.transparency.note.VerifierKey;
 import io.tallystick.transparency.receipt.TrustPolicy.Witness;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +35,11 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
   private static final long INTERVAL_MS = 1_000;
 
   private final List<NoteKey> keys;
+  private final List<VerifierKey> verifiers;
   private final boolean hasPublicTiles;
   private final StoredTree tree;
-  private final LongSupplier safeHeight;
+  private final LogHistory history;
+  private final ForkGuard guard;
   private final DurableFile file;
   private final FormerLog former;
   private final Witnesses witnesses;
@@ -56,8 +58,8 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
   private boolean leading;
   private volatile SignedCheckpoint newest;
 
-  /** Why signing has stopped; null if it has not. */
-  private volatile String forked;
+  /** Whether the guard has received the last checkpoints of this node and of the witnesses. */
+  private boolean inquired;
 
   /**
    * Settings of a published log.
@@ -70,36 +72,37 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
 
   /**
    * @param folder for its own files
-   * @param safeHeight the last batch that a rebuild would restore; 0 for none
    * @param others the other ledger nodes
    */
   public LogPublisher(
-      Terms terms,
-      Path folder,
-      SealedBatchStore store,
-      LongSupplier safeHeight,
-      LogLink others,
-      InstantSource clock) {
+      Terms terms, Path folder, LogHistory history, LogLink others, InstantSource clock) {
     this.keys = List.copyOf(terms.keys());
     this.hasPublicTiles = terms.hasPublicTiles();
-    this.tree = new StoredTree(store);
-    this.safeHeight = safeHeight;
+    this.verifiers = keys.stream().map(NoteKey::verifier).toList();
+    this.tree = new StoredTree(history.store());
+    this.history = history;
+    this.guard = new ForkGuard(folder, origin(), tree, history);
     this.file = new DurableFile(folder.resolve("checkpoint"));
     this.former = new FormerLog(folder, origin());
-    this.witnesses = new Witnesses(terms.witnesses(), tree, clock);
+    this.witnesses = new Witnesses(terms.witnesses(), verifiers, tree, clock);
     this.others = others;
     this.clock = clock;
-    file.read().map(SignedNote::read).map(SignedCheckpoint::of).ifPresent(this::resume);
+    file.read()
+        .map(SignedNote::read)
+        .map(SignedCheckpoint::of)
+        .ifPresent(last -> resume(last, folder));
     timer.scheduleWithFixedDelay(
         () -> orLog(this::tick), INTERVAL_MS, INTERVAL_MS, TimeUnit.MILLISECONDS);
     others.onReceived(this::receive);
   }
 
-  private void resume(SignedCheckpoint last) {
+  private void resume(SignedCheckpoint last, Path folder) {
     if (last.text().origin().equals(origin())) {
       newest = last;
+      witnesses.observe(last);
     } else {
-      former.keep(last, tree);
+      Optional<Fork> fork = Fork.file(folder, last.text().origin()).read().map(Fork::read);
+      former.keep(last, fork.filter(found -> found.appliesTo(tree, history.epoch())), tree);
       LOG.info("the public log begins as {}{}", origin(), former.state());
     }
   }
@@ -126,47 +129,49 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
     }
   }
 
-  /** Compares the signed checkpoint with the current log, before anything new is signed. */
   @Override
   public void begin() {
     inTurn(
         () -> {
           leading = true;
-          forked = null;
-          SignedCheckpoint last = newest;
-          if (last != null && tree.differsFrom(last.text())) {
-            stop(
-                "signed were "
-                    + StoredTree.describe(last.text())
-                    + ", here are "
-                    + tree.describeInsteadOf(last.text()));
-            former.keep(last, tree);
-          } else if (last != null) {
-            // Witnesses return the sizes that they signed, which may be missing in an older copy of
-            // this folder.
-            publish(isSignedHere(last) ? last : sign(last.text()));
-          }
+          inquired = false;
           tick();
         });
   }
 
-  /** A witness's response may now refer to records of the next leader. */
   @Override
   public void end() {
-    inTurn(
-        () -> {
-          leading = false;
-          forked = null;
-        });
-  }
-
-  private void stop(String why) {
-    forked = "log_forked: " + why + "; nothing is signed until log.origin is a new one";
-    LOG.error("{} (docs/proofs.md)", forked);
+    inTurn(() -> leading = false);
   }
 
   private void tick() {
-    if (leading && forked == null) {
+    former.review(tree);
+    guard.review();
+    if (!leading) {
+      witnesses.clearProblems();
+    } else if (guard.fork().isEmpty()) {
+      lead();
+    }
+    // Followers send it too: the next leader may have been down when the fork was found.
+    guard
+        .fork()
+        .ifPresent(
+            fork -> {
+              inquired = false;
+              others.send(fork.bytes());
+            });
+  }
+
+  private void lead() {
+    if (!inquired) {
+      // An older copy of this folder has forgotten checkpoints that witnesses remember.
+      witnesses.inquire().forEach(guard::submit);
+      if (newest != null) {
+        guard.submit(new Evidence("the log", newest));
+      }
+      inquired = true;
+    }
+    if (guard.allowsSigning()) {
       advance();
       if (newest != null) {
         others.send(bytes(newest));
@@ -178,18 +183,19 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
     return checkpoint.note().write().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Signs a checkpoint if there are new records. */
+  /** Signs a checkpoint if there are new records, and otherwise completes the newest one. */
   private void advance() {
-    long height = safeHeight.getAsLong();
+    long height = history.safeHeight().getAsLong();
     SignedCheckpoint last = newest;
     Head head = height == 0 ? null : tree.at(height);
-    if (head == null || (last != null && head.size() <= last.text().size())) {
-      if (last != null && witnesses.isRepeatDue(last.text())) {
-        publish(last);
-      }
-      return;
+    if (head != null && (last == null || head.size() > last.text().size())) {
+      publish(sign(new CheckpointText(origin(), head.size(), head.root())));
+    } else if (last != null && !verifiers.stream().allMatch(last::hasSignatureOf)) {
+      SignedCheckpoint withNewKeys = sign(last.text());
+      show(withNewKeys, withNewKeys.with(last.note().signatures()));
+    } else if (last != null && witnesses.isRepeatDue(last.text())) {
+      publish(last);
     }
-    publish(sign(new CheckpointText(origin(), head.size(), head.root())));
   }
 
   private SignedCheckpoint sign(CheckpointText text) {
@@ -206,10 +212,10 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
   private void publish(SignedCheckpoint signed) {
     SignedCheckpoint witnessed = signed;
     for (Answer answer : witnesses.ask(signed, late -> addLate(signed, late), timer)) {
-      check(answer);
+      answer.evidence().ifPresent(guard::submit);
       witnessed = witnessed.with(answer.signatures());
     }
-    if (forked == null) {
+    if (guard.allowsSigning()) {
       show(signed, witnessed);
     }
   }
@@ -225,54 +231,39 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
     orLog(
         () -> {
           SignedCheckpoint now = newest;
-          if (leading && forked == null) {
-            check(late);
-            if (forked == null && now != null && now.text().equals(signed.text())) {
+          if (leading) {
+            late.evidence().ifPresent(guard::submit);
+            if (guard.allowsSigning() && now != null && now.text().equals(signed.text())) {
               show(now, now.with(late.signatures()));
             }
           }
         });
   }
 
-  private void check(Answer answer) {
-    if (!answer.conflict().isEmpty()) {
-      long here = tree.size();
-      stop(answer.conflict() + ": " + here + " records with root " + tree.root(here));
-      if (newest != null) {
-        former.keepShortened(newest, here);
-      }
-    }
-  }
-
-  /** Adopts the leader's checkpoint. */
-  private void receive(byte[] note) {
+  private void receive(byte[] message) {
     inTurn(
         () -> {
-          SignedCheckpoint received = SignedCheckpoint.of(SignedNote.read(note));
-          SignedCheckpoint last = newest;
-          boolean isNewer =
-              last == null
-                  || received.text().size() > last.text().size()
-                  || received.note().signatures().size() > last.note().signatures().size();
-          if (!leading && isNewer && isSignedHere(received)) {
-            file.write(bytes(received));
-            newest = received;
+          if (Fork.isIn(message)) {
+            guard.adopt(Fork.read(message));
+          } else {
+            adopt(SignedCheckpoint.of(SignedNote.read(message)));
           }
         });
   }
 
-  /**
-   * Whether one of this node's keys signed it. Nodes may have different keys while these are being
-   * replaced.
-   */
-  private boolean isSignedHere(SignedCheckpoint checkpoint) {
-    return checkpoint.text().origin().equals(origin())
-        && keys.stream()
-            .anyMatch(
-                key ->
-                    checkpoint.note().signatures().stream()
-                        .anyMatch(
-                            one -> key.verifier().verify(checkpoint.text(), one).isPresent()));
+  /** Adopts the leader's checkpoint. */
+  private void adopt(SignedCheckpoint received) {
+    SignedCheckpoint last = newest;
+    boolean isNewer =
+        last == null
+            || received.text().size() > last.text().size()
+            || (received.text().equals(last.text())
+                && received.note().signatures().size() > last.note().signatures().size());
+    if (!leading && isNewer && received.isSignedBy(verifiers)) {
+      file.write(bytes(received));
+      newest = received;
+      witnesses.observe(received);
+    }
   }
 
   @Override
@@ -291,15 +282,26 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
   }
 
   @Override
-  public String state() {
-    if (forked != null) {
-      return forked;
-    }
+  public Status status() {
     SignedCheckpoint now = newest;
+    List<WitnessState> states = witnesses.states();
+    Optional<Fork> fork = guard.fork();
+    return new Status(
+        fork.map(Fork::state).orElseGet(() -> describe(now, states)),
+        now == null ? 0 : now.text().size(),
+        fork.isPresent(),
+        states);
+  }
+
+  private String describe(SignedCheckpoint now, List<WitnessState> states) {
     return (now == null
             ? "nothing signed yet"
             : "signed " + now.text().size() + " records as " + origin())
-        + former.state();
+        + former.state()
+        + states.stream()
+            .filter(WitnessState::disputes)
+            .map(one -> "; witness_disputes: " + one.name() + " claims a fork without proof")
+            .collect(Collectors.joining());
   }
 
   @Override

@@ -34,13 +34,14 @@ public final class PublicLogTerms {
       GroupIdentity identity,
       boolean isAlone,
       StartProgress progress) {
-    if (settings.origin().isEmpty() && !isAlone) {
+    String origin = origin(settings, identity, isAlone);
+    if (origin.isEmpty()) {
       return Optional.empty();
     }
     List<NoteKey> keys =
         settings.origin().isEmpty()
-            ? LogKeys.readOrCreate(folder.publicLog(), ownOrigin(identity), progress)
-            : LogKeys.read(settings.keys(), settings.origin());
+            ? LogKeys.readOrCreate(folder.publicLog(), origin, progress)
+            : LogKeys.read(settings.keys(), origin);
     try {
       Files.createDirectories(folder.publicLog());
       List<Witness> witnesses =
@@ -52,6 +53,11 @@ public final class PublicLogTerms {
       throw TallystickException.of(
           ErrorKind.INVALID, "witnesses_unreadable", "log.witnesses cannot be read", e);
     }
+  }
+
+  /** The log's name; empty if the node signs nothing. */
+  public static String origin(Publication settings, GroupIdentity identity, boolean isAlone) {
+    return settings.origin().isEmpty() && isAlone ? ownOrigin(identity) : settings.origin();
   }
 
   /** A name that is unique to this ledger. */

@@ -1,24 +1,34 @@
 package io.tallystick.node.publiclog;
 
+import io.tallystick.base.TallystickException;
+import io.tallystick.node.publiclog.ForkGuard.Evidence;
 import io.tallystick.protocol.hash.ConsistencyProof;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteSignature;
 import io.tallystick.transparency.note.SignedNote;
+import io.tallystick.transparency.note.VerifierKey;
 import io.tallystick.transparency.receipt.TrustPolicy.Witness;
+import io.tallystick.transparency.witness.WitnessPaths;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests one witness's signatures (c2sp.org/tlog-witness), one request at a time. */
+/**
+ * Requests one witness's signatures (c2sp.org/tlog-witness), one request at a time. Status codes
+ * are not signed, so they prove nothing: only a checkpoint with the log's signature is evidence.
+ */
 final class WitnessCall {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessCall.class);
 
@@ -28,11 +38,18 @@ final class WitnessCall {
   /** Later signatures are added to the checkpoint while it is the newest. */
   private static final Duration WITHIN = Duration.ofSeconds(10);
 
+  /** Maximum time to fetch the witness's newest checkpoint. */
+  private static final Duration INQUIRY = Duration.ofSeconds(3);
+
   private static final int OK = 200;
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int UNPROCESSABLE = 422;
 
   private final Witness witness;
+  private final WitnessRecord record;
+  private final List<VerifierKey> log;
   private final HttpClient http;
   private final StoredTree tree;
 
@@ -43,10 +60,20 @@ final class WitnessCall {
   private volatile CheckpointText signed;
 
   private volatile boolean prompt = true;
-  private CompletableFuture<Answer> asking = CompletableFuture.completedFuture(Answer.NONE);
+  private CompletableFuture<?> asking = CompletableFuture.completedFuture(null);
 
-  WitnessCall(Witness witness, HttpClient http, StoredTree tree) {
+  /**
+   * @param log the log's own keys
+   */
+  WitnessCall(
+      Witness witness,
+      WitnessRecord record,
+      List<VerifierKey> log,
+      HttpClient http,
+      StoredTree tree) {
     this.witness = witness;
+    this.record = record;
+    this.log = log;
     this.http = http;
     this.tree = tree;
   }
@@ -55,11 +82,9 @@ final class WitnessCall {
    * A witness's response.
    *
    * @param signatures none if it did not sign
-   * @param conflict what it has signed that is not in this log; empty if unknown
+   * @param evidence its newest checkpoint of this log, if it refused because of that
    */
-  record Answer(List<NoteSignature> signatures, String conflict) {
-    private static final Answer NONE = new Answer(List.of(), "");
-  }
+  record Answer(List<NoteSignature> signatures, Optional<Evidence> evidence) {}
 
   /** Whether it responded to the last request within a second. */
   boolean isPrompt() {
@@ -77,50 +102,72 @@ final class WitnessCall {
   /** Sends a checkpoint. Completes within ten seconds, and never exceptionally. */
   CompletableFuture<Answer> ask(SignedCheckpoint checkpoint) {
     long begin = System.nanoTime();
-    CompletableFuture<Answer> answered;
-    try {
-      long oldSize = Math.min(signedSize, checkpoint.text().size());
-      answered = send(checkpoint, oldSize, /* mayRepeat= */ true);
-    } catch (RuntimeException unusable) {
-      // Invalid URL in the settings, or a proof from a damaged store.
-      answered = CompletableFuture.failedFuture(unusable);
-    }
-    asking =
-        answered
+    long oldSize = Math.min(signedSize, checkpoint.text().size());
+    // Composed, so that an invalid URL or a proof from a damaged store fails the future.
+    CompletableFuture<Answer> answered =
+        CompletableFuture.completedFuture(oldSize)
+            .thenCompose(old -> send(checkpoint, old, /* mayRepeat= */ true))
             .orTimeout(WITHIN.toMillis(), TimeUnit.MILLISECONDS)
-            .handle((answer, failure) -> taken(checkpoint, begin, answer, failure));
-    return asking;
+            .handle((answer, failure) -> taken(begin, answer, failure));
+    asking = answered;
+    return answered;
   }
 
-  private Answer taken(SignedCheckpoint checkpoint, long begin, Answer answer, Throwable failure) {
+  private Answer taken(long begin, Answer answer, Throwable failure) {
     boolean wasPrompt = prompt;
     prompt = failure == null && System.nanoTime() - begin <= PROMPT.toNanos();
+    if (failure != null) {
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      LOG.debug("witness {} failed", witness.name(), cause);
+      return refused("gives no usable response (" + cause.getClass().getSimpleName() + ")");
+    }
     if (prompt && !wasPrompt) {
       LOG.info("witness {} responds within a second again", witness.name());
     } else if (wasPrompt && !prompt) {
-      LOG.warn(
-          "witness {} {}; checkpoints no longer wait for it",
-          witness.name(),
-          failure == null ? "responded late" : "does not respond (" + failure + ")");
-    }
-    if (failure != null) {
-      return Answer.NONE;
-    }
-    if (!answer.signatures().isEmpty()) {
-      signed = checkpoint.text();
+      LOG.warn("witness {} responded late; checkpoints no longer wait for it", witness.name());
     }
     return answer;
   }
 
+  /**
+   * Fetches the witness's newest checkpoint of this log; empty unless the log has signed it.
+   * Completes within three seconds, and never exceptionally.
+   */
+  CompletableFuture<Optional<Evidence>> inquire() {
+    return CompletableFuture.completedFuture(WitnessPaths.checkpoint(log.get(0).name()))
+        .thenCompose(path -> exchange(request(path).timeout(INQUIRY)))
+        .orTimeout(INQUIRY.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(this::evidence)
+        .exceptionally(
+            failure -> {
+              LOG.debug("witness {} returned no checkpoint", witness.name(), failure);
+              return Optional.empty();
+            });
+  }
+
+  private Optional<Evidence> evidence(HttpResponse<String> response) {
+    return Optional.of(response)
+        .filter(found -> found.statusCode() == OK)
+        .map(found -> SignedNote.read(found.body().getBytes(StandardCharsets.UTF_8)))
+        .map(SignedCheckpoint::of)
+        .filter(checkpoint -> checkpoint.isSignedBy(log))
+        .map(checkpoint -> new Evidence("witness " + witness.name(), checkpoint));
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(witness.url().replaceAll("/+$", "") + path));
+  }
+
+  private CompletableFuture<HttpResponse<String>> exchange(HttpRequest.Builder request) {
+    return http.sendAsync(request.build(), head -> new LimitedBody());
+  }
+
   private CompletableFuture<Answer> send(
       SignedCheckpoint checkpoint, long oldSize, boolean mayRepeat) {
-    String url = witness.url().replaceAll("/+$", "") + "/add-checkpoint";
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url))
-            .timeout(WITHIN)
-            .POST(HttpRequest.BodyPublishers.ofString(body(checkpoint, oldSize)))
-            .build();
-    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+    return exchange(
+            request(WitnessPaths.ADD)
+                .timeout(WITHIN)
+                .POST(HttpRequest.BodyPublishers.ofString(body(checkpoint, oldSize))))
         .thenCompose(response -> take(response, checkpoint, oldSize, mayRepeat));
   }
 
@@ -137,41 +184,75 @@ final class WitnessCall {
       HttpResponse<String> response, SignedCheckpoint checkpoint, long oldSize, boolean mayRepeat) {
     long size = checkpoint.text().size();
     int status = response.statusCode();
-    if (status == OK) {
-      signedSize = size;
-      List<NoteSignature> valid =
-          SignedNote.signatures(response.body()).stream()
-              .filter(one -> witness.key().verify(checkpoint.text(), one).isPresent())
+    long known = status == CONFLICT ? size(response.body()) : -1;
+    // Witnesses of an earlier specification answer 409 to another root of the same size.
+    if (status == UNPROCESSABLE || (known == oldSize && known == size)) {
+      return inquire().thenApply(evidence -> dispute("another history", status, evidence));
+    }
+    if (known > size) {
+      return inquire().thenApply(evidence -> ahead(known, evidence));
+    }
+    if (mayRepeat && known >= 0 && known != oldSize) {
+      signedSize = known;
+      return send(checkpoint, known, /* mayRepeat= */ false);
+    }
+    return CompletableFuture.completedFuture(
+        status == OK ? cosigned(checkpoint.text(), response.body()) : refused(meaning(status)));
+  }
+
+  private Answer cosigned(CheckpointText checkpoint, String lines) {
+    signedSize = checkpoint.size();
+    List<NoteSignature> valid;
+    try {
+      valid =
+          SignedNote.signatures(lines).stream()
+              .filter(one -> witness.key().verify(checkpoint, one).isPresent())
+              .limit(1)
               .toList();
-      return done(valid, "");
+    } catch (TallystickException malformed) {
+      return refused("answers 200 without a signature: check its URL in log.witnesses");
     }
-    if (status == CONFLICT) {
-      long known = size(response.body());
-      if (known > tree.size() || (known == oldSize && known == size)) {
-        return done(List.of(), conflict(known));
-      }
-      if (mayRepeat && known <= size && known != oldSize) {
-        signedSize = known;
-        return send(checkpoint, known, /* mayRepeat= */ false);
-      }
+    if (valid.isEmpty()) {
+      return refused("does not sign with the key that log.witnesses lists for it");
     }
-    if (status == UNPROCESSABLE) {
-      return done(List.of(), conflict(oldSize));
-    }
-    LOG.debug("witness {} answered {}", witness.name(), status);
-    return done(List.of(), "");
+    signed = checkpoint;
+    record.observe(checkpoint, valid);
+    record.succeeded();
+    return new Answer(valid, Optional.empty());
   }
 
-  private String conflict(long size) {
-    return "witness " + witness.name() + " signed " + size + " records that differ from this log";
+  /** Harmless after a change of leader: the predecessor's last checkpoint may not have arrived. */
+  private Answer ahead(long known, Optional<Evidence> evidence) {
+    boolean isShown =
+        evidence.filter(found -> found.checkpoint().text().size() >= known).isPresent();
+    if (!isShown && known > tree.size()) {
+      return dispute(known + " records, more than this history has", CONFLICT, evidence);
+    }
+    record.failed("has signed " + known + " records, more than this checkpoint covers", false);
+    return new Answer(List.of(), evidence);
   }
 
-  private static CompletableFuture<Answer> done(List<NoteSignature> signatures, String conflict) {
-    return CompletableFuture.completedFuture(new Answer(signatures, conflict));
+  private Answer dispute(String claim, int status, Optional<Evidence> evidence) {
+    record.failed("claims to have signed " + claim + " (" + status + ")", true);
+    return new Answer(List.of(), evidence);
   }
 
+  private Answer refused(String why) {
+    record.failed(why, false);
+    return new Answer(List.of(), Optional.empty());
+  }
+
+  private static String meaning(int status) {
+    return switch (status) {
+      case NOT_FOUND -> "answers 404: it does not know this origin, or its URL is wrong";
+      case FORBIDDEN -> "answers 403: it does not trust the log's present keys";
+      default -> "answers " + status;
+    };
+  }
+
+  /** The size in the body of a 409; -1 if there is none. */
   private static long size(String body) {
     String text = body.strip();
-    return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+    return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
   }
 }

@@ -1,13 +1,17 @@
 package io.tallystick.node.publiclog;
 
+import io.tallystick.api.endpoint.PublicLog.WitnessState;
+import io.tallystick.node.publiclog.ForkGuard.Evidence;
 import io.tallystick.node.publiclog.WitnessCall.Answer;
 import io.tallystick.transparency.note.CheckpointText;
+import io.tallystick.transparency.note.VerifierKey;
 import io.tallystick.transparency.receipt.TrustPolicy.Witness;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -22,11 +26,15 @@ final class Witnesses {
   /** Interval between requests for a signature on the same checkpoint, in seconds. */
   private static final long REPEAT_S = 5;
 
-  private final List<WitnessCall> calls;
+  private final List<WitnessCall> calls = new ArrayList<>();
+  private final List<WitnessRecord> records = new ArrayList<>();
   private final InstantSource clock;
   private long repeatAt;
 
-  Witnesses(List<Witness> witnesses, StoredTree tree, InstantSource clock) {
+  /**
+   * @param log the log's own keys
+   */
+  Witnesses(List<Witness> witnesses, List<VerifierKey> log, StoredTree tree, InstantSource clock) {
     this.clock = clock;
     List<Witness> reachable =
         witnesses.stream().filter(witness -> !witness.url().isEmpty()).toList();
@@ -37,7 +45,33 @@ final class Witnesses {
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Duration.ofSeconds(1))
                 .build();
-    this.calls = reachable.stream().map(witness -> new WitnessCall(witness, http, tree)).toList();
+    for (Witness witness : reachable) {
+      WitnessRecord record = new WitnessRecord(witness, clock);
+      records.add(record);
+      calls.add(new WitnessCall(witness, record, log, http, tree));
+    }
+  }
+
+  /** The newest checkpoints of this log that the witnesses hold; waits up to three seconds. */
+  List<Evidence> inquire() {
+    List<CompletableFuture<Optional<Evidence>>> asked =
+        calls.stream().map(WitnessCall::inquire).toList();
+    return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+  }
+
+  /** Records the witnesses' signatures on a checkpoint that was stored, or sent by the leader. */
+  void observe(SignedCheckpoint checkpoint) {
+    records.forEach(record -> record.observe(checkpoint.text(), checkpoint.note().signatures()));
+  }
+
+  /** Only the leader sends requests, so only its view of their problems is current. */
+  void clearProblems() {
+    records.forEach(WitnessRecord::clear);
+  }
+
+  /** In the order of the policy. Thread-safe. */
+  List<WitnessState> states() {
+    return records.stream().map(WitnessRecord::state).toList();
   }
 
   /**

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Processes requests for cosignatures. Its only state is the newest checkpoint of each log, stored
- * before it is signed. Processes one request at a time.
+ * before its cosignature is returned. Processes one request at a time.
  */
 public final class Witness {
   private static final int OK = 200;
@@ -37,11 +37,14 @@ public final class Witness {
 
   /** Stores the newest checkpoint of each log. */
   public interface State {
-    /** The newest signed checkpoint of a log; empty for a new log. */
-    Optional<CheckpointText> newest(String origin);
+    /**
+     * The newest cosigned checkpoint of a log; empty for a new log. It has no signatures if it was
+     * stored as a bare text.
+     */
+    Optional<SignedNote> newest(String origin);
 
-    /** Stores a checkpoint; it is durable on return. */
-    void store(CheckpointText checkpoint);
+    /** Stores a checkpoint with its signatures; it is durable on return. */
+    void store(String origin, SignedNote checkpoint);
   }
 
   /** An HTTP answer. */
@@ -77,6 +80,20 @@ public final class Witness {
     }
   }
 
+  /**
+   * Handles a GET: the newest checkpoint of a log, with the log's and this witness's signatures.
+   */
+  public synchronized Answer get(String path) {
+    return logs.stream()
+        .map(VerifierKey::name)
+        .filter(origin -> WitnessPaths.checkpoint(origin).equals(path))
+        .findFirst()
+        .flatMap(state::newest)
+        .filter(note -> !note.signatures().isEmpty())
+        .map(note -> new Answer(OK, TEXT, note.write()))
+        .orElseGet(() -> Answer.of(NOT_FOUND, "this witness has no checkpoint at this path"));
+  }
+
   private static Request read(String body) {
     int end = body.indexOf("\n\n");
     String[] lines = body.substring(0, Math.max(0, end)).split("\n", -1);
@@ -101,31 +118,41 @@ public final class Witness {
     if (trusted.isEmpty()) {
       return Answer.of(NOT_FOUND, "this witness does not know the log " + next.origin());
     }
-    if (trusted.stream().noneMatch(key -> isSignedBy(key, next, request.note()))) {
+    List<NoteSignature> ofLog;
+    try {
+      ofLog = verified(trusted, request.note());
+    } catch (TallystickException wrong) {
+      return Answer.of(FORBIDDEN, wrong.getMessage());
+    }
+    if (ofLog.isEmpty()) {
       return Answer.of(FORBIDDEN, "no trusted key of the log signed this checkpoint");
     }
     if (request.oldSize() > next.size()) {
       return Answer.of(BAD_REQUEST, "the old size is greater than the checkpoint's");
     }
     CheckpointText known =
-        state.newest(next.origin()).orElse(new CheckpointText(next.origin(), 0, Hash.OF_NOTHING));
+        state
+            .newest(next.origin())
+            .map(note -> CheckpointText.read(note.text()))
+            .orElse(new CheckpointText(next.origin(), 0, Hash.OF_NOTHING));
     if (request.oldSize() != known.size()) {
-      return new Answer(CONFLICT, SIZE, known.size() + "\n");
-    }
-    if (known.size() == next.size() && !known.root().equals(next.root())) {
       return new Answer(CONFLICT, SIZE, known.size() + "\n");
     }
     ConsistencyProof proof = new ConsistencyProof(known.size(), next.size(), request.proof());
     if (!proof.proves(known.root(), next.root())) {
       return Answer.of(UNPROCESSABLE, "the proof does not lead from the old tree to the new one");
     }
-    state.store(next);
     long now = seconds.getAsLong();
     List<NoteSignature> signatures = keys.stream().map(key -> key.sign(next, now)).toList();
+    state.store(next.origin(), new SignedNote(request.note().text(), ofLog).with(signatures));
     return new Answer(OK, TEXT, SignedNote.write(signatures));
   }
 
-  private static boolean isSignedBy(VerifierKey key, CheckpointText next, SignedNote note) {
-    return note.signatures().stream().anyMatch(one -> key.verify(next, one).isPresent());
+  /** One signature of each trusted key that has signed. Fails if any of theirs is invalid. */
+  private static List<NoteSignature> verified(List<VerifierKey> trusted, SignedNote note) {
+    return trusted.stream()
+        .filter(key -> key.signedAt(note).isPresent())
+        .flatMap(key -> note.signatures().stream().filter(key::isOf).limit(1))
+        .toList();
   }
 }
