@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,8 @@ public final class BankFile {
       IsoMessages found =
           new IsoMessages(
               new CamtReader(named, units, messages), new PacsReader(named, units, messages));
-      XmlEvents.read(new XmlBytes(in, isUtf16), named, found);
+      XmlEvents.read(
+          new XmlText(in, isUtf16 ? utf16(start) : XmlText.declared(start)), named, found);
       if (found.messages() == 0) {
         throw unsupported(named, "this XML is not a camt.053, camt.054, pacs.002 or pacs.004");
       }
@@ -92,6 +94,12 @@ public final class BankFile {
     byte[] bytes = in.readNBytes(FIRST_BYTES);
     in.reset();
     return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  private static Charset utf16(String start) {
+    return start.charAt(0) == 0 || start.charAt(0) == 0xFE
+        ? StandardCharsets.UTF_16BE
+        : StandardCharsets.UTF_16LE;
   }
 
   /** An archive begins with its first file or, if it is empty, with its directory. */

@@ -41,6 +41,7 @@ final class CamtReader implements XmlEvents.Handler {
   private final List<Stated> balances = new ArrayList<>();
   private final Map<String, String> head = new HashMap<>();
   private final Map<String, String> balance = new HashMap<>();
+  private boolean hasReports;
   private boolean hasBegun;
   private CamtEntry entry;
 
@@ -63,6 +64,7 @@ final class CamtReader implements XmlEvents.Handler {
     if (report == null) {
       if (REPORTS.containsKey(element)) {
         report = path;
+        hasReports = true;
         head.clear();
         balances.clear();
         hasBegun = false;
@@ -108,6 +110,10 @@ final class CamtReader implements XmlEvents.Handler {
   public void close(String path) {
     if (report == null) {
       if (path.endsWith("/BkToCstmrStmt") || path.endsWith("/BkToCstmrDbtCdtNtfctn")) {
+        if (!hasReports) {
+          throw malformed("the message holds no statement or notice (Stmt, Ntfctn)");
+        }
+        hasReports = false;
         messagePage.clear();
       }
       return;
@@ -159,7 +165,8 @@ final class CamtReader implements XmlEvents.Handler {
             pageNumber(page),
             first("/LglSeqNb", "/ElctrncSeqNb"),
             /* hasMorePages= */ isLast.matches("(?i)false|0|no"),
-            pageNumber(ownPage)));
+            pageNumber(ownPage),
+            /* isIso= */ true));
   }
 
   private static int pageNumber(String text) {

@@ -25,6 +25,10 @@ final class MtEntries {
     identifiers.addAll(information.identifiers());
     List<String> references = new ArrayList<>(identifiers);
     references.add(information.text());
+    if (field.indexOf('\n') >= 0 && information.text().equals(MtInformation.plain(field))) {
+      // In free text, a line may also break within a reference.
+      references.add(MtInformation.joined(field));
+    }
     if (fields.size() > 1) {
       references.add(fields.get(fields.size() - 1));
     }
@@ -37,13 +41,12 @@ final class MtEntries {
         line.isReversal(),
         valueDate.flatMap(date -> MessageDates.near(line.entryDate(), date)),
         valueDate,
-        line.bankReference(),
+        // Stored entries without a type are known by their position, not by this reference.
+        line.hasType() ? line.bankReference() : "",
         uetr,
         References.of(references),
         MtParty.completed(information.counterparty(), line, information.text()),
-        information.text().isEmpty() && field.isBlank()
-            ? MtInformation.plain(line.supplement())
-            : information.text(),
+        text(information, field.isBlank() ? line.supplement() : field),
         List.of(),
         References.of(identifiers),
         information.endToEndId(),
@@ -84,11 +87,16 @@ final class MtEntries {
         /* uetr= */ "",
         References.of(references),
         payer(party, information.counterparty(), fields),
-        information.text().isEmpty() ? MtInformation.plain(field) : information.text(),
+        text(information, field),
         List.of(),
         References.of(identifiers),
         information.endToEndId(),
         information.returnReason());
+  }
+
+  /** Without remittance text, the whole field may still tell an operator what the entry is. */
+  private static String text(MtInformation information, String field) {
+    return information.text().isEmpty() ? MtInformation.plain(field) : information.text();
   }
 
   /** An ordering customer in field 72 stands for a missing field 50a. */

@@ -45,8 +45,8 @@ record MtStatementLine(
     String[] lines = field.substring(start.end()).split("\n", 2);
     String[] references = lines[0].split("//", 2);
     String first = references[0];
-    int typeLength = first.strip().equals("NONREF") ? 0 : Math.min(TYPE_LENGTH, first.length());
-    String owner = first.substring(typeLength).strip();
+    int typeLength = Math.min(TYPE_LENGTH, first.length());
+    String owner = first.strip().equals("NONREF") ? "" : first.substring(typeLength).strip();
     return Optional.of(
         new MtStatementLine(
             start.group(1),
@@ -57,6 +57,10 @@ record MtStatementLine(
             POINTERS.contains(owner) ? "" : References.stated(owner),
             references.length < 2 ? "" : References.stated(references[1].strip()),
             lines.length < 2 ? "" : lines[1].strip()));
+  }
+
+  boolean hasType() {
+    return type.length() == TYPE_LENGTH;
   }
 
   boolean isReversal() {

@@ -19,7 +19,8 @@ final class MtSubfields {
       Pattern.compile(
           "([0-9]{3})? ?([?>~<^@])[0-9]{2}|([0-9]{3})([^A-Za-z0-9 ])[0-9]{2}.*\\4[23][0-9]");
   private static final Pattern KEYWORD =
-      Pattern.compile("(EREF|KREF|MREF|BREF|CRED|DEBT|COAM|OAMT|SVWZ|ABWA|ABWE|PURP|IBAN|BIC)[+]");
+      Pattern.compile(
+          "(EREF|KREF|MREF|BREF|CRED|DEBT|COAM|OAMT|SVWZ|ABWA|ABWE|PURP|IBAN|BIC)[+]|(MTLG):");
 
   /** Transaction codes of returned SEPA transfers and direct debits. */
   private static final Set<String> RETURNS = Set.of("108", "109", "159", "160", "181", "184");
@@ -61,7 +62,7 @@ final class MtSubfields {
 
   /** The payer's text, or else the bank's posting text. */
   private static String text(Map<String, String> keywords, Map<Integer, String> parts) {
-    String text = keywords.getOrDefault("SVWZ", keywords.get(""));
+    String text = keywords.getOrDefault("SVWZ", keywords.getOrDefault("MTLG", keywords.get("")));
     return text.isEmpty() ? parts.getOrDefault(0, "") : text;
   }
 
@@ -106,7 +107,7 @@ final class MtSubfields {
     int from = 0;
     while (matcher.find()) {
       values.putIfAbsent(keyword, purpose.substring(from, matcher.start()).strip());
-      keyword = matcher.group(1);
+      keyword = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
       from = matcher.end();
     }
     values.putIfAbsent(keyword, purpose.substring(from).strip());

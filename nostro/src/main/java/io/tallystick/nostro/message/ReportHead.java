@@ -12,6 +12,7 @@ package io.tallystick.nostro.message;
  *     does
  * @param ownPage the page that the report itself states, without regard to the pages of its
  *     message; ids of stored entries derive from it
+ * @param isIso true for camt, false for MT
  */
 public record ReportHead(
     ReportKind kind,
@@ -21,10 +22,20 @@ public record ReportHead(
     int page,
     String number,
     boolean hasMorePages,
-    int ownPage) {
-  /** A header that announces no further page. */
+    int ownPage,
+    boolean isIso) {
+  /** The header of an MT message. */
   public ReportHead(
       ReportKind kind, String id, String account, String currency, int page, String number) {
-    this(kind, id, account, currency, page, number, /* hasMorePages= */ false, page);
+    this(
+        kind,
+        id,
+        account,
+        currency,
+        page,
+        number,
+        /* hasMorePages= */ false,
+        page,
+        /* isIso= */ false);
   }
 }

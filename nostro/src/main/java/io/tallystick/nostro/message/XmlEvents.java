@@ -47,7 +47,7 @@ final class XmlEvents {
   }
 
   /** Reads a whole document. */
-  static void read(XmlBytes in, String name, Handler handler) {
+  static void read(XmlText in, String name, Handler handler) {
     XMLInputFactory factory = XMLInputFactory.newFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -63,7 +63,7 @@ final class XmlEvents {
     }
   }
 
-  private void run(XmlBytes in, String name, Handler handler) throws XMLStreamException {
+  private void run(XmlText in, String name, Handler handler) throws XMLStreamException {
     boolean isLeaf = false;
     while (reader.hasNext()) {
       in.eventEnded();

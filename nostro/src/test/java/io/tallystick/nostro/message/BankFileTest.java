@@ -3,26 +3,27 @@ package io.tallystick.nostro.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.Year;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files in the formats that banks send. */
 final class BankFileTest {
-  private static final String MT =
+  static final String MT =
       """
       {1:F01COBADEFFAXXX0000000000}{2:I940COBADEFFXXXXN}{4:
       :20:STATEMENT
@@ -40,7 +41,7 @@ final class BankFileTest {
       -}
       """;
 
-  private static final String NOTICES =
+  static final String NOTICES =
       """
       {1:F01COBADEFFAXXX0000000000}{2:O9101200261222COBADEFFAXXX00000000002612221200N}{4:
       :20:B-17
@@ -60,33 +61,8 @@ final class BankFileTest {
 
   @TempDir Path folder;
 
-  private static final class Taken implements BankMessages {
-    private final List<ReportHead> heads = new ArrayList<>();
-    private final List<BankEntry> entries = new ArrayList<>();
-    private final List<StatementBalances> balances = new ArrayList<>();
-
-    @Override
-    public void begin(ReportHead head) {
-      heads.add(head);
-    }
-
-    @Override
-    public void entry(BankEntry entry) {
-      entries.add(entry);
-    }
-
-    @Override
-    public void end(StatementBalances ended) {
-      balances.add(ended);
-    }
-  }
-
   private Taken read(byte[] bytes) throws IOException {
-    Path file = folder.resolve("from-the-bank");
-    Files.write(file, bytes);
-    Taken taken = new Taken();
-    new BankFile(file, currency -> currency.equals("JPY") ? 0 : 2, Year.of(2026)).read(taken);
-    return taken;
+    return Taken.from(folder, bytes);
   }
 
   @ParameterizedTest
@@ -165,6 +141,7 @@ final class BankFileTest {
         "PK\u0003\u0004",
         "<?xml version='1.0'?><Document><BkToCstmrAcctRpt/></Document>",
         "<Document><BkToCstmrStmt><Stmt>",
+        "<Document><BkToCstmrStmt><GrpHdr><MsgId>1</MsgId></GrpHdr></BkToCstmrStmt></Document>",
         "{1:F01X}{2:I942X}{4:\n:20:X\n:25:1\n:34F:EUR0,\n-}\n",
         "<!DOCTYPE a [<!ENTITY b SYSTEM 'file:///etc/hostname'>]><Document>&b;</Document>",
       })
@@ -174,19 +151,99 @@ final class BankFileTest {
         .hasMessageContaining("from-the-bank");
   }
 
+  static Stream<Arguments> wrappings() {
+    String bare = MT.substring(MT.indexOf(":20:")).replace("-}", "-");
+    return Stream.of(
+        arguments("the type first", ":940:\n" + bare),
+        arguments("BIC and type", "COBADEFF\n940\nCOBADEFF\n" + bare),
+        arguments("a telex header", "0000 01COBADEFFXXXX00001\n940 00\n" + bare + "XXX"),
+        arguments("SOH and ETX", "\1" + MT.strip() + "\3"),
+        arguments("a dash first", "-\n" + bare),
+        arguments("Ctrl-Z after the balance", bare.replace("\n-\n", "\32")),
+        arguments("a byte order mark", "\uFEFF" + bare),
+        arguments("the end on the balance's line", MT.replace("\n-}", "-}{5:}$")),
+        arguments(
+            ":NS: lines",
+            MT.replace(":60F:", ":NS:22A NAME\n23MORE\n:60F:")
+                .replace(":86:ch", ":NS:01X\n:86:ch")),
+        arguments("a dash between lines", MT.replace("\n:61:", "\n-\n:61:")),
+        arguments("@@ for line ends", bare.replace("\n", "@@")),
+        arguments("blank lines", MT.replace("\n", "\n\n")),
+        arguments("blanks at line ends", MT.replace("\n", "  \n")),
+        arguments("amounts with a point and zeros", MT.replace("CR50,5", "CR0000050.50 ")),
+        arguments("a closing balance without currency", MT.replace("EUR129", "129")));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("wrappings")
+  void theSameStatementIsReadWith(String habit, String text) throws IOException {
+    assertThat(Taken.from(folder, text).all).isEqualTo(Taken.from(folder, MT).all);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      '261222    CD0,6NTRFNONREF//B'  | CREDIT | 60    |            | 2026-12-22 | B
+      261222C,6NTRFA//B               | CREDIT | 60    |            | 2026-12-22 | A B
+      261222D.6NTRFEREF//B            | DEBIT  | 60    |            | 2026-12-22 | B
+      2612310102C500NTRFA/1//B/2      | CREDIT | 50000 | 2027-01-02 | 2026-12-31 | A/1 B/2
+      2602300301DR6,00N024NONREF      | DEBIT  | 600   | 2026-03-01 | 2026-02-28 | ''
+      261222RDR1,NOV NONREF           | CREDIT | 100   |            | 2026-12-22 | ''
+      261222CN2,//B                   | CREDIT | 200   |            | 2026-12-22 | B
+      261222C2,NONREF                 | CREDIT | 200   |            | 2026-12-22 | ''
+      """)
+  void readsField61(
+      String field, Side side, long amount, LocalDate booked, LocalDate value, String identifiers)
+      throws IOException {
+    BankEntry entry =
+        Taken.from(folder, ":20:1\n:25:1\n:60F:C261222EUR0,\n:61:" + field).entries.get(0);
+
+    assertThat(entry.side()).isEqualTo(side);
+    assertThat(entry.amount()).isEqualTo(amount);
+    assertThat(entry.bookingDate()).isEqualTo(Optional.ofNullable(booked));
+    assertThat(entry.valueDate()).contains(value);
+    assertThat(String.join(" ", entry.identifiers())).isEqualTo(identifiers);
+  }
+
   @Test
-  void neverFailsOtherwiseThanByARefusal() throws IOException {
-    Random random = new Random(7);
-    for (int round = 0; round < 2_000; round++) {
-      byte[] bytes = (round % 2 == 0 ? MT : NOTICES).getBytes(StandardCharsets.US_ASCII);
-      for (int change = random.nextInt(6); change >= 0; change--) {
-        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
-      }
-      try {
-        read(bytes);
-      } catch (TallystickException refusal) {
-        assertThat(refusal.code()).isNotEmpty();
-      }
-    }
+  void aTimeAfterALineBreakIsNotAField() throws IOException {
+    Taken taken = Taken.from(folder, MT.replace(":86:charges", ":86:at 13\n:20:15 h"));
+
+    assertThat(taken.heads).hasSize(1);
+    assertThat(taken.entries.get(1).references()).contains("at 13:20:15 h");
+  }
+
+  @Test
+  void marksBalancesBetweenPages() throws IOException {
+    String text =
+        MT.replace(":62F:", ":62M:") + MT.replace(":60F:", ":60M:").replace("/001", "/002");
+    Taken taken = Taken.from(folder, text);
+
+    assertThat(taken.heads).extracting(ReportHead::page).containsExactly(1, 2);
+    assertThat(taken.balances)
+        .extracting(
+            StatementBalances::isOpeningIntermediate, StatementBalances::isClosingIntermediate)
+        .containsExactly(tuple(false, true), tuple(true, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      :60F:C261221EUR100, | :13D:X              | line 6: the statement lacks its opening balance
+      :25:50040000/123456 | :21:X               | line 5: the message names no account
+      EUR129,5            | USD129,5            | opens in EUR but closes in USD
+      C261222EUR129,5     | C261322EUR129,5     | its date does not exist
+      CR50,5              | CR1.050,50          | "1.050,50" is not an amount in EUR
+      CR50,5              | CR50,505            | "50,505" is not an amount in EUR
+      CR50,5              | X50,5               | line 6: "2612221222X50,5NTRFNORTH/in-1//B-17" is not an entry
+      I940                | I941                | MT941 is not read
+      """)
+  void namesTheFaultOfAStatement(String sound, String faulty, String message) {
+    assertThatThrownBy(() -> Taken.from(folder, MT.replace(sound, faulty)))
+        .hasMessageContaining(message);
   }
 }

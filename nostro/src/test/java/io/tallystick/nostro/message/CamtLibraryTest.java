@@ -14,10 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.Year;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,36 +38,11 @@ final class CamtLibraryTest {
               DAY,
               100_00));
 
-  private static final class Taken implements BankMessages {
-    private final List<Object> all = new ArrayList<>();
-
-    @Override
-    public void begin(ReportHead head) {
-      all.add(head);
-    }
-
-    @Override
-    public void entry(BankEntry entry) {
-      all.add(entry);
-    }
-
-    @Override
-    public void end(StatementBalances balances) {
-      all.add(balances);
-    }
-  }
-
-  private List<Object> read(Path file) throws IOException {
-    Taken taken = new Taken();
-    new BankFile(file, currency -> 2, Year.of(2026)).read(taken);
-    return taken.all;
-  }
-
   private void assertSame(Path file, Function<String, AbstractMX> parse, int size)
       throws IOException {
     Path again = folder.resolve("again.xml");
     Files.writeString(again, parse.apply(Files.readString(file)).message());
-    assertThat(read(again)).hasSize(size).isEqualTo(read(file));
+    assertThat(Taken.from(again).all).hasSize(size).isEqualTo(Taken.from(file).all);
   }
 
   @Test
