@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Collects the fields of one {@code Ntry}. */
 final class CamtEntry {
   private static final String DETAILS = "NtryDtls/TxDtls/";
+
+  /** As a key of its own, it marks a payment with any return information. */
+  private static final String RETURN = "RtrInf/";
 
   /** Maximum number of payments read from a batch; a larger batch is booked as one entry. */
   private static final int DETAILS_MAX = 10_000;
@@ -48,6 +52,8 @@ final class CamtEntry {
 
   /** Sub-families of ISO 20022's bank transaction codes: returned or cancelled payments. */
   private static final Set<String> RETURNS = Set.of("RRTN", "RPCR", "ARET", "AREV", "UPDD");
+
+  private static final Pattern SEVERAL = Pattern.compile("0*([2-9]|[1-9][0-9]+)");
 
   /** Longest remittance text kept, in characters; {@code Ustrd} may repeat without limit. */
   private static final int TEXT_MAX = 10_000;
@@ -88,6 +94,9 @@ final class CamtEntry {
         text,
         (one, more) ->
             key.equals("RmtInf/Ustrd") && one.length() < TEXT_MAX ? one + ' ' + more : one);
+    if (key.startsWith(RETURN) && !text.isEmpty()) {
+      part.put(RETURN, "");
+    }
     if (part.size() > VALUES_MAX) {
       throw malformed("an entry has more than " + VALUES_MAX + " different elements");
     }
@@ -105,7 +114,7 @@ final class CamtEntry {
     String bankReference = values.getOrDefault("AcctSvcrRef", first(only, "Refs/AcctSvcrRef"));
     // One payment of a larger batch says nothing about who paid the rest.
     boolean isExcerpt =
-        first(values, "NtryDtls/Btch/NbOfTxs").matches("0*([2-9]|[1-9][0-9]+)")
+        SEVERAL.matcher(first(values, "NtryDtls/Btch/NbOfTxs")).matches()
             && !detailAmount(only).equals(Optional.of(amount));
     return entry(
         side,
@@ -167,8 +176,7 @@ final class CamtEntry {
             || RETURNS.contains(first(values, subFamily))
             || first(detail, "BkTxCd/Prtry/Cd").startsWith("NRTI")
             || first(values, "BkTxCd/Prtry/Cd").startsWith("NRTI")
-            || detail.entrySet().stream()
-                .anyMatch(one -> one.getKey().startsWith("RtrInf/") && !one.getValue().isEmpty());
+            || detail.containsKey(RETURN);
     return isReturn
         ? Optional.of(first(detail, "RtrInf/Rsn/Cd", "RtrInf/Rsn/Prtry"))
         : Optional.empty();

@@ -60,9 +60,8 @@ final class CamtReader implements XmlEvents.Handler {
 
   @Override
   public void open(String path) {
-    String element = path.substring(path.lastIndexOf('/') + 1);
     if (report == null) {
-      if (REPORTS.containsKey(element)) {
+      if (REPORTS.containsKey(path.substring(path.lastIndexOf('/') + 1))) {
         report = path;
         hasReports = true;
         head.clear();

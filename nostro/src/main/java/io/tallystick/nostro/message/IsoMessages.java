@@ -8,6 +8,7 @@ final class IsoMessages implements XmlEvents.Handler {
   private final CamtReader reports;
   private final PacsReader answers;
   private XmlEvents.Handler reader;
+  private int messagePathLength;
   private int messages;
 
   IsoMessages(CamtReader reports, PacsReader answers) {
@@ -22,13 +23,20 @@ final class IsoMessages implements XmlEvents.Handler {
       return;
     }
     reader = readerOf(path);
+    messagePathLength = path.length();
     messages += reader == null ? 0 : 1;
   }
 
   @Override
   public void value(String path, String text, String currency) {
     if (reader != null) {
-      reader.value(path, text, currency);
+      if (path.length() == messagePathLength) {
+        // The message's element is empty.
+        reader = null;
+        messages--;
+      } else {
+        reader.value(path, text, currency);
+      }
     }
   }
 
@@ -36,7 +44,7 @@ final class IsoMessages implements XmlEvents.Handler {
   public void close(String path) {
     if (reader != null) {
       reader.close(path);
-      if (readerOf(path) != null) {
+      if (path.length() == messagePathLength) {
         reader = null;
       }
     }

@@ -36,6 +36,12 @@ final class MessageDates {
     if (!isDigits(monthAndDay, 4)) {
       return Optional.empty();
     }
+    Optional<LocalDate> sameYear = date(other.getYear(), monthAndDay);
+    if (sameYear
+        .filter(date -> Math.abs(date.getMonthValue() - other.getMonthValue()) <= 1)
+        .isPresent()) {
+      return sameYear;
+    }
     return IntStream.rangeClosed(-1, 1)
         .mapToObj(years -> date(other.getYear() + years, monthAndDay))
         .flatMap(Optional::stream)

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.message;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,19 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Fields 86 and 72 with code words, such as {@code /CNTP/account/BIC/name/town/} and {@code
  * /REMI/USTD//text}. Only known words count, since remittance text contains slashes too.
  */
 final class MtCodeWords {
-  private static final Pattern WORD =
-      Pattern.compile(
-          "/(REMI)/(?:USTD//?|STRD/(?:CUR|ISO)/)?"
-              + "|/(EREF|KREF|PREF|IREF|MARF|MREF|CSID|CNTP|PURP|ULTC|ULTD|ULTB|RTRN|RETN|REJT|TRTP"
-              + "|IBAN|BBAN|ACCT|BIC|NAME|ADDR|ORDP|BENM|ISDT|OCMT|CHGS|EXCH|TRCD|UETR|SVCL|TREF"
-              + "|ROC|RFB|BNF|ORDB|OGB|OBK|INS|ID)/");
+  private static final Set<String> WORDS =
+      Set.of(
+          "REMI", "EREF", "KREF", "PREF", "IREF", "MARF", "MREF", "CSID", "CNTP", "PURP", "ULTC",
+          "ULTD", "ULTB", "RTRN", "RETN", "REJT", "TRTP", "IBAN", "BBAN", "ACCT", "BIC", "NAME",
+          "ADDR", "ORDP", "BENM", "ISDT", "OCMT", "CHGS", "EXCH", "TRCD", "UETR", "SVCL", "TREF",
+          "ROC", "RFB", "BNF", "ORDB", "OGB", "OBK", "INS", "ID");
+
+  /** What may stand between {@code /REMI/} and its text. */
+  private static final Pattern TEXT_KIND = Pattern.compile("USTD//?|STRD/(CUR|ISO)/");
 
   /** Words that begin a party, to which the following account, BIC and name belong. */
   private static final Set<String> PARTIES =
@@ -28,7 +31,7 @@ final class MtCodeWords {
   private static final Set<String> OF_A_PARTY =
       Set.of("IBAN", "BBAN", "ACCT", "BIC", "NAME", "ADDR", "ID");
   private static final List<String> IDENTIFIERS =
-      List.of("EREF", "KREF", "PREF", "IREF", "MREF", "TREF", "ROC", "RFB", "UETR");
+      List.of("EREF", "KREF", "PREF", "IREF", "TREF", "ROC", "RFB", "UETR");
   private static final Pattern REASON = Pattern.compile("\\b[A-Z]{2}[A-Z0-9]{2}\\b");
 
   /** By word, after its party's word if it has one. The text before the first has the empty key. */
@@ -38,20 +41,30 @@ final class MtCodeWords {
 
   /** Empty if the field has no code word. */
   static Optional<MtInformation> read(String field, Side side) {
-    Matcher matcher = WORD.matcher(field);
     MtCodeWords words = new MtCodeWords();
     String key = "";
     String party = "";
     int from = 0;
-    while (matcher.find()) {
-      words.values.putIfAbsent(key, field.substring(from, matcher.start()));
-      String word = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
-      key = OF_A_PARTY.contains(word) ? party + word : word;
-      party = PARTIES.contains(word) ? word : OF_A_PARTY.contains(word) ? party : "";
-      from = matcher.end();
+    int at = field.indexOf('/');
+    while (at >= 0) {
+      int end = field.indexOf('/', at + 1);
+      String word = end < 0 ? "" : field.substring(at + 1, end);
+      if (WORDS.contains(word)) {
+        words.values.putIfAbsent(key, field.substring(from, at));
+        key = OF_A_PARTY.contains(word) ? party + word : word;
+        party = PARTIES.contains(word) ? word : OF_A_PARTY.contains(word) ? party : "";
+        from = word.equals("REMI") ? textStart(field, end + 1) : end + 1;
+        end = field.indexOf('/', from);
+      }
+      at = end;
     }
     words.values.putIfAbsent(key, field.substring(from));
     return from == 0 ? Optional.empty() : Optional.of(words.information(side));
+  }
+
+  private static int textStart(String field, int from) {
+    Matcher kind = TEXT_KIND.matcher(field).region(from, field.length());
+    return kind.lookingAt() ? kind.end() : from;
   }
 
   private MtInformation information(Side side) {
@@ -61,23 +74,29 @@ final class MtCodeWords {
       // A return may keep the roles of the original payment.
       party = party(side == Side.CREDIT ? "BENM" : "ORDP");
     }
-    // In field 72 of a return, MREF names the message; elsewhere it is a mandate.
-    Stream<String> identifiers =
-        IDENTIFIERS.stream().filter(word -> !word.equals("MREF") || returnReason.isPresent());
+    List<String> identifiers = new ArrayList<>();
+    IDENTIFIERS.forEach(word -> identifiers.add(first(word)));
+    if (returnReason.isPresent()) {
+      // In field 72 of a return, MREF names the message; elsewhere it is a mandate.
+      identifiers.add(first("MREF"));
+    }
     return new MtInformation(
         References.stated(first("EREF", "ROC")),
-        References.of(identifiers.map(this::first).toList()),
+        References.of(identifiers),
         party,
         MtInformation.plain(first("REMI", "BNF", "")),
-        returnReason);
+        returnReason,
+        /* isFreeText= */ false);
   }
 
   private Optional<String> returnReason() {
-    return Stream.of("RTRN", "RETN", "REJT")
-        .filter(values::containsKey)
-        .findFirst()
-        .map(word -> REASON.matcher(values.get(word)))
-        .map(reason -> reason.find() ? reason.group() : "");
+    for (String word : List.of("RTRN", "RETN", "REJT")) {
+      if (values.containsKey(word)) {
+        Matcher reason = REASON.matcher(values.get(word));
+        return Optional.of(reason.find() ? reason.group() : "");
+      }
+    }
+    return Optional.empty();
   }
 
   private Counterparty party(String role) {

@@ -25,7 +25,7 @@ final class MtEntries {
     identifiers.addAll(information.identifiers());
     List<String> references = new ArrayList<>(identifiers);
     references.add(information.text());
-    if (field.indexOf('\n') >= 0 && information.text().equals(MtInformation.plain(field))) {
+    if (information.isFreeText() && field.indexOf('\n') >= 0) {
       // In free text, a line may also break within a reference.
       references.add(MtInformation.joined(field));
     }

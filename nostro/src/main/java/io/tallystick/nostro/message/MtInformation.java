@@ -20,7 +20,8 @@ record MtInformation(
     List<String> identifiers,
     Counterparty counterparty,
     String text,
-    Optional<String> returnReason) {
+    Optional<String> returnReason,
+    boolean isFreeText) {
   private static final Pattern UETR =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
   private static final Pattern BLANKS = Pattern.compile("\\s{2,}|[\\t\\n]");
@@ -42,7 +43,12 @@ record MtInformation(
         .orElseGet(
             () ->
                 new MtInformation(
-                    "", List.of(), MtParty.inText(field), plain(field), Optional.empty()));
+                    "",
+                    List.of(),
+                    MtParty.inText(field),
+                    plain(field),
+                    Optional.empty(),
+                    /* isFreeText= */ true));
   }
 
   /** Banks break lines even within words. A last blank is text only if it fills the line. */
@@ -62,7 +68,8 @@ record MtInformation(
 
   /** The text in one line, without padding. */
   static String plain(String text) {
-    return BLANKS.matcher(text.strip()).replaceAll(" ");
+    boolean isPlain = text.indexOf('\n') < 0 && text.indexOf('\t') < 0 && !text.contains("  ");
+    return isPlain ? text.strip() : BLANKS.matcher(text.strip()).replaceAll(" ");
   }
 
   /** The first UETR anywhere in a field; empty for none. */

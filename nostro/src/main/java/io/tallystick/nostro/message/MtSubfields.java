@@ -57,7 +57,8 @@ final class MtSubfields {
                 parts.getOrDefault(30, ""),
                 parts.getOrDefault(32, "") + parts.getOrDefault(33, "")),
             MtInformation.plain(text(keywords, parts)),
-            isReturn ? Optional.of("") : Optional.empty()));
+            isReturn ? Optional.of("") : Optional.empty(),
+            /* isFreeText= */ false));
   }
 
   /** The payer's text, or else the bank's posting text. */

@@ -53,10 +53,14 @@ final class XmlText extends Reader {
   @Override
   public int read(char[] target, int offset, int length) throws IOException {
     int kept = 0;
-    while (kept < length && (characters.hasRemaining() || fill())) {
-      char next = characters.get();
-      if ((next >= ' ' && next != '\uFEFF') || next == '\n' || next == '\r' || next == '\t') {
-        target[offset + kept++] = next;
+    while (kept == 0 && length > 0 && (characters.hasRemaining() || fill())) {
+      int count = Math.min(length, characters.remaining());
+      characters.get(target, offset, count);
+      for (int at = offset; at < offset + count; at++) {
+        char next = target[at];
+        if ((next >= ' ' && next != '\uFEFF') || next == '\n' || next == '\r' || next == '\t') {
+          target[offset + kept++] = next;
+        }
       }
     }
     return kept == 0 && length > 0 ? -1 : kept;
