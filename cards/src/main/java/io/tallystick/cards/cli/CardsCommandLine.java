@@ -2,9 +2,12 @@ package io.tallystick.cards.cli;
 
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.nostro.cli.BankCommands;
+import io.tallystick.program.cli.CheckCommand;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.QuarantineCommand;
 import io.tallystick.program.cli.Subcommands;
+import io.tallystick.program.ledger.AccountKind.Program;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -54,6 +57,8 @@ public final class CardsCommandLine {
             .with("pay-in", () -> new MoneyCommands.PayIn(context))
             .with("pay-out", () -> new MoneyCommands.PayOut(context))
             .with("correct", () -> new MoneyCommands.Correct(context))
+            .with("check", () -> new CheckCommand(context, Program.CARDS))
+            .with("quarantine", () -> new QuarantineCommand(context, Program.CARDS))
             .with("bank", () -> BankCommands.create(context, new CardBank()))
             .with("issuer-key", () -> new IssuerKeyCommand(context))
             .below(new CommandLine(new Root()), first);

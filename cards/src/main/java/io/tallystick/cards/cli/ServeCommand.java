@@ -20,6 +20,7 @@ import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
@@ -27,6 +28,7 @@ import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.inbox.FolderLock;
+import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
@@ -133,7 +135,7 @@ final class ServeCommand extends LedgerCommand {
     WindowReads reads = new WindowReads(ledger);
     latestClose =
         reads.mark(reads.latestClosed()).map(Settled::time).orElse(context.clock().instant());
-    Attempts closes = new Attempts(() -> closeWindow(closing), log::failure);
+    Attempts closes = new Attempts(() -> closeWindow(ledger, closing), log::failure);
     Attempts rounds =
         new Attempts(
             () -> {
@@ -154,11 +156,14 @@ final class ServeCommand extends LedgerCommand {
     };
   }
 
-  private void closeWindow(WindowClosing closing) {
+  private void closeWindow(Ledger ledger, WindowClosing closing) {
     Instant now = context.clock().instant();
     if (closeEverySeconds == null
         || now.isBefore(latestClose.plus(Duration.ofSeconds(closeEverySeconds)))) {
       return;
+    }
+    for (String warning : ForeignView.warnings(ledger, Program.CARDS)) {
+      log.log(warning, log.event("foreign").put("message", warning));
     }
     int window = closing.close(who());
     latestClose = now;

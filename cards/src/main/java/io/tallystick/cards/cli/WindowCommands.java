@@ -14,11 +14,13 @@ import io.tallystick.cards.flow.WindowDesk.Step;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.TextTable;
 import io.tallystick.program.cli.WaitingOption;
+import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.Ledger;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +43,7 @@ final class WindowCommands {
 
     @Override
     protected int run(Ledger ledger) {
+      ForeignView.warnings(ledger, Program.CARDS).forEach(this::warn);
       int window = new WindowClosing(ledger).close(who());
       WindowView view = new WindowView(window, new WindowReads(ledger));
       if (connection.isJson()) {

@@ -79,24 +79,14 @@ public final class WindowReads {
   void forEachChange(long toNs, Consumer<StateChange> each) {
     ledger.forEach(
         Query.of(Code.WINDOW_STATE).between(0, toNs),
-        settled -> {
-          if (isOurs(settled)) {
-            each.accept(StateChange.of(settled));
-          }
-        });
+        settled -> each.accept(StateChange.of(settled)));
   }
 
   private List<StateChange> changes(Query query) {
     return ledger.find(query).stream()
-        .filter(WindowReads::isOurs)
         .map(StateChange::of)
         .sorted(Comparator.comparing(StateChange::currency).thenComparing(StateChange::number))
         .toList();
-  }
-
-  /** Other programs may use the same code for other transfers. */
-  private static boolean isOurs(Settled settled) {
-    return settled.movement().debit().equals(Accounts.MARK);
   }
 
   /** The latest state of each currency. */

@@ -58,7 +58,7 @@ public final class Code {
 
   private Code() {}
 
-  /** Whether card clearing, or its settlement banks, made a transfer. */
+  /** Selects those of card clearing and its settlement banks among the programs' transfers. */
   public static boolean isOurs(Settled settled) {
     return name(settled.code()) != null || Codes.isOfBanks(settled.code());
   }

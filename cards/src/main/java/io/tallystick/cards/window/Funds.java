@@ -22,8 +22,8 @@ public record Funds(Balances settlement, Balances collateral) {
     return settlement.debitsPending() + collateral.debitsPending();
   }
 
-  /** Minor units that the member can pay now. */
+  /** Minor units that the member can pay now; 0 if it has spent foreign money. */
   public long available() {
-    return settlement.available();
+    return Math.max(0, settlement.available());
   }
 }

@@ -3,8 +3,11 @@ package io.tallystick.fx.cli;
 import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.queue.cli.QueueCommand;
 import io.tallystick.nostro.cli.BankCommands;
+import io.tallystick.program.cli.CheckCommand;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.QuarantineCommand;
+import io.tallystick.program.ledger.AccountKind.Program;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -57,6 +60,8 @@ public final class FxCommandLine {
             new RiskCommand(context),
             new SettlementCommands.Settle(context),
             new ReportCommand(context),
+            new CheckCommand(context, Program.FX),
+            new QuarantineCommand(context, Program.FX),
             new CalendarCommand(context))) {
       root.addSubcommand(command);
     }

@@ -13,7 +13,9 @@ import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.ScheduleView;
 import io.tallystick.fx.report.WaitingView;
+import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.AccountKind.Program;
 import java.time.LocalDate;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -101,6 +103,7 @@ final class SettlementCommands {
 
     @Override
     int run(Desk desk, DeskRules rules) {
+      ForeignView.warnings(ledger(), Program.FX).forEach(this::warn);
       DayClose close = desk.closeDay(date);
       if (connection.isJson()) {
         print(json(close));

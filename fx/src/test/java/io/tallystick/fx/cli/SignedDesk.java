@@ -35,7 +35,7 @@ final class SignedDesk implements AutoCloseable {
 
   final SigningKey anna = SigningKey.generate();
   final SigningKey ben = SigningKey.generate();
-  private final SigningKey operator = SigningKey.generate();
+  final SigningKey operator = SigningKey.generate();
   private final Path folder;
   private final RunningNode node;
 

@@ -73,6 +73,11 @@ public abstract class LedgerCommand implements Callable<Integer> {
     context.out().println(TerminalText.of(line));
   }
 
+  /** Prints a warning apart from the results, with control characters escaped. */
+  protected final void warn(String line) {
+    context.err().println("warning: " + TerminalText.of(line));
+  }
+
   /**
    * Describes the outcome of a payment.
    *

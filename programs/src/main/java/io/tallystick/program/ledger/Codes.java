@@ -10,6 +10,7 @@ package io.tallystick.program.ledger;
  * 800 to 859  currency desk, and 899
  * 860 to 869  liquidity queue; 860 and 861 are tables of the currency desk, too
  * 900 to 919  settlement banks
+ * 920 to 929  quarantine of foreign money
  * </pre>
  *
  * <p>860 and 861 have two meanings, distinguished by the debit account: {@code turn} for the desk,
@@ -95,7 +96,25 @@ public final class Codes {
   /** Money in suspense is assigned to its member. */
   public static final int BANK_ASSIGNED = 906;
 
+  // --- quarantine ---
+
+  /** Removes an account's foreign transfers up to the time in {@code user_data_64}. */
+  public static final int QUARANTINE = 920;
+
+  /** Foreign money that was spent becomes a debt, or a bank of the queue repays that debt. */
+  public static final int QUARANTINE_DEBT = 921;
+
+  public static final int QUARANTINE_CONTROL = 922;
+
+  private static final int FIRST = 600;
+  private static final int LAST = 929;
+
   private Codes() {}
+
+  /** Whether a code is in the range of any program. */
+  public static boolean isOfPrograms(int code) {
+    return code >= FIRST && code <= LAST;
+  }
 
   /** Whether a transfer concerns settlement banks. Each program has its own ids and accounts. */
   public static boolean isOfBanks(int code) {

@@ -14,6 +14,11 @@ import java.util.function.Consumer;
 /**
  * The ledger's interface for programs. Every method can be retried after any failure: ids prevent
  * duplicates.
+ *
+ * <p>Any participant can write a transfer with a program's code and note. Searches, histories and
+ * lookups therefore return only what the program's own participant submitted between the
+ * {@linkplain AccountKind programs' accounts}. Everything else on these accounts is {@linkplain
+ * #foreign foreign}.
  */
 public interface Ledger {
   /** Maximum number of rows in a request. */
@@ -21,6 +26,14 @@ public interface Ledger {
 
   /** Stands for the current time. */
   long NOW = 0;
+
+  /** How thoroughly {@link #foreign} searches. */
+  enum Search {
+    /** What shows in the balances. On accounts without foreign money it reads no history. */
+    QUICK,
+    /** Reads every transfer, and so also finds those of 0 and lists each hold. */
+    COMPLETE
+  }
 
   /** Decimal places of ledgers, by code. Creates missing ledgers. */
   Map<String, Integer> scales(Set<String> ledgers);
@@ -38,12 +51,17 @@ public interface Ledger {
   PublicId publicId(Id id);
 
   /**
-   * Balances at one time, by account name.
+   * Balances at one time, by account name, without foreign money. A foreign debit counts as a hold.
+   * If foreign money was spent, even a limited account is negative. The ledger's limits do count
+   * foreign money, so check this before paying anything.
    *
    * @param accounts names; accounts that do not exist have {@link Balances#ZERO}
    * @param atNs nanoseconds since 1970, or {@link #NOW}
    */
   Map<String, Balances> balances(Collection<String> accounts, long atNs);
+
+  /** The accounts of all programs that have foreign transfers or holds, by name. */
+  List<ForeignActivity> foreign(Search search);
 
   /**
    * The time of the newest transfer, in nanoseconds since 1970. Later transfers have later times.

@@ -13,6 +13,7 @@ import io.tallystick.protocol.Id;
  * @param data numbers for searches
  * @param note text, up to 1,024 bytes of UTF-8; empty for none
  * @param levels whether it moves at most the amount that brings the credit account to zero
+ * @param voids the hold that it releases instead of moving money, or {@link PublicId#NONE}
  */
 public record Posting(
     Id id,
@@ -21,13 +22,14 @@ public record Posting(
     boolean linked,
     UserData data,
     String note,
-    boolean levels) {
+    boolean levels,
+    PublicId voids) {
   /** Maximum size of a note in bytes. */
   public static final int NOTE_BYTES_MAX = 1_024;
 
   /** A transfer of exactly its amount. */
   public Posting(Id id, int code, Movement movement, boolean linked, UserData data, String note) {
-    this(id, code, movement, linked, data, note, false);
+    this(id, code, movement, linked, data, note, false, PublicId.NONE);
   }
 
   /** A single transfer without numbers or a note. */
@@ -35,19 +37,25 @@ public record Posting(
     return new Posting(id, code, movement, false, UserData.NONE, "");
   }
 
+  /** The void of a hold. */
+  public static Posting voiding(Id id, ForeignTransfer hold) {
+    return new Posting(
+        id, hold.code(), hold.movement(), false, UserData.NONE, "", false, hold.id());
+  }
+
   /** Returns a copy linked to the next transfer. */
   public Posting withLink() {
-    return new Posting(id, code, movement, true, data, note, levels);
+    return new Posting(id, code, movement, true, data, note, levels, voids);
   }
 
   /** Returns a copy with these numbers. */
   public Posting with(UserData userData) {
-    return new Posting(id, code, movement, linked, userData, note, levels);
+    return new Posting(id, code, movement, linked, userData, note, levels, voids);
   }
 
   /** Returns a copy with a note. */
   public Posting with(String text) {
-    return new Posting(id, code, movement, linked, data, text, levels);
+    return new Posting(id, code, movement, linked, data, text, levels, voids);
   }
 
   /**
@@ -56,6 +64,6 @@ public record Posting(
    * amount is 0.
    */
   public Posting asProbe() {
-    return new Posting(id, code, movement, linked, data, note, true);
+    return new Posting(id, code, movement, linked, data, note, true, voids);
   }
 }

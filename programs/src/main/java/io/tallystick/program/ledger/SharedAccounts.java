@@ -9,12 +9,26 @@ import java.util.Set;
 public final class SharedAccounts {
   private static final int OUTSIDE = 640;
   private static final int OPERATIONS = 700;
+  private static final int DEBT = 900;
 
   private SharedAccounts() {}
 
   /** The guarded account {@link Ops#CONTROL}. */
   public static AccountDraft control() {
     return new AccountDraft(Ops.CONTROL, Ops.LEDGER, OPERATIONS, Set.of("guarded"));
+  }
+
+  /**
+   * A member's debt to a program: negative by the amount owed.
+   *
+   * @param program {@code cards}, {@code fx} or {@code queue}
+   */
+  public static AccountDraft debt(String program, String member, String currency) {
+    return new AccountDraft(
+        program + "-owes:" + member + ':' + currency,
+        currency,
+        DEBT,
+        Set.of("credits_must_not_exceed_debits"));
   }
 
   /** A member's account at an external bank, which pay-ins debit. */

@@ -1,10 +1,10 @@
 package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.AccountFlag;
-import io.tallystick.client.BalanceSheet;
 import io.tallystick.client.Balances;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
@@ -18,10 +18,14 @@ import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
@@ -49,6 +53,8 @@ public final class RemoteLedger implements Ledger {
 
   private final LedgerClient client;
   private final Predicate<Settled> isOurs;
+  private final Authorship authorship;
+  private final ForeignMoney foreign;
 
   /** Ledger codes by account name. */
   private final Map<String, String> ledgers = new ConcurrentHashMap<>();
@@ -57,11 +63,14 @@ public final class RemoteLedger implements Ledger {
    * The ledger behind a client.
    *
    * @param client of the participant that owns the accounts
-   * @param isOurs selects the program's own transfers
+   * @param isOurs selects this program's transfers among those of all programs of the participant
    */
   public RemoteLedger(LedgerClient client, Predicate<Settled> isOurs) {
     this.isOurs = isOurs;
     this.client = client;
+    OwnAccounts accounts = new OwnAccounts(client);
+    this.authorship = new Authorship(accounts);
+    this.foreign = new ForeignMoney(client, accounts, authorship);
   }
 
   @Override
@@ -108,6 +117,9 @@ public final class RemoteLedger implements Ledger {
   }
 
   private static NewAccount account(AccountDraft draft) {
+    Checks.that(
+        AccountKind.isOfProgram(draft.name(), draft.kind()) || Quarantine.isAccount(draft.name()),
+        "AccountKind lists every account that a program opens");
     return new NewAccount(
         draft.name(),
         draft.ledger(),
@@ -119,7 +131,8 @@ public final class RemoteLedger implements Ledger {
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     List<Transfer> transfers = rows.stream().map(Translation::transfer).toList();
-    return rows.size() < BULK_ROWS_MIN
+    // Only a response in JSON reports that a chain waits for approval.
+    return rows.size() < BULK_ROWS_MIN || rows.get(0).code() == Codes.QUARANTINE_CONTROL
         ? client.submitAsync(transfers).thenApply(Submission::rows)
         : client.submitBulk(transfers);
   }
@@ -134,8 +147,12 @@ public final class RemoteLedger implements Ledger {
     if (accounts.isEmpty()) {
       return Map.of();
     }
-    BalanceSheet sheet = client.balances(accounts, atNs);
-    return accounts.stream().distinct().collect(Collectors.toMap(name -> name, sheet::of));
+    return foreign.balances(accounts, atNs);
+  }
+
+  @Override
+  public List<ForeignActivity> foreign(Search search) {
+    return foreign.find(search);
   }
 
   @Override
@@ -242,7 +259,7 @@ public final class RemoteLedger implements Ledger {
   }
 
   private Stream<Settled> ours(Stream<SettledTransfer> settled) {
-    return settled.filter(SettledTransfer::isCreated).map(Translation::settled).filter(isOurs);
+    return settled.filter(authorship::isOwn).map(Translation::settled).filter(isOurs);
   }
 
   private static TransferQuery conditions(Query query) {

@@ -4,6 +4,7 @@ import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferFlag;
 import io.tallystick.client.TransferId;
+import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
@@ -28,7 +29,20 @@ final class Translation {
     if (posting.levels()) {
       transfer.flag(TransferFlag.BALANCING_CREDIT);
     }
+    if (!posting.voids().equals(PublicId.NONE)) {
+      transfer.voids(TransferId.named(posting.voids().toReference()));
+    }
     return posting.linked() ? transfer.linked().build() : transfer.build();
+  }
+
+  static ForeignTransfer foreign(SettledTransfer foreign) {
+    Settled settled = settled(foreign);
+    return new ForeignTransfer(
+        settled.id(),
+        settled.code(),
+        settled.movement(),
+        foreign.submitter(),
+        settled.timestampNs());
   }
 
   static Settled settled(SettledTransfer settled) {

@@ -45,6 +45,11 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
+  public List<ForeignActivity> foreign(Search search) {
+    return ledger.foreign(search);
+  }
+
+  @Override
   public long newestNs() {
     return ledger.newestNs();
   }

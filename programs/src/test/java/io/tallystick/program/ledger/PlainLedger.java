@@ -37,6 +37,8 @@ public final class PlainLedger implements Ledger {
   private final Set<String> capped = new HashSet<>();
   private final Map<String, TreeMap<Long, Balances>> accounts = new HashMap<>();
   private final Map<Id, List<Posting>> waiting = new LinkedHashMap<>();
+  private final ForeignBook foreign = new ForeignBook();
+  private final Map<String, String> foreignLedgers = new TreeMap<>();
   private long timeNs = BEGIN_NS;
   private int answersUntilLoss = Integer.MAX_VALUE;
   private RuntimeException failure;
@@ -176,6 +178,9 @@ public final class PlainLedger implements Ledger {
     long firstNs = timeNs - rows.size() + 1;
     for (int at = 0; at < rows.size(); at++) {
       settled.put(rows.get(at).id(), new Stored(rows.get(at), firstNs + at));
+      if (rows.get(at).code() == Codes.QUARANTINE) {
+        foreign.addQuarantine(shown(settled.get(rows.get(at).id())));
+      }
       results.add(result(RowResult.CREATED, firstNs + at));
     }
     return results;
@@ -243,6 +248,35 @@ public final class PlainLedger implements Ledger {
             timeNs, balance(now.debitsPosted(), now.creditsPosted(), now.debitsPending() + amount));
   }
 
+  /** Another participant submits a transfer. It moves money, but no search returns it. */
+  public void submitForeign(String submitter, int code, Movement movement) {
+    timeNs++;
+    move(movement, movement.amount());
+    PublicId id = new PublicId(new Id(1, timeNs));
+    for (String account : List.of(movement.debit(), movement.credit())) {
+      if (AccountKind.of(account).isPresent()) {
+        foreign.add(account, new ForeignTransfer(id, code, movement, submitter, timeNs));
+        foreignLedgers.put(account, movement.ledger());
+      }
+    }
+  }
+
+  @Override
+  public List<ForeignActivity> foreign(Search search) {
+    return foreignLedgers.entrySet().stream()
+        .map(
+            one ->
+                foreign.activity(
+                    one.getKey(),
+                    one.getValue(),
+                    timeNs,
+                    balance(one.getKey(), timeNs),
+                    List.of(),
+                    false))
+        .filter(activity -> !activity.isEmpty())
+        .toList();
+  }
+
   private TreeMap<Long, Balances> history(String account) {
     return accounts.computeIfAbsent(account, name -> new TreeMap<>());
   }
@@ -275,7 +309,8 @@ public final class PlainLedger implements Ledger {
   @Override
   public Map<String, Balances> balances(Collection<String> names, long atNs) {
     Map<String, Balances> balances = new HashMap<>();
-    names.forEach(name -> balances.put(name, balance(name, atNs == NOW ? Long.MAX_VALUE : atNs)));
+    long ns = atNs == NOW ? Long.MAX_VALUE : atNs;
+    names.forEach(name -> balances.put(name, foreign.own(name, balance(name, ns), ns)));
     return balances;
   }
 

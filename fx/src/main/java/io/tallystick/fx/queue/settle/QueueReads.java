@@ -12,6 +12,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -81,14 +82,20 @@ final class QueueReads {
     return balances(banks, currency);
   }
 
-  /** Available balances, less pending debits, in minor units. */
+  /** Available balances, less pending debits and debts, in minor units; 0 and more. */
   Map<String, Long> balances(Set<String> banks, String currency) {
-    List<String> accounts =
-        banks.stream().map(bank -> QueueAccounts.paying(bank, currency)).toList();
+    List<String> accounts = new ArrayList<>();
+    for (String bank : banks) {
+      accounts.add(QueueAccounts.paying(bank, currency));
+      accounts.add(QueueAccounts.debt(bank, currency));
+    }
     var sheet = ledger.balances(accounts, Ledger.NOW);
     Map<String, Long> balances = new HashMap<>();
-    banks.forEach(
-        bank -> balances.put(bank, sheet.get(QueueAccounts.paying(bank, currency)).available()));
+    for (String bank : banks) {
+      long available = sheet.get(QueueAccounts.paying(bank, currency)).available();
+      long debt = -sheet.get(QueueAccounts.debt(bank, currency)).net();
+      balances.put(bank, Math.max(0, available - debt));
+    }
     return balances;
   }
 }

@@ -7,12 +7,15 @@ import io.tallystick.fx.queue.settle.chain.QueueAccounts;
 import io.tallystick.fx.queue.settle.chain.QueueCode;
 import io.tallystick.fx.queue.settle.chain.QueueIds;
 import io.tallystick.fx.queue.settle.payment.PaymentName;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Payments between banks' balances in the queue and their external accounts. */
 public final class Treasury {
@@ -46,7 +49,31 @@ public final class Treasury {
             .with("pay-in " + money.name() + " by " + who);
     Posting approval =
         Posting.of(ids.control(posting.id()), QueueCode.CONTROL, QueueAccounts.approval());
-    return outcome(ledger.submit(Ops.chain(List.of(posting, approval))).join(), money);
+    List<Posting> rows = new ArrayList<>(List.of(posting, approval));
+    if (debt(money) > 0) {
+      rows.add(repayment(money));
+    }
+    return outcome(ledger.submit(Ops.chain(rows)).join(), money);
+  }
+
+  private long debt(Money money) {
+    String account = QueueAccounts.debt(money.name().payer(), money.currency());
+    return -ledger.balances(List.of(account), Ledger.NOW).get(account).net();
+  }
+
+  /** The ledger moves at most the debt. */
+  private Posting repayment(Money money) {
+    String bank = money.name().payer();
+    String currency = money.currency();
+    return Posting.of(
+            ids.money("repaid", money.name(), currency, 0),
+            Codes.QUARANTINE_DEBT,
+            new Movement(
+                QueueAccounts.paying(bank, currency),
+                QueueAccounts.debt(bank, currency),
+                money.amount(),
+                currency))
+        .asProbe();
   }
 
   /** Pays out an available balance to the bank's external account. */
@@ -59,12 +86,23 @@ public final class Treasury {
                   QueueCode.PAY_OUT,
                   movement(money))
               .with("pay-out " + money.name() + " by " + who);
-      List<RowResult> results = ledger.submit(List.of(posting)).join();
-      if (!results.get(0).result().equals(RowResult.ID_ALREADY_FAILED)) {
-        return outcome(results, money);
+      if (!ledger.isRefused(posting.id())) {
+        if (ledger.find(posting.id()).isEmpty()) {
+          requireFunds(money);
+        }
+        return outcome(ledger.submit(List.of(posting)).join(), money);
       }
     }
     throw Refusals.referenceUsed(money.name());
+  }
+
+  /** The ledger's own limit would count foreign money, and ignore a debt. */
+  private void requireFunds(Money money) {
+    String bank = money.name().payer();
+    if (new QueueReads(ledger).balances(Set.of(bank), money.currency()).get(bank)
+        < money.amount()) {
+      throw fundsMissing(money);
+    }
   }
 
   private static Movement movement(Money money) {
@@ -84,7 +122,8 @@ public final class Treasury {
         FUNDS_MISSING,
         money.name().payer()
             + " has insufficient funds"
-            + (isOnHold ? ": part of its balance is on hold" : ""));
+            + (isOnHold ? ": part of its balance is on hold" : "")
+            + (debt(money) > 0 ? "; it has spent foreign money, which it still owes" : ""));
   }
 
   private PaymentOutcome outcome(List<RowResult> results, Money money) {

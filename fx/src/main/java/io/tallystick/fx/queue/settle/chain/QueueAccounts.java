@@ -36,6 +36,11 @@ public final class QueueAccounts {
     return SharedAccounts.outside(bank, currency).name();
   }
 
+  /** Negative by the foreign money that a bank spent before it was quarantined. */
+  public static String debt(String bank, String currency) {
+    return SharedAccounts.debt("queue", bank, currency).name();
+  }
+
   /** Advances funds within a chain. It never holds a balance of its own. */
   public static String advancing(String currency) {
     return "lsm:" + currency;

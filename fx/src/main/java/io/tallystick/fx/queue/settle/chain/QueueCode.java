@@ -37,7 +37,9 @@ public final class QueueCode {
 
   private QueueCode() {}
 
-  /** Whether the queue made a transfer. It shares two codes with the currency desk. */
+  /**
+   * Selects the queue's among the programs' transfers. It shares two codes with the currency desk.
+   */
   public static boolean isOurs(Settled settled) {
     int code = settled.code();
     boolean isShared = code == ENTERED || code == STEP;

@@ -44,7 +44,10 @@ public final class QueueIds {
     return ids.of("run/" + currency + '/' + number);
   }
 
-  /** A payment from or to an external account; {@code direction} is {@code in} or {@code out}. */
+  /**
+   * A payment from or to an external account; {@code direction} is {@code in}, {@code out} or
+   * {@code repaid}.
+   */
   public Id money(String direction, PaymentName name, String currency, int attempt) {
     return ids.of("money/" + direction + '/' + name + '/' + currency + '/' + attempt);
   }

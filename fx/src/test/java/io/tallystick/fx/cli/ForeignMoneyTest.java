@@ -1,0 +1,331 @@
+package io.tallystick.fx.cli;
+
+import static io.tallystick.client.AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS;
+import static io.tallystick.client.AccountFlag.HISTORY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.client.LedgerClient;
+import io.tallystick.client.NewAccount;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.Transfer;
+import io.tallystick.client.TransferFlag;
+import io.tallystick.client.TransferQuery;
+import io.tallystick.client.UserData;
+import io.tallystick.fx.queue.settle.chain.QueueIds;
+import io.tallystick.fx.queue.settle.payment.PaymentName;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.protocol.Id;
+import io.tallystick.protocol.key.PublicKeyText;
+import io.tallystick.protocol.key.SigningKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What a member's key and an operator's key can cause on the programs' accounts, with signed
+ * requests. Each test has a participant of its own on one node.
+ */
+class ForeignMoneyTest {
+  private static final long MILLION = 100_000_000;
+
+  @TempDir static Path folder;
+  private static SignedDesk node;
+  private static LedgerClient member;
+  private static LedgerClient operator;
+
+  @BeforeAll
+  static void start() throws IOException {
+    node = SignedDesk.start(folder);
+    SigningKey key = SigningKey.generate();
+    node.createParticipant("bank-b", key);
+    member = node.client(key);
+    operator = node.client(node.operator);
+    operator.createLedger("EUR");
+    operator.createLedger("HKD");
+  }
+
+  @AfterAll
+  static void stop() {
+    member.close();
+    operator.close();
+    node.close();
+  }
+
+  private static void submit(LedgerClient sender, Transfer.Builder transfer) {
+    assertThat(sender.submit(List.of(transfer.build())).rows()).allMatch(RowResult::isCreated);
+  }
+
+  private static Transfer.Builder move(String debit, String credit, long amount, String ledger) {
+    return Transfer.withId(UUID.randomUUID().toString())
+        .debit(debit)
+        .credit(credit)
+        .amount(amount)
+        .ledger(ledger)
+        .code(1);
+  }
+
+  private static void openBalance(Network network, String account, String ledger, int code) {
+    network.openUnrestricted(account, ledger, code, DEBITS_MUST_NOT_EXCEED_CREDITS, HISTORY);
+  }
+
+  @Test
+  void aMembersCreditSettlesNoWindowIsNotPaidOutAndStopsNoClose() throws IOException {
+    try (Network network = Network.of(node, folder, "window")) {
+      openBalance(network, "set:B:EUR", "EUR", 620);
+      network.openUnrestricted("pos:B:EUR", "EUR", 610, HISTORY);
+      submit(member, network.credit(member, "set:B:EUR", MILLION).code(Codes.CARD_PAY_IN));
+      submit(member, network.credit(member, "pos:B:EUR", 500));
+      network.load().runApproved("cards correct B EUR 750 --to A --reference d-1");
+
+      assertThat(network.run(0, "cards window close"))
+          .contains("pos:B:EUR: foreign credit of 5.00 EUR by bank-b", "-750.00");
+      assertThat(network.run(1, "cards window settle 1")).contains("B owes 750.00 and has 0.00");
+      assertThat(network.run(1, "cards pay-out B EUR 900000 --reference o-1"))
+          .contains("funds_missing");
+      assertThat(network.run(1, "cards check"))
+          .containsPattern("set:B:EUR +credit +1,000,000.00 EUR +@bank-b/air:EUR +722 +bank-b");
+      network.run(0, "fx check");
+
+      network.run(0, "cards quarantine");
+      assertThat(network.net("set:B:EUR")).as("before the approval").isEqualTo(MILLION);
+      network.runApproved("cards quarantine");
+      assertThat(network.net("set:B:EUR")).isZero();
+      assertThat(network.net("quarantine:EUR")).isEqualTo(MILLION + 500);
+      network.run(0, "cards check");
+
+      network.runApproved("cards pay-in B EUR 750 --reference in-1");
+      network.run(0, "cards window settle 1");
+      assertThat(network.run(0, "cards window close")).doesNotContain("foreign", "5.00");
+      for (int window = 1; window <= 2; window++) {
+        Path out = folder.resolve("statements");
+        network.run(0, "cards report %d --out %s --reports %s".formatted(window, out, out));
+      }
+      assertThat(network.net("pos:B:EUR")).isZero();
+      assertThat(network.net("set:A:EUR")).isEqualTo(75_000);
+    }
+  }
+
+  @Test
+  void aMembersCreditSettlesNoTradeAndNoQueuedPayment() throws IOException {
+    try (Network network = Network.of(node, folder, "trade")) {
+      openBalance(network, "fx:B:SGD", "SGD", 800);
+      openBalance(network, "pay:A:EUR", "EUR", 860);
+      network.openUnrestricted("nostro:SGD", "SGD", 820, DEBITS_MUST_NOT_EXCEED_CREDITS);
+      for (String account : List.of("fx:B:SGD", "nostro:SGD", "pay:A:EUR")) {
+        submit(member, network.credit(member, account, MILLION));
+      }
+      network.load().runApproved("fx pay-in A HKD 6100.00 --reference in-1");
+      String terms = ",SGD,HKD,1000.00,6100.00,6.1," + Network.TODAY + ',' + Network.TODAY;
+      Path trades =
+          network.write(
+              "trades.csv",
+              "trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,"
+                  + "trade_date,value_date",
+              "17,A,B,buy" + terms,
+              "9,B,A,sell" + terms);
+      network.run(0, "fx capture " + trades);
+      network.run(0, "fx value-date open " + Network.TODAY);
+
+      network.run(1, "fx settle");
+      assertThat(network.run(1, "fx pay-out B SGD 900 --reference o-1")).contains("funds_missing");
+      network.run(0, "fx queue run");
+      assertThat(network.run(0, "fx queue list A/P1")).contains("waiting");
+      assertThat(network.run(1, "fx queue pay-out A EUR 5 --reference o-1"))
+          .contains("funds_missing");
+      assertThat(network.run(1, "fx check")).contains("fx:B:SGD", "nostro:SGD", "pay:A:EUR");
+
+      network.runApproved("fx pay-in B SGD 1000.00 --reference in-1");
+      network.run(0, "fx settle");
+      assertThat(network.run(0, "fx value-date close " + Network.TODAY))
+          .contains("fx:B:SGD: foreign credit of 1,000,000.00 SGD by bank-b");
+      network.runApproved("fx quarantine");
+      network.run(0, "fx check");
+      assertThat(network.net("fx:B:SGD")).isZero();
+      assertThat(network.net("nostro:SGD")).isEqualTo(100_000);
+    }
+  }
+
+  @Test
+  void whatWasSpentBecomesTheMembersDebt() throws IOException {
+    try (Network network = Network.of(node, folder, "spent")) {
+      openBalance(network, "set:B:EUR", "EUR", 620);
+      openBalance(network, "pay:B:EUR", "EUR", 860);
+      openBalance(network, "fx:B:SGD", "SGD", 800);
+      network.openUnrestricted("nostro:SGD", "SGD", 820, DEBITS_MUST_NOT_EXCEED_CREDITS);
+      for (String account : List.of("set:B:EUR", "pay:B:EUR", "fx:B:SGD", "nostro:SGD")) {
+        submit(member, network.credit(member, account, 100_000));
+      }
+      network.load();
+      // The pay-outs of an earlier release.
+      LedgerClient anna = network.anna;
+      submit(anna, move("set:B:EUR", "ext:B:EUR", 90_000, "EUR").code(Codes.CARD_PAY_OUT));
+      submit(anna, move("pay:B:EUR", "ext:B:EUR", 80_000, "EUR").code(Codes.QUEUE_PAY_OUT));
+      submit(anna, move("fx:B:SGD", "ext:B:SGD", 70_000, "SGD").code(Codes.FX_PAY_OUT));
+      submit(anna, move("nostro:SGD", "outside:SGD", 70_000, "SGD").code(Codes.FX_PAY_OUT));
+      network.run(1, "cards pay-out B EUR 100 --reference o-1");
+
+      assertThat(network.runApproved("cards quarantine"))
+          .containsPattern("1,000.00 EUR +900.00 EUR +cards-owes:B:EUR");
+      network.runApproved("fx quarantine");
+      assertThat(List.of("cards-owes:B:EUR", "queue-owes:B:EUR", "fx-owes:B:SGD"))
+          .map(network::net)
+          .containsExactly(-90_000L, -80_000L, -70_000L);
+      assertThat(List.of("set:B:EUR", "pay:B:EUR", "fx:B:SGD", "nostro:SGD"))
+          .map(network::net)
+          .containsOnly(0L);
+
+      network.runApproved("fx queue pay-in B EUR 1000 --reference in-1");
+      assertThat(network.net("queue-owes:B:EUR")).isZero();
+      network.run(1, "fx queue pay-out B EUR 200.01 --reference o-1");
+      network.run(0, "fx queue pay-out B EUR 200.00 --reference o-1");
+    }
+  }
+
+  @Test
+  void anOperatorsCreditsDebitsAndHoldsAreNoDeadEnd() throws IOException {
+    try (Network network = Network.of(node, folder, "meddled").load()) {
+      Function<String, String> at = network::named;
+      network.runApproved("cards pay-in A EUR 100 --reference in-1");
+      submit(operator, network.credit(operator, "pos:B:EUR", 500));
+      submit(operator, move(at.apply("pos:A:EUR"), "air:EUR", 300, "EUR"));
+      submit(
+          operator,
+          move(at.apply("ext:B:EUR"), at.apply("set:B:EUR"), 7_000, "EUR").code(Codes.CARD_PAY_IN));
+      submit(operator, move(at.apply("set:A:EUR"), "air:EUR", 2_000, "EUR"));
+      submit(operator, move(at.apply("set:A:EUR"), "air:EUR", 1_000, "EUR").pending(Duration.ZERO));
+      submit(
+          operator,
+          move(at.apply("col:A:EUR"), "air:EUR", 0, "EUR")
+              .pending(Duration.ZERO)
+              .flag(TransferFlag.CLOSING_DEBIT));
+
+      assertThat(network.run(0, "cards window close"))
+          .contains("pos:A:EUR: foreign debit of 3.00 EUR by operator")
+          .contains("col:A:EUR: closed by a foreign hold");
+      network.run(1, "cards pay-out B EUR 1 --reference o-1");
+      assertThat(network.run(1, "cards pay-out A EUR 100 --reference o-1")).contains("70.00");
+      assertThat(network.run(1, "cards check"))
+          .containsPattern("set:A:EUR +held debit +10.00 EUR .* operator");
+
+      network.runApproved("cards quarantine");
+      network.run(0, "cards check");
+      network.run(0, "cards window close");
+      network.run(0, "cards pay-out A EUR 100 --reference o-1");
+      assertThat(List.of("pos:A:EUR", "pos:B:EUR", "set:A:EUR", "set:B:EUR", "ext:B:EUR"))
+          .map(network::net)
+          .containsOnly(0L);
+    }
+  }
+
+  @Test
+  void twoRequestsForTheSameMoneyMoveItOnce() throws IOException {
+    try (Network network = Network.of(node, folder, "twice").load()) {
+      submit(operator, network.credit(operator, "pos:B:EUR", 500));
+      network.run(0, "cards quarantine");
+      submit(operator, network.credit(operator, "pos:B:EUR", 200));
+      network.run(0, "cards quarantine pos:B:EUR");
+      assertThat(network.approve()).containsExactly("settled", "refused");
+      assertThat(network.net("pos:B:EUR")).isEqualTo(200);
+
+      assertThat(network.run(1, "cards quarantine pos:A:EUR")).contains("nothing_foreign");
+      network.runApproved("cards quarantine");
+      assertThat(network.net("quarantine:EUR")).isEqualTo(700);
+    }
+  }
+
+  /** Such a program's searches return the transfers of all participants. */
+  @Test
+  void aProgramWithAnOperatorsKeyBelievesNoRecordOfAMember() throws IOException {
+    SigningKey ben = SigningKey.generate();
+    SignedDesk.post(
+        operator,
+        "/v1/participants/operator/keys",
+        "{\"public_key\":\"%s\",\"roles\":[\"read\",\"approve\"]}"
+            .formatted(PublicKeyText.write(ben.publicKey())));
+    try (Network network = new Network(node, folder.resolve("all"), "@/", node.operator, ben)) {
+      network.load().runApproved("cards correct B EUR 750 --to A --reference d-1");
+      network.run(0, "cards window close");
+      network.run(0, "fx queue run");
+      member.createAccounts(
+          List.of("mark", "marked", "queue", "turn").stream()
+              .map(name -> NewAccount.of(name, "OPS", 700))
+              .toList());
+      forge(member, "mark", "marked");
+      forge(member, "queue", "marked");
+      forge(member, "turn", "marked");
+      assertThat(operator.transfers(TransferQuery.ALL.code(Codes.QUEUE_RUN).submitter("bank-b")))
+          .as("more than a page of a search")
+          .hasSizeGreaterThan(1_000);
+      nothingHasChanged(network);
+      network.run(0, "cards check");
+
+      submit(operator, network.credit(operator, "pos:B:EUR", 500));
+      assertThat(network.run(0, "cards window close")).contains("foreign credit of 5.00 EUR");
+      submit(operator, move("pos:B:EUR", "air:EUR", 500, "EUR"));
+      assertThat(network.run(0, "cards window close"))
+          .as("reversed")
+          .contains("to settle 0.00")
+          .doesNotContain("foreign");
+    }
+  }
+
+  @Test
+  void recordsCountOnlyIfTheProgramSubmittedThem() throws IOException {
+    try (Network network = Network.of(node, folder, "forged")) {
+      network.openUnrestricted("queued", "OPS", 862);
+      member.createAccounts(List.of(NewAccount.of("forger", "OPS", 1)));
+      forge(member, "forger", network.named("queued"));
+      network.load().runApproved("cards correct B EUR 750 --to A --reference d-1");
+      network.run(0, "cards window close");
+      forge(operator, network.named("mark"), network.named("marked"));
+      forge(operator, network.named("turn"), network.named("turned"));
+      nothingHasChanged(network);
+
+      assertThat(network.run(1, "fx check")).contains("bank-b", "older transfers are not listed");
+      network.runApproved("fx quarantine");
+      network.run(0, "fx check");
+    }
+  }
+
+  /** Transfers of 0 with every code of the programs, about window 1 and the payment A/P1. */
+  private static void forge(LedgerClient sender, String debit, String credit) {
+    Id payment = new QueueIds().entered(new PaymentName("A", "P1"));
+    List<Transfer> rows = new ArrayList<>();
+    for (int code = Codes.CARD_PRINCIPAL; code <= Codes.QUARANTINE_CONTROL; code++) {
+      for (int copy = 0; copy < (code == Codes.QUEUE_RUN ? 400 : 1); copy++) {
+        long number = code == Codes.QUEUE_RUN ? Long.MAX_VALUE : 1;
+        rows.add(
+            move(debit, credit, 0, "OPS")
+                .code(code)
+                .userData(new UserData(payment, number, 1))
+                .note("EUR A=forged")
+                .build());
+      }
+    }
+    assertThat(sender.submit(rows).rows()).allMatch(RowResult::isCreated);
+  }
+
+  private static void nothingHasChanged(Network network) {
+    assertThat(network.run(0, "fx queue list")).containsPattern("A/P1 .*waiting");
+    assertThat(network.run(0, "cards window show 1")).contains("-750.00");
+    assertThat(network.run(1, "cards window settle 1")).contains("B owes 750.00");
+    for (String line :
+        List.of(
+            "cards window list",
+            "cards file list",
+            "cards tables",
+            "fx trades",
+            "fx balances",
+            "fx queue run")) {
+      assertThat(network.run(0, line)).doesNotContain("forged");
+    }
+  }
+}

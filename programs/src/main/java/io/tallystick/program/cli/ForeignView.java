@@ -1,0 +1,152 @@
+package io.tallystick.program.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.program.ledger.AccountKind.Program;
+import io.tallystick.program.ledger.ForeignActivity;
+import io.tallystick.program.ledger.ForeignTransfer;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The foreign transfers and holds on a program's accounts, as text and as JSON. */
+public final class ForeignView {
+  private final Program program;
+  private final List<ForeignActivity> found;
+  private final Map<String, Integer> scales;
+
+  /** Searches the ledger. */
+  ForeignView(Ledger ledger, Program program, Ledger.Search search) {
+    this.program = program;
+    this.found = ledger.foreign(search).stream().filter(one -> one.concerns(program)).toList();
+    Set<String> currencies =
+        found.stream()
+            .map(ForeignActivity::ledger)
+            .filter(code -> !code.equals(Ops.LEDGER))
+            .collect(Collectors.toSet());
+    this.scales = currencies.isEmpty() ? Map.of() : ledger.scales(currencies);
+  }
+
+  List<ForeignActivity> found() {
+    return found;
+  }
+
+  /** A command of the program, such as {@code ./tallystick cards check}. */
+  String command(String name) {
+    return "./tallystick " + program.name().toLowerCase(Locale.ROOT) + ' ' + name;
+  }
+
+  /** One line for each account on which foreign activity affects a balance. */
+  public static List<String> warnings(Ledger ledger, Program program) {
+    ForeignView view = new ForeignView(ledger, program, Ledger.Search.QUICK);
+    return view.found.stream()
+        .filter(one -> one.amount() != 0 || one.isHeld())
+        .map(one -> view.summary(one) + ". See " + view.command("check"))
+        .toList();
+  }
+
+  /** Such as {@code pos:B:EUR: foreign credit of 5.00 EUR by bank-b, not counted}. */
+  String summary(ForeignActivity activity) {
+    List<String> parts = new ArrayList<>();
+    if (activity.count() > 0) {
+      parts.add(
+          "foreign %s of %s%s, not counted"
+              .formatted(
+                  activity.amount() < 0 ? "debit" : "credit",
+                  amount(Math.abs(activity.amount()), activity.ledger()),
+                  submitters(activity.transfers())));
+    }
+    if (activity.isHeld() || !activity.holds().isEmpty()) {
+      parts.add(
+          (activity.isClosed() ? "closed by a foreign hold" : "foreign hold")
+              + submitters(activity.holds()));
+    }
+    return activity.account() + ": " + String.join("; ", parts);
+  }
+
+  private static String submitters(List<ForeignTransfer> transfers) {
+    String codes =
+        transfers.stream()
+            .map(ForeignTransfer::submitter)
+            .filter(code -> !code.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return codes.isEmpty() ? "" : " by " + codes;
+  }
+
+  /** Minor units with their currency. */
+  String amount(long minorUnits, String ledger) {
+    int scale = scales.getOrDefault(ledger, 0);
+    return String.format(
+        Locale.ROOT, "%,." + scale + "f %s", BigDecimal.valueOf(minorUnits, scale), ledger);
+  }
+
+  TextTable table() {
+    TextTable table =
+        new TextTable(
+            "account", "kind", "amount", "other account", "code", "submitter", "time", "id");
+    for (ForeignActivity activity : found) {
+      activity.transfers().forEach(one -> addRow(table, activity.account(), "", one));
+      activity.holds().forEach(one -> addRow(table, activity.account(), "held ", one));
+    }
+    return table;
+  }
+
+  private void addRow(TextTable table, String account, String held, ForeignTransfer transfer) {
+    boolean isCredit = transfer.movement().credit().equals(account);
+    table.row(
+        account,
+        held + (isCredit ? "credit" : "debit"),
+        amount(transfer.movement().amount(), transfer.movement().ledger()),
+        isCredit ? transfer.movement().debit() : transfer.movement().credit(),
+        Integer.toString(transfer.code()),
+        transfer.submitter().isEmpty() ? "(unsigned)" : transfer.submitter(),
+        time(transfer).truncatedTo(ChronoUnit.SECONDS).toString(),
+        transfer.id().toReference());
+  }
+
+  /** One object for each account. */
+  ArrayNode json() {
+    ArrayNode accounts = JsonNodeFactory.instance.arrayNode();
+    for (ForeignActivity activity : found) {
+      ObjectNode account =
+          accounts
+              .addObject()
+              .put("account", activity.account())
+              .put("ledger", activity.ledger())
+              .put("amount", Long.toString(activity.amount()))
+              .put("count", activity.count())
+              .put("held", activity.isHeld())
+              .put("closed", activity.isClosed());
+      addAll(account.putArray("transfers"), activity.transfers());
+      addAll(account.putArray("holds"), activity.holds());
+    }
+    return accounts;
+  }
+
+  private static void addAll(ArrayNode list, List<ForeignTransfer> transfers) {
+    for (ForeignTransfer transfer : transfers) {
+      list.addObject()
+          .put("id", transfer.id().toReference())
+          .put("debit_account_id", transfer.movement().debit())
+          .put("credit_account_id", transfer.movement().credit())
+          .put("amount", Long.toString(transfer.movement().amount()))
+          .put("code", transfer.code())
+          .put("submitter", transfer.submitter().isEmpty() ? null : transfer.submitter())
+          .put("time", time(transfer).toString());
+    }
+  }
+
+  private static Instant time(ForeignTransfer transfer) {
+    return Instant.ofEpochSecond(0, transfer.timestampNs());
+  }
+}

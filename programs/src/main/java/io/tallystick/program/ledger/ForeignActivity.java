@@ -1,0 +1,47 @@
+package io.tallystick.program.ledger;
+
+import io.tallystick.client.Balances;
+import java.util.List;
+
+/**
+ * The foreign transfers on one account since its last quarantine, and its open holds.
+ *
+ * @param ledger a currency, or {@link Ops#LEDGER}
+ * @param balances as the ledger has them, foreign money included
+ * @param amount foreign credits less foreign debits, in minor units
+ * @param count number of the transfers
+ * @param transfers the newest of them, oldest first
+ * @param holds oldest first; listed only by {@link Ledger.Search#COMPLETE}
+ * @param isClosed whether a hold has closed the account
+ * @param quarantines number of the account's earlier quarantines
+ */
+public record ForeignActivity(
+    String account,
+    String ledger,
+    Balances balances,
+    long amount,
+    int count,
+    List<ForeignTransfer> transfers,
+    List<ForeignTransfer> holds,
+    boolean isClosed,
+    int quarantines) {
+  public ForeignActivity {
+    transfers = List.copyOf(transfers);
+    holds = List.copyOf(holds);
+  }
+
+  /** Whether there is nothing to report. Programs hold nothing, so every hold is foreign. */
+  public boolean isEmpty() {
+    return count == 0 && holds.isEmpty() && !isHeld();
+  }
+
+  /** Whether a hold reserves an amount on the account, or has closed it. */
+  public boolean isHeld() {
+    return isClosed || balances.debitsPending() > 0 || balances.creditsPending() > 0;
+  }
+
+  /** Whether a program uses the account. */
+  public boolean concerns(AccountKind.Program program) {
+    return AccountKind.of(account).orElseThrow().isUsedBy(program);
+  }
+}

@@ -1,0 +1,215 @@
+package io.tallystick.program.ledger;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Removes foreign activity from accounts, in one chain that a second person approves. It voids the
+ * holds, moves foreign credits to {@code quarantine:C}, and refunds foreign debits from there. No
+ * pay-out debits that account. Not thread-safe.
+ */
+public final class Quarantine {
+  /** The ledger's limit for a chain that debits a guarded account. */
+  private static final int CHAIN_ROWS_MAX = 256;
+
+  /** The debt and the transfer to quarantine. */
+  private static final int MONEY_ROWS = 2;
+
+  private static final String PREFIX = "quarantine:";
+  private static final int ACCOUNT_CODE = 920;
+
+  private final Ledger ledger;
+  private final KeyedIds ids = new KeyedIds(PREFIX);
+
+  /**
+   * What the chain does to one account.
+   *
+   * @param voided number of holds
+   * @param moved minor units to quarantine; negative for a refund
+   * @param spent the part of {@code moved} that the account lacks
+   * @param owedOn the account that supplies {@code spent}; empty if that is 0
+   */
+  public record Step(
+      String account, String ledger, int voided, long moved, long spent, String owedOn) {}
+
+  /**
+   * @param isComplete false if the chain was full, so that more remains to be done
+   */
+  public record Result(PaymentOutcome outcome, List<Step> steps, boolean isComplete) {}
+
+  public Quarantine(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /** Whether an account is a quarantine account. */
+  public static boolean isAccount(String account) {
+    return account.startsWith(PREFIX);
+  }
+
+  /** Requests the removal. Repeated while it waits, it is the same request. */
+  public Result request(List<ForeignActivity> found, String who) {
+    List<Posting> rows = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
+    Set<AccountDraft> accounts = new LinkedHashSet<>(List.of(draft(Ops.LEDGER)));
+    Set<PublicId> voided = new LinkedHashSet<>();
+    boolean isComplete = true;
+    for (ForeignActivity activity : found) {
+      int room = CHAIN_ROWS_MAX - 1 - MONEY_ROWS - rows.size();
+      // A hold between two of the accounts is listed for both.
+      List<ForeignTransfer> holds =
+          activity.holds().stream().filter(hold -> !voided.contains(hold.id())).toList();
+      isComplete = holds.size() <= room;
+      holds = holds.subList(0, Math.max(0, Math.min(room, holds.size())));
+      for (ForeignTransfer hold : holds) {
+        voided.add(hold.id());
+        rows.add(Posting.voiding(unused("void/" + hold.id()), hold));
+      }
+      if (!isComplete) {
+        steps.add(new Step(activity.account(), activity.ledger(), holds.size(), 0, 0, ""));
+        break;
+      }
+      Step step = step(activity, holds.size());
+      steps.add(step);
+      if (activity.count() > 0) {
+        rows.addAll(moneyRows(activity, step, who));
+        accounts.add(draft(activity.ledger()));
+        debtAccount(activity).filter(debt -> step.spent() > 0).ifPresent(accounts::add);
+      }
+    }
+    ledger.open(List.copyOf(accounts));
+    rows.add(0, approval(rows, who));
+    return new Result(outcome(ledger.submit(Ops.chain(rows)).join()), steps, isComplete);
+  }
+
+  private Step step(ForeignActivity activity, int voided) {
+    String account = activity.account();
+    // Amounts on the ledger OPS are no money, and a debit of control would count as an approval.
+    long moved = activity.ledger().equals(Ops.LEDGER) ? 0 : activity.amount();
+    Optional<String> owedOn =
+        AccountKind.NOSTRO.includes(account)
+            ? Optional.of("outside:" + activity.ledger())
+            : debtAccount(activity).map(AccountDraft::name);
+    long spent = 0;
+    if (moved > 0 && owedOn.isPresent()) {
+      long left = activity.balances().net() - creditLine(account);
+      spent = Math.max(0, moved - Math.max(0, left));
+    }
+    return new Step(
+        account, activity.ledger(), voided, moved, spent, spent > 0 ? owedOn.get() : "");
+  }
+
+  /** A short limit is credited to a bank's balance at the desk, but is not the bank's money. */
+  private long creditLine(String account) {
+    if (!AccountKind.DESK_BALANCE.includes(account)) {
+      return 0;
+    }
+    String line = "line" + account.substring(account.indexOf(':'));
+    return -ledger.balances(List.of(line), Ledger.NOW).get(line).net();
+  }
+
+  private static Optional<AccountDraft> debtAccount(ForeignActivity activity) {
+    String account = activity.account();
+    String program =
+        switch (AccountKind.of(account).orElseThrow()) {
+          case SETTLEMENT, COLLATERAL -> "cards";
+          case DESK_BALANCE -> "fx";
+          case QUEUE_BALANCE -> "queue";
+          default -> null;
+        };
+    if (program == null) {
+      return Optional.empty();
+    }
+    String member = account.substring(account.indexOf(':') + 1, account.lastIndexOf(':'));
+    return Optional.of(SharedAccounts.debt(program, member, activity.ledger()));
+  }
+
+  /**
+   * The ids count the account's quarantines, so of two requests for the same transfers only one can
+   * settle.
+   */
+  private List<Posting> moneyRows(ForeignActivity activity, Step step, String who) {
+    String key = step.account() + '/' + activity.quarantines();
+    List<Posting> rows = new ArrayList<>();
+    if (step.spent() > 0) {
+      rows.add(
+          Posting.of(
+                  unused("debt/" + key),
+                  Codes.QUARANTINE_DEBT,
+                  new Movement(step.owedOn(), step.account(), step.spent(), step.ledger()))
+              .with("foreign money that was spent"));
+    }
+    Movement out =
+        new Movement(step.account(), PREFIX + step.ledger(), Math.abs(step.moved()), step.ledger());
+    long upToNs = activity.transfers().get(activity.transfers().size() - 1).timestampNs();
+    rows.add(
+        Posting.of(unused("move/" + key), Codes.QUARANTINE, step.moved() > 0 ? out : out.back())
+            .with(new UserData(Id.ZERO, upToNs, 0))
+            .with("foreign transfers: " + activity.count() + ", quarantined by " + who));
+    return rows;
+  }
+
+  /** The first row, whose id names the request: other rows make another request. */
+  private Posting approval(List<Posting> rows, String who) {
+    String content =
+        rows.stream()
+            .map(
+                row ->
+                    KeyedIds.hex(row.id())
+                        + ' '
+                        + row.movement().amount()
+                        + ' '
+                        + row.data().data64())
+            .collect(Collectors.joining("\n"));
+    return Posting.of(
+            unused("control/" + KeyedIds.hex(ids.digest(content))),
+            Codes.QUARANTINE_CONTROL,
+            Ops.approval(PREFIX + Ops.LEDGER))
+        .with("quarantine by " + who);
+  }
+
+  /** The first id of a key that no refusal has used up. */
+  private Id unused(String key) {
+    int attempt = 0;
+    while (ledger.isRefused(ids.of(key + '/' + attempt))) {
+      attempt++;
+    }
+    return ids.of(key + '/' + attempt);
+  }
+
+  private static AccountDraft draft(String ledger) {
+    return new AccountDraft(PREFIX + ledger, ledger, ACCOUNT_CODE, Set.of("history"));
+  }
+
+  private static PaymentOutcome outcome(List<RowResult> results) {
+    RowResult first = results.get(0);
+    if (first.isWaiting()) {
+      return PaymentOutcome.WAITING;
+    }
+    if (first.isSettled()) {
+      return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+    }
+    String cause =
+        results.stream()
+            .map(RowResult::result)
+            .filter(result -> !result.equals(RowResult.LINKED_EVENT_FAILED))
+            .findFirst()
+            .orElse(first.result());
+    if (cause.equals("authorisation_required")) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE, "approvers_unknown", Ops.POLICY_MISSING);
+    }
+    throw TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "transfer_refused",
+        "the ledger refused the quarantine: " + cause + ". Nothing moved; run the command again");
+  }
+}

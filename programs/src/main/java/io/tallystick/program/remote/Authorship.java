@@ -1,0 +1,58 @@
+package io.tallystick.program.remote;
+
+import io.tallystick.client.SettledTransfer;
+import io.tallystick.client.Transfer;
+import io.tallystick.client.TransferFlag;
+import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Quarantine;
+import java.util.Collections;
+import java.util.Set;
+
+/**
+ * Decides whether a program submitted a transfer. Any participant can choose a transfer's code,
+ * user data, note and credit account, so these prove nothing. Only an account's owner and operators
+ * can debit it, and the ledger records which of them did.
+ */
+final class Authorship {
+  /** Programs hold no money, and their voids move none. */
+  private static final Set<TransferFlag> OF_HOLDS =
+      Set.of(
+          TransferFlag.PENDING,
+          TransferFlag.POST_PENDING_TRANSFER,
+          TransferFlag.VOID_PENDING_TRANSFER);
+
+  private final OwnAccounts accounts;
+
+  Authorship(OwnAccounts accounts) {
+    this.accounts = accounts;
+  }
+
+  boolean isOwn(SettledTransfer settled) {
+    Transfer transfer = settled.transfer();
+    if (!settled.isCreated()
+        || !Codes.isOfPrograms(transfer.code())
+        || !Collections.disjoint(transfer.flags(), OF_HOLDS)
+        || !hasOwnAccounts(transfer)) {
+      return false;
+    }
+    String owner = accounts.owner(transfer.debitAccount());
+    // Operators share one scope, and only they can debit its accounts.
+    return owner.isEmpty() || owner.equals(settled.submitter());
+  }
+
+  private static boolean hasOwnAccounts(Transfer transfer) {
+    String debit = transfer.debitAccount();
+    String credit = transfer.creditAccount();
+    return switch (transfer.code()) {
+      case Codes.QUARANTINE, Codes.QUARANTINE_CONTROL ->
+          (isOwn(debit) && Quarantine.isAccount(credit))
+              || (Quarantine.isAccount(debit) && isOwn(credit));
+      default -> isOwn(debit) && isOwn(credit);
+    };
+  }
+
+  private static boolean isOwn(String account) {
+    return AccountKind.of(account).isPresent();
+  }
+}
