@@ -11,11 +11,12 @@
 
 say() { printf 'tallystick: %s\n' "$*" >&2; }
 
+# The exit code is that of an internal error: 1 would mean that the command ran and found a problem.
 fail() {
   say "$1"
   shift
   for line in "$@"; do printf '%s\n' "$line" >&2; done
-  exit 1
+  exit 12
 }
 
 # --- Java 17 or later ----------------------------------------------------------------------------
@@ -185,6 +186,11 @@ run_command() {
       # options in the environment apply to the nodes.
       options=$keeper_options
       TALLYSTICK_JAVA_OPTS=
+      class_path=$(server_class_path)
+      ;;
+    # It keeps a ledger with the classes of a node, and may follow a log for longer than a build lasts.
+    monitor)
+      options=$walk_options
       class_path=$(server_class_path)
       ;;
     # These read the nodes' settings, with the classes that nodes use for them.

@@ -65,6 +65,9 @@ final class PackageTest {
       String line = lineWith(SERVING, output);
       String url = line.replaceFirst(".*(http://[0-9.:]+).*", "$1");
       aFileIsImported(url);
+      Ran monitor = run("monitor", "--url", url);
+      assertThat(monitor.exitCode()).as(monitor.output()).isZero();
+      assertThat(monitor.output()).contains("Intact");
       Ran load = run("load", "--url", url, "--seconds=1", "--warm-up=0", "--accounts=100");
       assertThat(load.exitCode()).as(load.output()).isZero();
       demo.destroy();

@@ -1,6 +1,7 @@
 package io.tallystick.cards.cli;
 
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.options.InternalErrors;
 import io.tallystick.program.cli.ConnectionOptions;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
@@ -14,6 +15,7 @@ public final class CardsMain {
 
   /** Runs one command and ends with its exit code. */
   public static void main(String[] arguments) {
+    InternalErrors.guardMainThread();
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     ProgramContext context =

@@ -58,9 +58,14 @@ public final class ConsoleFiles {
     String charts = CHARTS.formatted(chartsVersion());
     elsewhere =
         Map.of(
-            "uplot.js", charts + "uPlot.iife.min.js",
-            "uplot.css", charts + "uPlot.min.css",
-            "receipt-check.js", "/io/tallystick/transparency/receipt-check.js");
+            "uplot.js",
+            charts + "uPlot.iife.min.js",
+            "uplot.css",
+            charts + "uPlot.min.css",
+            "receipt-check.js",
+            "/io/tallystick/transparency/receipt-check.js",
+            "receipt-trust.js",
+            "/io/tallystick/transparency/receipt-trust.js");
   }
 
   /**

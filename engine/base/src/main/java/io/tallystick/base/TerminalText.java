@@ -1,5 +1,7 @@
 package io.tallystick.base;
 
+import java.util.stream.Collectors;
+
 /** Makes external text, such as names, references and file names, safe for terminals and logs. */
 public final class TerminalText {
   private static final int HIDDEN = '?';
@@ -17,6 +19,11 @@ public final class TerminalText {
     StringBuilder shown = new StringBuilder(text.length());
     text.codePoints().map(each -> isHidden(each) ? HIDDEN : each).forEach(shown::appendCodePoint);
     return shown.toString();
+  }
+
+  /** The same for a message, which keeps its line breaks. */
+  public static String ofLines(String message) {
+    return message.lines().map(TerminalText::of).collect(Collectors.joining("\n"));
   }
 
   private static boolean isHidden(int codePoint) {

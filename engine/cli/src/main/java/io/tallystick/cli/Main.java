@@ -5,6 +5,7 @@ import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.launch.EmbeddedLauncher;
+import io.tallystick.options.InternalErrors;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
@@ -35,6 +36,7 @@ public final class Main {
   }
 
   public static void main(String[] arguments) {
+    InternalErrors.guardMainThread();
     System.exit(new Main(Console.system(), Main::launcher).run(arguments));
   }
 

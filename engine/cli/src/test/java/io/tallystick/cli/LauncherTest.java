@@ -204,11 +204,11 @@ final class LauncherTest {
   }
 
   @Test
-  void aFailedBuildEndsWithOneAndIsTriedAgain() throws Exception {
+  void aFailedBuildIsAnInternalErrorAndIsTriedAgain() throws Exception {
     ProcessBuilder failing = launcher(project.resolve("tallystick"), "status");
     failing.environment().put("BUILD_FAILS", "yes");
     Run failed = finish(failing);
-    assertThat(failed.exitCode()).isEqualTo(1);
+    assertThat(failed.exitCode()).isEqualTo(12);
     assertThat(failed.output()).contains("the build failed").doesNotContain("Main status");
     assertThat(run("status").exitCode()).isZero();
   }
@@ -351,7 +351,7 @@ final class LauncherTest {
   void anOldJavaIsRefusedWithWhatToDo() throws Exception {
     release("11.0.2");
     Run run = run("status");
-    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.exitCode()).isEqualTo(12);
     assertThat(run.output()).contains("Java 11").contains("17 or later").contains("JAVA_HOME");
     assertThat(builds()).isZero();
   }
@@ -360,7 +360,7 @@ final class LauncherTest {
   void aJavaWithoutACompilerCannotBuild() throws Exception {
     Files.delete(jdk.resolve("bin/javac"));
     Run run = run("status");
-    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.exitCode()).isEqualTo(12);
     assertThat(run.output()).contains("no compiler").contains("JDK 17");
   }
 }

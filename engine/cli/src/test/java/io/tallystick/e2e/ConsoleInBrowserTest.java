@@ -9,6 +9,9 @@ import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.transparency.note.NoteSignature;
+import io.tallystick.transparency.note.SignedNote;
+import io.tallystick.transparency.note.VerifierKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,8 +69,10 @@ class ConsoleInBrowserTest {
       page(base + "#/accounts?name=card", "card:1", "accounts");
       page(base + "#/transfer/auth-1", "Captured: 38.20", "transfer");
       browser.await("clear-1");
-      browser.await("The receipt holds");
+      browser.await("The receipt is valid");
       receipts(node);
+      browser.open(base + "#/transfer/void-2");
+      browser.await("signed a record of 7.00 EUR from a:eur to bank");
       page(base + "#/transfer/fx-1:usd", "Settled together: 2 transfers", "chain");
       page(base + "#/batches", "links hold, up to batch", "batches");
       page(base + "#/cluster", "Node 1 leads", "cluster");
@@ -120,6 +125,16 @@ class ConsoleInBrowserTest {
     browser.type(".receipt", forged.toString());
     browser.await("forged.tlog-proof is not valid");
     browser.screenshot(PICTURES.resolve("receipt.png"));
+
+    VerifierKey mlDsa = PublicLogCase.keys(node).get(1);
+    NoteSignature zeros = new NoteSignature(mlDsa.name(), mlDsa.keyId(), new byte[8 + 2_420]);
+    Path unsigned = folder.resolve("unsigned.tlog-proof");
+    Files.writeString(
+        unsigned, text.substring(0, text.indexOf('\u2014')) + SignedNote.write(List.of(zeros)));
+    browser.type(".receipt", unsigned.toString());
+    browser.await("unsigned.tlog-proof: cannot decide");
+    assertThat(browser.run("return document.querySelector('.drop').innerText").asText())
+        .doesNotContain("38.20", "Signed by", "is valid");
   }
 
   private static void settle(TestNode node) throws Exception {
@@ -129,7 +144,7 @@ class ConsoleInBrowserTest {
         """
         [{"id":"bank","ledger":"EUR","code":1}, {"id":"card:1","ledger":"EUR","code":10},
          {"id":"shop:7","ledger":"EUR","code":20}, {"id":"a:usd","ledger":"USD","code":1},
-         {"id":"b:usd","ledger":"USD","code":1}]""");
+         {"id":"a:eur","ledger":"EUR","code":1}, {"id":"b:usd","ledger":"USD","code":1}]""");
     node.create(
         "/v1/transfers",
         """
@@ -138,6 +153,9 @@ class ConsoleInBrowserTest {
          {"id":"auth-1","debit_account_id":"card:1","credit_account_id":"shop:7","amount":"4000",
           "ledger":"EUR","code":2,"flags":["pending"],"timeout":3600},
          {"id":"clear-1","pending_id":"auth-1","amount":"3820","flags":["post_pending_transfer"]},
+         {"id":"auth-2","debit_account_id":"a:eur","credit_account_id":"bank","amount":"700",
+          "ledger":"EUR","code":2,"flags":["pending"]},
+         {"id":"void-2","pending_id":"auth-2","flags":["void_pending_transfer"]},
          {"id":"fx-1:eur","debit_account_id":"bank","credit_account_id":"shop:7","amount":"1000",
           "ledger":"EUR","code":7,"flags":["linked"]},
          {"id":"fx-1:usd","debit_account_id":"a:usd","credit_account_id":"b:usd","amount":"1085",

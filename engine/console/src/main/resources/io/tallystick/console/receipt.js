@@ -2,36 +2,44 @@
 import { find, get, open, segment } from './api.js';
 import { amount } from './format.js';
 import { fromHex, toBase64 } from './keys.js';
-import { checkReceipt } from './receipt-check.js';
+import { checkReceipt, factsOf, nameAt } from './receipt-check.js';
 import { facts, h, save } from './view.js';
 
-const POST = 4;
-const FLAGS = 118;
+/** The offset in a record of the number of its hold, all ones if it has none. */
+const RELATED = 160;
 const TRIES = 10;
 const PAUSE_MS = 500;
-const OUTCOMES = { paid: 'paid', held: 'held', refused: 'refused', released: 'a hold that was released', 'no payment': 'no payment' };
 
 /** The receipt of a transfer, built from what the ledger serves, and checked. */
 export function receiptOf(path, transfer, scale) {
   const result = h('div', { class: 'check', role: 'status' }, 'Checking the receipt');
   check(path, transfer, scale).then((found) => result.replaceChildren(...found), (problem) => {
-    result.replaceChildren(h('b', { class: 'bad' }, 'The receipt does not hold'), h('p', null, problem.message));
+    result.replaceChildren(...notValid('The receipt', { reason: problem.message }));
   });
   return result;
+}
+
+/** Only a check that was completed calls a receipt invalid. */
+function notValid(name, { verdict, reason }) {
+  return [verdict === 'invalid'
+    ? h('b', { class: 'bad' }, `${name} is not valid`)
+    : h('b', { class: 'warn' }, `${name}: cannot decide`), h('p', null, reason)];
 }
 
 /** A place for a receipt's file. */
 export function receiptDrop() {
   const result = h('div', { role: 'status' });
+  let latest;
   const read = async (file) => {
     if (!file) return;
-    try {
-      const checked = await checkReceipt(await file.text(), await policy());
-      result.replaceChildren(h('p', { class: checked.isDecided ? 'good' : 'warn' }, `${file.name} is valid: ${OUTCOMES[checked.outcome]}`),
-        facts(['From', checked.payer], ['To', checked.payee], ['Amount', checked.amount], ['Time', checked.time], ['Signed by', checked.log]));
-    } catch (problem) {
-      result.replaceChildren(h('p', { class: 'bad' }, `${file.name} is not valid`), h('p', null, problem.message));
-    }
+    latest = file;
+    result.replaceChildren();
+    const found = await policy().then((keys) => checkReceipt(file, keys), (problem) => ({ reason: problem.message }));
+    if (file !== latest) return;
+    const { payment } = found;
+    result.replaceChildren(...(payment === undefined ? notValid(file.name, found) : [
+      h('p', { class: payment.outcome === 'paid' ? 'good' : 'warn' }, `${file.name} is valid: ${payment.outcome}`),
+      facts(...factsOf(payment))]));
   };
   const zone = h('div', {
     class: 'drop',
@@ -58,12 +66,17 @@ async function check(path, transfer, scale) {
   if (receipt === null) {
     return [h('span', { class: 'quiet' }, 'This ledger has signed no checkpoint that covers the transfer yet.')];
   }
-  const checked = await checkReceipt(receipt, await policy());
-  const shown = `${amount(transfer.type === 'transfer_refused' ? transfer.requested_amount : transfer.amount, scale).replaceAll(',', '')} ${transfer.ledger}`;
-  if (checked.amount !== shown || checked.time !== transfer.time) {
-    throw new Error(`The signed record says ${checked.amount} at ${checked.time}, and not what this page shows.`);
+  const found = await checkReceipt(receipt, await policy());
+  const checked = found.payment;
+  if (checked === undefined) {
+    return notValid('The receipt', found);
   }
-  return [h('b', { class: 'good' }, 'The receipt holds'),
+  const shown = `${amount(transfer.type === 'transfer_refused' ? transfer.requested_amount : transfer.amount, scale).replaceAll(',', '')} ${transfer.ledger}`;
+  if (checked.amount.replace(' minor units of ledger', '') !== shown || checked.time !== transfer.time) {
+    const reason = `The signed record says ${checked.amount} at ${checked.time}, and not what this page shows.`;
+    return notValid('The receipt', { verdict: 'invalid', reason });
+  }
+  return [h('b', { class: 'good' }, 'The receipt is valid'),
     h('p', null, `This browser checked it: the log ${checked.log} signed a record of ${checked.amount} from ${checked.payer} to ${checked.payee}.`),
     h('button', { class: 'small', click: () => save('receipt.tlog-proof', 'text/plain', [receipt]) }, 'Save the receipt')];
 }
@@ -85,14 +98,18 @@ async function build(path, transfer) {
 }
 
 async function extra(transfer, proof, size) {
-  const resolves = (fromHex(proof.record)[FLAGS] & POST) !== 0;
+  const record = fromHex(proof.record);
+  const resolves = record.subarray(RELATED, RELATED + 8).some((byte) => byte !== 0xff);
   const { ledgers } = await get('/v1/ledgers');
+  // A refused transfer may name a ledger that does not exist.
   const ledger = ledgers.find((one) => one.code === transfer.ledger);
+  const name = transfer.name ?? transfer.id;
   return {
     record: base64(proof.record),
+    id: await nameAt(record, 'id', [name, `@${transfer.submitter}/${name}`]),
     debit_account: await fullName(transfer.debit_account_id),
     credit_account: await fullName(transfer.credit_account_id),
-    ledger: await proved(`/v1/ledgers/${ledger.id}/proof?tree_size=${size}`),
+    ledger: ledger && await proved(`/v1/ledgers/${ledger.id}/proof?tree_size=${size}`),
     hold: resolves ? await proved(`/v1/transfers/${segment(transfer.pending_id)}/proof?tree_size=${size}`) : undefined,
   };
 }

@@ -10,9 +10,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class WrongUsage {
   private WrongUsage() {}
 
-  /** Sets this report for a command line and the subcommands that it has. */
+  /**
+   * Sets this report for a command line and the subcommands that it has, and gives {@linkplain
+   * InternalErrors internal errors} their own exit code.
+   */
   public static void reportBriefly(CommandLine line) {
     line.setParameterExceptionHandler((problem, arguments) -> report(problem));
+    InternalErrors.separate(line);
   }
 
   private static int report(ParameterException problem) {

@@ -1,19 +1,18 @@
-// Checks receipts of payments offline, like `tallystick receipt check`. Uses WebCrypto for Ed25519; ML-DSA signatures
-// can only be checked by the command. Used by receipt.html and by the console.
+// Checks receipts of payments offline, like `tallystick receipt check`. Used by receipt.html and by the console.
+import {
+  ReceiptError, equal, fromBase64, hex, normal, readCheckpoint, readNote, readPolicy, refuse, require, sha256, utf8,
+  view, vouch,
+} from './receipt-trust.js';
 
 const FIRST_LINE = 'c2sp.org/tlog-proof@v1';
+const FILE_BYTES_MAX = 1 << 20;
 const RECORD_BYTES = 176;
 const HASH_BYTES = 32;
 const PATH_MAX = 63;
 
-const ED25519 = 0x01;
-const COSIGNATURE_ED25519 = 0x04;
-const COSIGNATURE_ML_DSA_44 = 0x06;
-const KEY_BYTES = new Map([[ED25519, 32], [COSIGNATURE_ED25519, 32], [COSIGNATURE_ML_DSA_44, 1312]]);
-
 // Offsets in a stored record, little-endian (docs/batch-format.md).
 const AT = {
-  debit: 16, credit: 32, amount: 48, userData128: 80, ledger: 112, flags: 118, timestamp: 120,
+  id: 0, debit: 16, credit: 32, amount: 48, userData128: 80, ledger: 112, flags: 118, timestamp: 120,
   actualAmount: 128, related: 160, result: 168, type: 172, code: 16, scale: 32,
 };
 const LEDGER_DECLARED = 1;
@@ -29,256 +28,6 @@ const REFUSALS = {
   54: 'exceeds_credits', 55: 'exceeds_debits', 65: 'debit_account_already_closed',
   66: 'credit_account_already_closed', 1000: 'ledger_not_found',
 };
-
-/** Why a receipt or policy is refused; `code` is that of the command. */
-export class ReceiptError extends Error {
-  constructor(code, message) {
-    super(message);
-    this.code = code;
-  }
-}
-
-function refuse(code, message) {
-  throw new ReceiptError(code, message);
-}
-
-const utf8 = new TextEncoder();
-
-function join(...parts) {
-  const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
-}
-
-function equal(one, other) {
-  return one.length === other.length && one.every((byte, i) => byte === other[i]);
-}
-
-/** Bytes of standard Base64 with its padding; null for anything else. */
-function fromBase64(text) {
-  if (typeof text !== 'string' || text.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(text)) {
-    return null;
-  }
-  return Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
-}
-
-function hex(bytes) {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
-async function sha256(...parts) {
-  return new Uint8Array(await crypto.subtle.digest('SHA-256', join(...parts)));
-}
-
-function view(bytes) {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-}
-
-// --- notes and keys (c2sp.org/signed-note) ---
-
-function isName(text) {
-  return /^[^\p{Z}\s+\p{Cc}]+$/u.test(text);
-}
-
-function readNote(note) {
-  const end = note.lastIndexOf('\n\n');
-  if (end < 0 || !note.endsWith('\n') || /[\u0000-\u0009\u000b-\u001f]/.test(note)) {
-    refuse('note_malformed', 'The checkpoint is not a signed note.');
-  }
-  const signatures = note.slice(end + 2).split('\n').filter((line) => line !== '').map((line) => {
-    const parts = line.split(' ');
-    const bytes = parts.length === 3 && parts[0] === '\u2014' && isName(parts[1]) ? fromBase64(parts[2]) : null;
-    if (bytes === null || bytes.length <= 4) {
-      refuse('note_malformed', 'The checkpoint has a malformed signature line.');
-    }
-    return {name: parts[1], keyId: hex(bytes.subarray(0, 4)), bytes: bytes.subarray(4)};
-  });
-  if (signatures.length === 0) {
-    refuse('note_malformed', 'The checkpoint has no signature.');
-  }
-  return {text: note.slice(0, end + 1), signatures};
-}
-
-function readCheckpoint(text) {
-  const lines = /^([^\n]+)\n(0|[1-9][0-9]{0,18})\n([A-Za-z0-9+/]{43}=)\n([^\n]+\n)*$/.exec(text);
-  if (lines === null || BigInt(lines[2]) >= 1n << 63n) {
-    refuse('checkpoint_malformed', 'The signed text is not a checkpoint of a log.');
-  }
-  return {origin: lines[1], size: BigInt(lines[2]), root: fromBase64(lines[3])};
-}
-
-async function readKey(text) {
-  const parts = /^([^+]+)\+([0-9a-f]{8})\+(.+)$/.exec(text);
-  const bytes = parts !== null && isName(parts[1]) ? fromBase64(parts[3]) : null;
-  if (bytes !== null && bytes.length > 1 && KEY_BYTES.get(bytes[0]) === bytes.length - 1) {
-    const id = hex((await sha256(utf8.encode(parts[1] + '\n'), bytes)).subarray(0, 4));
-    if (id === parts[2]) {
-      return {name: parts[1], keyId: id, type: bytes[0], bytes: bytes.subarray(1)};
-    }
-  }
-  return refuse('verifier_key_malformed', `"${text.slice(0, 60)}" is not a verifier key.`);
-}
-
-async function isSigned(key, message, signature) {
-  let imported;
-  try {
-    imported = await crypto.subtle.importKey('raw', key.bytes, {name: 'Ed25519'}, false, ['verify']);
-  } catch (problem) {
-    if (problem.name === 'NotSupportedError') {
-      refuse('ed25519_missing', 'This browser cannot verify Ed25519 signatures: use a newer one, or the command.');
-    }
-    return false;
-  }
-  return crypto.subtle.verify({name: 'Ed25519'}, imported, signature, message);
-}
-
-/**
- * A key's signature on a note: null if there is none, `{isLeft: true}` for ML-DSA, else `{time}` in seconds since 1970,
- * 0 where the signature states none.
- */
-async function signatureOf(key, note) {
-  const found = note.signatures.find((one) => one.name === key.name && one.keyId === key.keyId);
-  if (found === undefined) {
-    return null;
-  }
-  if (key.type === COSIGNATURE_ML_DSA_44) {
-    return {isLeft: true};
-  }
-  let time = 0n;
-  let message = note.text;
-  let signature = found.bytes;
-  if (key.type === COSIGNATURE_ED25519) {
-    if (signature.length !== 8 + 64) {
-      refuse('signature_wrong', `The signature of ${key.name} is wrong.`);
-    }
-    time = view(signature).getBigUint64(0);
-    signature = signature.subarray(8);
-    message = `cosignature/v1\ntime ${time}\n${note.text}`;
-  }
-  if (!(await isSigned(key, utf8.encode(message), signature))) {
-    refuse('signature_wrong', `The signature of ${key.name} is wrong.`);
-  }
-  return {time: Number(time)};
-}
-
-// --- policies (c2sp.org/tlog-policy) ---
-
-async function readPolicy(text) {
-  const policy = {logs: [], witnesses: new Map(), groups: new Map(), quorum: null};
-  const grouped = new Set();
-  const lines = text.split('\n');
-  for (let i = 0; i < lines.length; i++) {
-    const words = lines[i].trim().split(/[ \t]+/);
-    if (words[0] !== '' && !words[0].startsWith('#')) {
-      try {
-        await readLine(policy, words, grouped);
-      } catch (problem) {
-        refuse('policy_malformed', `Line ${i + 1} of the policy: ${problem.message}`);
-      }
-    }
-  }
-  if (policy.quorum === null) {
-    refuse('policy_malformed', 'The policy has no line "quorum …".');
-  }
-  return policy;
-}
-
-function require(holds, rule) {
-  if (!holds) {
-    throw new Error(rule);
-  }
-}
-
-async function readLine(policy, words, grouped) {
-  const isDefined = (name) => policy.witnesses.has(name) || policy.groups.has(name);
-  const isNew = (name) => name !== 'none' && !isDefined(name);
-  switch (words[0]) {
-    case 'log': {
-      require(words.length === 2 || words.length === 3, 'log VKEY [URL]');
-      const key = await readKey(words[1]);
-      require(policy.logs.every((one) => !equal(one.bytes, key.bytes)), "each log's key once");
-      policy.logs.push(key);
-      break;
-    }
-    case 'witness': {
-      require(words.length === 3 || words.length === 4, 'witness NAME VKEY [URL]');
-      require(isNew(words[1]), 'each name once, and never "none"');
-      const key = await readKey(words[2]);
-      require([...policy.witnesses.values()].every((one) => !equal(one.bytes, key.bytes)), "each witness's key once");
-      policy.witnesses.set(words[1], key);
-      break;
-    }
-    case 'group': {
-      require(words.length >= 4 && isNew(words[1]), 'group NAME all|any|NUMBER MEMBER…, each name once');
-      const members = words.slice(3);
-      for (const member of members) {
-        require(isDefined(member), `${member} stands on no line before it`);
-        require(!grouped.has(member), `${member} is a member twice`);
-        grouped.add(member);
-      }
-      const threshold = {all: members.length, any: 1}[words[2]] ?? (/^[1-9][0-9]{0,3}$/.test(words[2]) ? +words[2] : 0);
-      require(threshold >= 1 && threshold <= members.length, `all, any, or 1 to ${members.length}`);
-      policy.groups.set(words[1], {threshold, members});
-      break;
-    }
-    case 'quorum':
-      require(words.length === 2 && policy.quorum === null, 'one line: quorum NAME');
-      require(words[1] === 'none' || isDefined(words[1]), 'a name of a line before it');
-      policy.quorum = words[1];
-      break;
-    default:
-      require(false, 'a line begins with log, witness, group or quorum');
-  }
-}
-
-function isReached(policy, name, signed) {
-  const group = policy.groups.get(name);
-  return group === undefined
-    ? signed.has(name)
-    : group.members.filter((member) => isReached(policy, member, signed)).length >= group.threshold;
-}
-
-/** Who signed a checkpoint, and what only the command can verify. */
-async function vouch(policy, note, checkpoint) {
-  const left = [];
-  let log = null;
-  for (const key of policy.logs.filter((one) => one.name === checkpoint.origin)) {
-    const signature = await signatureOf(key, note);
-    if (signature !== null && signature.isLeft) {
-      left.push(key.name);
-    } else if (signature !== null) {
-      log = key.name;
-    }
-  }
-  if (log === null && left.length === 0) {
-    refuse('log_not_trusted', `No trusted log signed this checkpoint: the policy has no key of ${checkpoint.origin} that did.`);
-  }
-  const isLogLeft = log === null;
-  const witnesses = [];
-  const verified = new Set();
-  const possible = new Set();
-  for (const [name, key] of policy.witnesses) {
-    const signature = await signatureOf(key, note);
-    if (signature !== null) {
-      possible.add(name);
-      if (signature.isLeft) {
-        left.push(key.name);
-      } else {
-        verified.add(name);
-        witnesses.push({name: key.name, time: signature.time});
-      }
-    }
-  }
-  const hasQuorum = (names) => policy.quorum === 'none' || isReached(policy, policy.quorum, names);
-  if (!hasQuorum(possible)) {
-    refuse('quorum_missing', `Too few trusted witnesses signed this checkpoint; the policy requires ${policy.quorum}.`);
-  }
-  return {log: log ?? checkpoint.origin, witnesses, left, isDecided: !isLogLeft && hasQuorum(verified)};
-}
 
 // --- proofs (RFC 6962) ---
 
@@ -321,7 +70,7 @@ function readProof(text) {
     at++;
   }
   const index = /^index (0|[1-9][0-9]{0,18})$/.exec(lines[at] ?? '');
-  if (index === null) {
+  if (index === null || BigInt(index[1]) >= 1n << 63n) {
     refuse('proof_malformed', 'The line "index …" is missing.');
   }
   const path = lines.slice(at + 1).map(fromBase64);
@@ -344,15 +93,21 @@ function readExtra(bytes) {
       return null;
     }
     const path = json.path.map(fromBase64);
-    require(/^[0-9]{1,19}$/.test(json.index) && path.every((hash) => hash?.length === HASH_BYTES), 'a path');
+    require(typeof json.index === 'string' && /^[0-9]{1,18}$/.test(json.index), 'an index');
+    require(path.every((hash) => hash?.length === HASH_BYTES), 'a path');
     return {record: record(json), index: BigInt(json.index), path};
+  };
+  const name = (text = '') => {
+    require(typeof text === 'string', 'a name');
+    return text;
   };
   try {
     const json = JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes));
     return {
       record: record(json),
-      debit: String(json.debit_account ?? ''),
-      credit: String(json.credit_account ?? ''),
+      id: name(json.id),
+      debit: name(json.debit_account),
+      credit: name(json.credit_account),
       ledger: proved(json.ledger),
       hold: proved(json.hold),
     };
@@ -367,7 +122,10 @@ function idAt(record, at) {
   return (data.getBigUint64(at + 8, true) << 64n) | data.getBigUint64(at, true);
 }
 
-const NAME = /^(?:[A-Za-z0-9]|(?![\u115f\u1160\u3164\uffa0])[^\u0000-\u007f\P{L}])(?:[A-Za-z0-9._:/-]|(?![\u115f\u1160\u3164\uffa0])[^\u0000-\u007f\P{L}]|[\p{Mn}\p{Mc}])*$/u;
+const NAME = /^[\p{L}0-9][\p{L}\p{Mn}\p{Mc}0-9._:/-]*$/u;
+
+/** Letters that are invisible, which would make two names look the same. */
+const UNSEEN = /[\u115f\u1160\u3164\uffa0]/u;
 
 async function hashedId(scope, name) {
   const hash = await sha256(utf8.encode(`tallystick:${scope}:${name}`));
@@ -389,14 +147,25 @@ async function idOf(text) {
     return scoped === null && rest.length === 34 ? BigInt(rest) : null;
   }
   const name = rest.normalize('NFC');
-  return NAME.test(name) && utf8.encode(name).length <= 64 ? hashedId(scope, name) : null;
+  return NAME.test(name) && !UNSEEN.test(name) && utf8.encode(name).length <= 64 ? hashedId(scope, name) : null;
 }
 
-async function account(name, id) {
-  if (name !== '' && (await idOf(name)) !== id) {
-    refuse('name_differs', `The record is not about the account ${name}.`);
+/** The first of some names that stands for the id in a field (id, debit, credit) of a record; empty if none does. */
+export async function nameAt(record, field, names) {
+  for (const name of names) {
+    if ((await idOf(name)) === idAt(record, AT[field])) {
+      return name;
+    }
   }
-  return name === '' ? `0x${id.toString(16).padStart(32, '0')}` : name;
+  return '';
+}
+
+/** The name that a receipt gives an id of its record, or else the id. */
+async function named(record, field, name) {
+  if ((await nameAt(record, field, [name])) !== name) {
+    refuse('name_differs', `The record is not about ${name}.`);
+  }
+  return name === '' ? `0x${idAt(record, AT[field]).toString(16).padStart(32, '0')}` : name;
 }
 
 function outcomeOf(record) {
@@ -415,7 +184,7 @@ function outcomeOf(record) {
 }
 
 function amountOf(record, outcome, ledger, number) {
-  const at = outcome === 'paid' || outcome === 'held' ? AT.actualAmount : AT.amount;
+  const at = outcome === 'refused' ? AT.amount : AT.actualAmount;
   const digits = view(record).getBigInt64(at, true).toString();
   if (ledger === null) {
     return `${digits} minor units of ledger ${number}`;
@@ -433,67 +202,113 @@ function timeOf(record) {
   return new Date(Number(nanos / 1_000_000_000n) * 1000).toISOString().replace('.000Z', `.${fraction}Z`);
 }
 
-/**
- * Checks a receipt.
- *
- * @param {string} receipt text of a .tlog-proof file
- * @param {string} policy text of a tlog-policy file: whom the reader trusts
- * @returns what the receipt proves: `outcome` (paid, held, refused, released, no payment), `because` for a refusal,
- *     `payer`, `payee`, `amount`, `time`, `log`, `witnesses` ({name, time in seconds since 1970}), and `left`, the names
- *     whose ML-DSA signatures only the command verifies. It holds only if `isDecided`: otherwise the policy rests on those
- * @throws {ReceiptError} with the reason where it proves nothing
- */
-export async function checkReceipt(receipt, policy) {
-  if (globalThis.crypto?.subtle === undefined) {
-    refuse('webcrypto_missing', 'Browsers only verify signatures on pages from a local file or over HTTPS.');
-  }
-  const trusted = await readPolicy(policy);
-  const proof = readProof(receipt);
-  const checkpoint = readCheckpoint(proof.note.text);
-  const vouched = await vouch(trusted, proof.note, checkpoint);
-  const extra = readExtra(proof.extra);
-  if (!(await proves(extra.record, proof.index, proof.path, checkpoint))) {
+/** Refuses the records of a receipt unless the signed log contains them and they belong together. */
+async function proveRecords({record, hold, ledger}, proof, checkpoint) {
+  const isInLog = (one) => proves(one.record, one.index, one.path, checkpoint);
+  if (!(await isInLog({record, index: proof.index, path: proof.path}))) {
     refuse('record_not_in_log', 'The signed log does not contain this record at its position.');
   }
-  const {hold, ledger, record} = extra;
-  const isHold =
-    hold === null ||
-    (view(record).getBigUint64(AT.related, true) === hold.index &&
-      (await proves(hold.record, hold.index, hold.path, checkpoint)));
-  if (!isHold) {
+  if (hold !== null && !(view(record).getBigUint64(AT.related, true) === hold.index && (await isInLog(hold)))) {
     refuse('hold_not_in_log', "The signed log does not contain the payment's hold.");
   }
-  // A post may omit accounts and ledger, which are then those of its hold.
-  const accounts = hold === null ? record : hold.record;
-  const number = view(accounts).getUint32(AT.ledger, true);
   const isLedger =
     ledger === null ||
     (view(ledger.record).getUint16(AT.type, true) === LEDGER_DECLARED &&
-      view(ledger.record).getUint32(AT.ledger, true) === number &&
-      (await proves(ledger.record, ledger.index, ledger.path, checkpoint)));
+      view(ledger.record).getUint32(AT.ledger, true) === view(hold?.record ?? record).getUint32(AT.ledger, true) &&
+      (await isInLog(ledger)));
   if (!isLedger) {
     refuse('ledger_not_in_log', "The signed log does not contain the payment's ledger.");
   }
+}
+
+async function checked(receipt, policy) {
+  if (globalThis.crypto?.subtle === undefined) {
+    refuse('webcrypto_missing', 'Browsers only verify signatures on pages from a local file or over HTTPS.');
+  }
+  const trusted = await readPolicy(await textOf(policy));
+  const proof = readProof(normal(await textOf(receipt)));
+  const checkpoint = readCheckpoint(proof.note.text);
+  const {witnesses, isMet} = await vouch(trusted, proof.note, checkpoint);
+  const extra = readExtra(proof.extra);
+  await proveRecords(extra, proof, checkpoint);
+  const {record} = extra;
+  // A post or void may omit accounts, ledger and user data, which are then those of its hold.
+  const inherited = extra.hold?.record ?? record;
   const outcome = outcomeOf(record);
   const result = view(record).getUint32(AT.result, true);
-  return {
+  const payment = {
     outcome,
     because: outcome === 'refused' ? (REFUSALS[result] ?? `result ${result}`) : null,
-    payer: await account(extra.debit, idAt(accounts, AT.debit)),
-    payee: await account(extra.credit, idAt(accounts, AT.credit)),
-    amount: amountOf(record, outcome, ledger, number),
+    id: await named(record, 'id', extra.id),
+    payer: await named(inherited, 'debit', extra.debit),
+    payee: await named(inherited, 'credit', extra.credit),
+    amount: amountOf(record, outcome, extra.ledger, view(inherited).getUint32(AT.ledger, true)),
     time: timeOf(record),
-    ...vouched,
-    document: hex(record.subarray(AT.userData128, AT.userData128 + 16).slice().reverse()),
+    log: checkpoint.origin,
+    witnesses,
+    document: idAt(record, AT.userData128) || idAt(inherited, AT.userData128),
   };
+  if (!isMet) {
+    refuse('ml_dsa_needed', 'Under this policy the receipt needs an ML-DSA signature, which this page does not ' +
+      'verify. Use "tallystick receipt check".');
+  }
+  return payment;
+}
+
+/** A text as it is, or that of a file in UTF-8, or in UTF-16 with a byte order mark. */
+async function textOf(source) {
+  if (typeof source === 'string') {
+    return source;
+  }
+  if (source.size > FILE_BYTES_MAX) {
+    refuse('file_too_large', `${source.name} is larger than 1 MiB, so it is neither a receipt nor a policy.`);
+  }
+  const bytes = new Uint8Array(await source.arrayBuffer());
+  return new TextDecoder({fffe: 'utf-16le', feff: 'utf-16be'}[hex(bytes.subarray(0, 2))] ?? 'utf-8').decode(bytes);
+}
+
+/** Codes that say nothing about the receipt. */
+const UNDECIDED = new Set(['ml_dsa_needed', 'ed25519_missing', 'webcrypto_missing', 'policy_malformed']);
+
+/**
+ * Checks a receipt. Only a valid one has a `payment`, so no page can show what was not verified.
+ *
+ * @param {string|File} receipt a .tlog-proof file
+ * @param {string|File} policy a tlog-policy file: whom the reader trusts
+ * @returns `verdict` (valid, invalid, undecided), with `payment` if valid, and otherwise `code` and `reason`. A payment
+ *     has `outcome` (paid, held, refused, released, no payment), `because` for a refusal, `id`, `payer`, `payee`,
+ *     `amount`, `time`, `log` and `witnesses` ({name, time in seconds since 1970})
+ */
+export async function checkReceipt(receipt, policy) {
+  try {
+    return {verdict: 'valid', payment: await checked(receipt, policy)};
+  } catch (problem) {
+    const isOurs = problem instanceof ReceiptError;
+    const verdict = isOurs && !UNDECIDED.has(problem.code) ? 'invalid' : 'undecided';
+    return {verdict, code: isOurs ? problem.code : problem.name, reason: problem.message};
+  }
+}
+
+function witnessText({name, time}) {
+  const date = new Date(time * 1000);
+  return time === 0 || Number.isNaN(date.getTime()) ? name : `${name} at ${date.toISOString().replace('.000Z', 'Z')}`;
+}
+
+/** Pairs of name and text that describe a `payment`. The texts are untrusted: never insert them as markup. */
+export function factsOf(payment) {
+  return [
+    ...(payment.because === null ? [] : [['Because', payment.because]]),
+    ['Transfer', payment.id], ['Payer', payment.payer], ['Payee', payment.payee], ['Amount', payment.amount],
+    ['Time', payment.time], ['Signed by', payment.log],
+    ['Witnessed by', payment.witnesses.map(witnessText).join(', ') || 'no verified witness'],
+  ];
 }
 
 /**
- * Whether a payment names a document.
+ * Whether a `payment` references a document.
  *
- * @param checked a result of {@link checkReceipt}
  * @param {ArrayBuffer} document its bytes
  */
-export async function isAbout(checked, document) {
-  return hex((await sha256(new Uint8Array(document))).subarray(0, 16)) === checked.document;
+export async function isAbout(payment, document) {
+  return BigInt(`0x${hex((await sha256(new Uint8Array(document))).subarray(0, 16))}`) === payment.document;
 }

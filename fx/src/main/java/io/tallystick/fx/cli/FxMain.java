@@ -2,6 +2,7 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.queue.settle.chain.QueueCode;
+import io.tallystick.options.InternalErrors;
 import io.tallystick.program.cli.ProgramContext;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ public final class FxMain {
 
   /** Runs one command and ends with its exit code. */
   public static void main(String[] arguments) {
+    InternalErrors.guardMainThread();
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int exitCode = create(out, err, System.getenv()).execute(arguments);

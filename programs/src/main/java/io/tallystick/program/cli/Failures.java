@@ -3,6 +3,7 @@ package io.tallystick.program.cli;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.options.InternalErrors;
 import io.tallystick.options.WrongUsage;
 import io.tallystick.tables.DiskFailure;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /** Converts a command's failure to one line and an exit code. */
@@ -33,15 +33,6 @@ public final class Failures {
             failure.getCause() instanceof OutOfMemoryError
                 ? outOfMemory(program, err)
                 : exit(own(failure), program, err));
-    CommandLine.IExecutionStrategy usual = line.getExecutionStrategy();
-    line.setExecutionStrategy(
-        parsed -> {
-          try {
-            return usual.execute(parsed);
-          } catch (OutOfMemoryError e) {
-            return outOfMemory(program, err);
-          }
-        });
     WrongUsage.reportBriefly(line);
   }
 
@@ -65,6 +56,9 @@ public final class Failures {
   private static int exit(Exception failure, String program, PrintWriter err) throws Exception {
     if (failure instanceof TallystickException ours) {
       err.println(program + ": " + ours.code() + ": " + shown(text(ours)) + cure(ours));
+      if (ours.kind() == ErrorKind.INTERNAL) {
+        return InternalErrors.EXIT_CODE;
+      }
       return isUnanswered(ours.kind()) ? UNREACHABLE : REFUSED;
     }
     if (failure instanceof NoSuchFileException missing) {
@@ -80,7 +74,7 @@ public final class Failures {
 
   /** Keeps the message's own line breaks, but escapes control characters in quoted input. */
   private static String shown(String message) {
-    return String.valueOf(message).lines().map(TerminalText::of).collect(Collectors.joining("\n"));
+    return TerminalText.ofLines(String.valueOf(message));
   }
 
   private static String cure(TallystickException failure) {

@@ -2,6 +2,7 @@ package io.tallystick.program.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Checks;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
@@ -25,8 +26,27 @@ class FailuresTest {
   private static String run(Callable<Integer> work) {
     StringWriter err = new StringWriter();
     CommandLine line = new CommandLine(new Failing(work));
+    line.setErr(new PrintWriter(err, true));
     Failures.tell(line, "fx", new PrintWriter(err, true));
     return line.execute() + " " + err;
+  }
+
+  @Test
+  void anInternalErrorHasItsOwnExitCode() {
+    assertThat(run(() -> Integer.parseInt("defect"))).startsWith("12 ");
+    assertThat(
+            run(
+                () -> {
+                  throw new NoClassDefFoundError("org/slf4j/LoggerFactory");
+                }))
+        .startsWith("12 ");
+    assertThat(
+            run(
+                () -> {
+                  Checks.that(false, "debits equal credits");
+                  return 0;
+                }))
+        .startsWith("12 fx: invariant_broken");
   }
 
   @Test

@@ -1,12 +1,14 @@
 package io.tallystick.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.console.Failures;
 import io.tallystick.client.Json;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeLauncher;
+import io.tallystick.options.InternalErrors;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ public final class CommandTree {
               ? NodeExit.ofRefusedStart(failure, exitCode)
               : exitCode;
         });
+    InternalErrors.separate(root);
     return root;
   }
 
@@ -210,7 +213,7 @@ public final class CommandTree {
       JsonNode json = told.toJson();
       console.err().println(Json.pretty(json));
     } else {
-      console.err().println("tallystick: " + told.message());
+      console.err().println("tallystick: " + TerminalText.ofLines(told.message()));
       if (!told.next().isEmpty()) {
         console.err().println(told.next());
       }

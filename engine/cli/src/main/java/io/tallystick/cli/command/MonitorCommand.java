@@ -2,6 +2,9 @@ package io.tallystick.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
@@ -62,9 +65,20 @@ final class MonitorCommand extends ClientCommand {
   }
 
   @Override
-  int run(LedgerClient client) throws IOException {
-    ApiClient api = client.api();
+  int run(LedgerClient client) {
     Path state = folder == null ? DefaultFolder.ofThisProcess().of("data/monitor") : folder;
+    try {
+      return monitor(client.api(), state);
+    } catch (IOException e) {
+      throw TallystickException.of(
+          ErrorKind.INTERNAL,
+          "write_failed",
+          "The folder " + state + " cannot be used (" + e + "). Choose another with --state.",
+          e);
+    }
+  }
+
+  private int monitor(ApiClient api, Path state) throws IOException {
     List<VerifierKey> named = logKeys.stream().map(VerifierKey::parse).toList();
     try (MonitorFolder kept =
             new MonitorFolder(
@@ -149,7 +163,7 @@ final class MonitorCommand extends ClientCommand {
 
   private static String text(Fault fault) {
     String place = fault.height() == 0 ? "" : "height " + fault.height() + ": ";
-    return "NOT INTACT: " + place + fault.message() + " (" + fault.code() + ")";
+    return "NOT INTACT: " + place + TerminalText.of(fault.message()) + " (" + fault.code() + ")";
   }
 
   private static ObjectNode toJson(Findings found) {

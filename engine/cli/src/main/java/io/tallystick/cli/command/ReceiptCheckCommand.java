@@ -5,6 +5,7 @@ import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.receipt.CheckedReceipt;
 import io.tallystick.cli.receipt.CheckedReceipt.Outcome;
 import io.tallystick.transparency.receipt.LogProof;
+import io.tallystick.transparency.receipt.SavedText;
 import io.tallystick.transparency.receipt.TrustPolicy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Check a receipt against a policy of trusted keys. Requires no server and no data folder.",
-      "Exits with 0 if the payment was made; with 1 if the receipt is invalid, or proves a refusal"
-          + " or a hold."
+      "Exits with 0 if the payment was made; with 1 if the receipt is invalid, or proves a refusal,"
+          + " a hold or its release."
     },
     footer = {
       "",
@@ -62,9 +63,8 @@ final class ReceiptCheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    CheckedReceipt receipt =
-        CheckedReceipt.of(
-            LogProof.read(Files.readString(file)), TrustPolicy.parse(Files.readString(policy)));
+    TrustPolicy trusted = TrustPolicy.parse(SavedText.read(policy));
+    CheckedReceipt receipt = CheckedReceipt.of(LogProof.read(SavedText.read(file)), trusted);
     boolean isAbout = document == null || receipt.isAbout(digest(document));
     if (output.json) {
       var json = receipt.toJson();

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "page",
     description = {
       "Write a page that checks receipts in a browser, without a server or a connection.",
-      "It verifies Ed25519 signatures; those by ML-DSA it leaves to receipt check."
+      "It verifies Ed25519 signatures only. If a policy needs ML-DSA, use receipt check."
     },
     footer = {"", "Example:", "  ./tallystick receipt page"})
 final class ReceiptPageCommand implements Callable<Integer> {

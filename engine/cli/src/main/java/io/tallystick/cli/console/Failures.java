@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.NodeExit;
+import io.tallystick.options.InternalErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import picocli.CommandLine.ExecutionException;
 
 /** Converts an exception into an exit code, a message and advice. Pure. */
 public final class Failures {
@@ -31,7 +34,8 @@ public final class Failures {
     if (failure instanceof TallystickException ours) {
       return tellOurs(ours);
     }
-    if (failure instanceof UncheckedIOException) {
+    if (failure instanceof UncheckedIOException
+        || (failure instanceof ExecutionException && failure.getCause() != null)) {
       return tell(failure.getCause());
     }
     if (failure instanceof NoSuchFileException) {
@@ -52,7 +56,7 @@ public final class Failures {
       return new Told(ExitCode.REFUSED, "io_failed", messageOf(failure), "");
     }
     return new Told(
-        ExitCode.REFUSED,
+        InternalErrors.EXIT_CODE,
         "unexpected",
         "Unexpected failure: " + failure,
         "Set TALLYSTICK_TRACE=1 to see the stack trace, and report it.");
@@ -83,6 +87,7 @@ public final class Failures {
     }
     return switch (failure.kind()) {
       case TOO_MANY, UNAVAILABLE, OUTCOME_UNKNOWN -> ExitCode.UNREACHABLE;
+      case INTERNAL -> NodeExit.of(failure);
       default -> ExitCode.REFUSED;
     };
   }

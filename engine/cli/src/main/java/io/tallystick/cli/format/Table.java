@@ -1,5 +1,6 @@
 package io.tallystick.cli.format;
 
+import io.tallystick.base.TerminalText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,11 @@ public final class Table {
     return new Table(new boolean[2], false);
   }
 
-  /** Adds a row; null counts as empty. */
+  /** Adds a row; null counts as empty, and control characters are replaced. */
   public Table row(Object... cells) {
     String[] row = new String[right.length];
     for (int i = 0; i < row.length; i++) {
-      row[i] = i < cells.length && cells[i] != null ? cells[i].toString() : "";
+      row[i] = i < cells.length && cells[i] != null ? TerminalText.of(cells[i].toString()) : "";
     }
     rows.add(row);
     return this;

@@ -66,13 +66,14 @@ public final class MonitorFolder implements AutoCloseable {
 
   /** The reason why a checkpoint is not the log's; empty if one of the log's keys signed it. */
   Optional<Fault> distrust(CheckpointText signed, SignedNote note) {
-    boolean isTrusted =
-        keys.stream()
-            .filter(key -> key.name().equals(signed.origin()))
-            .anyMatch(
-                key ->
-                    note.signatures().stream()
-                        .anyMatch(one -> key.verify(signed, one).isPresent()));
+    boolean isTrusted = false;
+    try {
+      for (VerifierKey key : keys) {
+        isTrusted |= key.signedAt(note).isPresent() && key.name().equals(signed.origin());
+      }
+    } catch (TallystickException wrong) {
+      return Optional.of(new Fault(0, wrong.code(), wrong.getMessage()));
+    }
     return isTrusted
         ? Optional.empty()
         : Optional.of(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.cli.receipt.ReceiptExtra.Proved;
@@ -20,8 +21,7 @@ import io.tallystick.transparency.receipt.LogProof;
 import io.tallystick.transparency.receipt.TrustPolicy;
 import io.tallystick.transparency.receipt.TrustPolicy.Vouched;
 import java.math.BigDecimal;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,12 +31,12 @@ import java.util.stream.Collectors;
  * ledger: everything shown comes from the record, which the signed checkpoint covers.
  */
 public final class CheckedReceipt {
-  private static final int DOCUMENT_BYTES = 16;
+  private static final long SECOND_NANOS = 1_000_000_000L;
 
   private final ReceiptExtra extra;
   private final Vouched vouched;
 
-  /** The record that contains the accounts, since a post may inherit them from its hold. */
+  /** The record that contains the accounts, since a post or void may inherit them from its hold. */
   private final byte[] accounts;
 
   private CheckedReceipt(ReceiptExtra extra, Vouched vouched) {
@@ -77,8 +77,8 @@ public final class CheckedReceipt {
       }
     }
     CheckedReceipt receipt = new CheckedReceipt(extra, vouched);
-    receipt.checkNames();
     receipt.checkLedger(proof);
+    receipt.checkNames();
     return receipt;
   }
 
@@ -92,8 +92,9 @@ public final class CheckedReceipt {
   }
 
   private void checkNames() {
-    checkName(extra.debitAccount(), debit());
-    checkName(extra.creditAccount(), credit());
+    checkName(extra.id(), RecordIds.transfer(extra.record()));
+    checkName(extra.debitAccount(), RecordIds.debit(accounts));
+    checkName(extra.creditAccount(), RecordIds.credit(accounts));
   }
 
   private void checkLedger(LogProof proof) {
@@ -109,23 +110,21 @@ public final class CheckedReceipt {
   }
 
   private static void checkName(String name, Id id) {
-    boolean isOther =
-        !name.isEmpty() && !(Id.isWellFormed(name) && Id.parse(name, Id.OPERATOR).equals(id));
-    if (isOther) {
-      throw refused("name_differs", "the record is about another account than " + name);
+    if (!name.isEmpty() && !RecordIds.isNameOf(name, id)) {
+      throw refused("name_differs", "the record is not about " + TerminalText.of(name));
     }
   }
 
-  private Id debit() {
-    return new Id(
-        TransferRequest.debitAccountIdHigh(accounts, 0),
-        TransferRequest.debitAccountIdLow(accounts, 0));
+  private String id() {
+    return shown(extra.id(), RecordIds.transfer(extra.record()));
   }
 
-  private Id credit() {
-    return new Id(
-        TransferRequest.creditAccountIdHigh(accounts, 0),
-        TransferRequest.creditAccountIdLow(accounts, 0));
+  private String payer() {
+    return shown(extra.debitAccount(), RecordIds.debit(accounts));
+  }
+
+  private String payee() {
+    return shown(extra.creditAccount(), RecordIds.credit(accounts));
   }
 
   public Outcome outcome() {
@@ -152,21 +151,18 @@ public final class CheckedReceipt {
    * @param digest SHA-256 of the document
    */
   public boolean isAbout(byte[] digest) {
-    byte[] stated =
-        HexFormat.of()
-            .parseHex(
-                HexFormat.of().toHexDigits(TransferRequest.userData128High(extra.record(), 0))
-                    + HexFormat.of()
-                        .toHexDigits(TransferRequest.userData128Low(extra.record(), 0)));
-    return Arrays.equals(stated, 0, DOCUMENT_BYTES, digest, 0, DOCUMENT_BYTES);
+    Id own = RecordIds.userData(extra.record());
+    Id stated = own.equals(Id.ZERO) ? RecordIds.userData(accounts) : own;
+    ByteBuffer start = ByteBuffer.wrap(digest);
+    return stated.equals(new Id(start.getLong(), start.getLong()));
   }
 
   private String amount() {
     int ledger = TransferRequest.ledger(accounts, 0);
     long minorUnits =
-        outcome() == Outcome.PAID || outcome() == Outcome.HELD
-            ? StoredRecord.actualAmount(extra.record(), 0)
-            : TransferRequest.amount(extra.record(), 0);
+        outcome() == Outcome.REFUSED
+            ? TransferRequest.amount(extra.record(), 0)
+            : StoredRecord.actualAmount(extra.record(), 0);
     return extra
         .ledger()
         .map(
@@ -178,18 +174,21 @@ public final class CheckedReceipt {
         .orElse(minorUnits + " minor units of ledger " + Integer.toUnsignedString(ledger));
   }
 
-  private static String account(String name, Id id) {
+  private static String shown(String name, Id id) {
     return name.isEmpty() ? id.toString() : name;
   }
 
   private String witnesses() {
     return vouched.witnesses().entrySet().stream()
-        .map(
-            one ->
-                one.getKey().key().name()
-                    + " at "
-                    + Times.formatNanos(one.getValue() * 1_000_000_000L))
+        .map(one -> one.getKey().key().name() + at(one.getValue()))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Empty for a signature without a time, or with one beyond the year 2262. */
+  private static String at(long seconds) {
+    return seconds == 0 || seconds > Long.MAX_VALUE / SECOND_NANOS
+        ? ""
+        : " at " + Times.formatNanos(seconds * SECOND_NANOS);
   }
 
   public Table facts() {
@@ -198,8 +197,9 @@ public final class CheckedReceipt {
     if (outcome() == Outcome.REFUSED) {
       table.fact("because", TransferResult.of(StoredRecord.result(extra.record(), 0)).wireName());
     }
-    table.fact("payer", account(extra.debitAccount(), debit()));
-    table.fact("payee", account(extra.creditAccount(), credit()));
+    table.fact("transfer", id());
+    table.fact("payer", payer());
+    table.fact("payee", payee());
     table.fact("amount", amount());
     table.fact("time", Times.formatNanos(StoredRecord.timestamp(extra.record(), 0)));
     table.fact("signed by", vouched.log().name());
@@ -210,8 +210,9 @@ public final class CheckedReceipt {
   public ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("outcome", outcome().name().toLowerCase(Locale.ROOT));
-    json.put("debit_account", account(extra.debitAccount(), debit()));
-    json.put("credit_account", account(extra.creditAccount(), credit()));
+    json.put("id", id());
+    json.put("debit_account", payer());
+    json.put("credit_account", payee());
     json.put("amount", Long.toString(StoredRecord.actualAmount(extra.record(), 0)));
     json.put("ledger", TransferRequest.ledger(accounts, 0));
     json.put("timestamp", Long.toString(StoredRecord.timestamp(extra.record(), 0)));

@@ -1,5 +1,6 @@
 package io.tallystick.cli.receipt;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,6 +10,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.hash.Hash;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -20,18 +22,21 @@ import java.util.Optional;
  * only records, so a name counts only if its id matches the record.
  *
  * @param record 176 bytes
+ * @param id name of the transfer; empty if only the id is known
  * @param debitAccount name of the payer; empty if only the id is known
  * @param creditAccount name of the payee; empty if only the id is known
  * @param ledger the record with the ledger's code and scale, which give the amount its meaning
- * @param hold the pending transfer's record, for a payment that completes one
+ * @param hold the pending transfer's record, for a post or void
  */
 record ReceiptExtra(
     byte[] record,
+    String id,
     String debitAccount,
     String creditAccount,
     Optional<Proved> ledger,
     Optional<Proved> hold) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final String LEDGER = "ledger";
   private static final String HOLD = "hold";
 
@@ -50,6 +55,7 @@ record ReceiptExtra(
   byte[] write() {
     ObjectNode json = JSON.createObjectNode();
     json.put("record", base64(record));
+    json.put("id", id);
     json.put("debit_account", debitAccount);
     json.put("credit_account", creditAccount);
     ledger.ifPresent(one -> write(one, json.putObject(LEDGER)));
@@ -65,11 +71,14 @@ record ReceiptExtra(
 
   static ReceiptExtra read(byte[] bytes) {
     try {
-      JsonNode json = JSON.readTree(bytes);
+      JsonNode json =
+          JSON.readTree(
+              StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
       return new ReceiptExtra(
           record(json),
-          json.path("debit_account").asText(),
-          json.path("credit_account").asText(),
+          name(json, "id"),
+          name(json, "debit_account"),
+          name(json, "credit_account"),
           proved(json, LEDGER),
           proved(json, HOLD));
     } catch (IOException | IllegalArgumentException e) {
@@ -81,25 +90,39 @@ record ReceiptExtra(
     }
   }
 
+  private static String name(JsonNode extra, String field) {
+    return extra.has(field) ? text(extra.get(field)) : "";
+  }
+
+  private static String text(JsonNode value) {
+    if (!value.isTextual()) {
+      throw new IllegalArgumentException("not a string");
+    }
+    return value.textValue();
+  }
+
   private static Optional<Proved> proved(JsonNode extra, String name) {
     JsonNode json = extra.path(name);
     if (json.isMissingNode()) {
       return Optional.empty();
     }
+    String index = text(json.required("index"));
+    if (!index.matches("[0-9]{1,18}") || !json.required("path").isArray()) {
+      throw new IllegalArgumentException("no index or no path");
+    }
     List<Hash> path = new ArrayList<>();
     for (JsonNode hash : json.required("path")) {
       path.add(Hash.of(decoded(hash, Hash.BYTES), 0));
     }
-    long index = Long.parseLong(json.required("index").asText());
-    return Optional.of(new Proved(record(json), index, path));
+    return Optional.of(new Proved(record(json), Long.parseLong(index), path));
   }
 
   private static byte[] record(JsonNode json) {
     return decoded(json.required("record"), StoredRecord.BYTES);
   }
 
-  private static byte[] decoded(JsonNode text, int length) {
-    byte[] bytes = Base64.getDecoder().decode(text.asText());
+  private static byte[] decoded(JsonNode value, int length) {
+    byte[] bytes = Base64.getDecoder().decode(text(value));
     if (bytes.length != length) {
       throw new IllegalArgumentException("another length than " + length);
     }

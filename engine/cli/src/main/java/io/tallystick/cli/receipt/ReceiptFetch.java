@@ -6,8 +6,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cli.receipt.ReceiptExtra.Proved;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
+import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.Id;
-import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.transparency.note.CheckpointText;
@@ -18,11 +18,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Fetches a payment's receipt from a node, once a checkpoint covers the payment. */
 public final class ReceiptFetch {
   private static final String CHECKPOINT = "/log/checkpoint";
-  private static final int POST = TransferFlags.POST_PENDING_TRANSFER;
 
   private final ApiClient api;
   private final BooleanSupplier pause;
@@ -50,25 +50,35 @@ public final class ReceiptFetch {
     JsonNode proof = proof(path, size);
     byte[] record = record(proof);
     Optional<Proved> hold =
-        (TransferRequest.flags(record, 0) & POST) == 0
+        StoredRecord.related(record, 0) == StoredRecord.NONE
             ? Optional.empty()
             : Optional.of(proved("/v1/transfers/" + pendingId(record), size));
     byte[] accounts = hold.map(Proved::record).orElse(record);
-    String ledger = "/v1/ledgers/" + Integer.toUnsignedString(TransferRequest.ledger(accounts, 0));
+    String id = Json.text(shown, shown.has("name") ? "name" : "id");
+    String submitter = shown.has("submitter") ? Json.text(shown, "submitter") : participant;
     ReceiptExtra extra =
         new ReceiptExtra(
             record,
-            name(
-                Json.text(shown, "debit_account_id"),
-                TransferRequest.debitAccountIdHigh(accounts, 0),
-                TransferRequest.debitAccountIdLow(accounts, 0)),
-            name(
-                Json.text(shown, "credit_account_id"),
-                TransferRequest.creditAccountIdHigh(accounts, 0),
-                TransferRequest.creditAccountIdLow(accounts, 0)),
-            Optional.of(proved(ledger, size)),
+            name(id, submitter, RecordIds.transfer(record)),
+            name(Json.text(shown, "debit_account_id"), participant, RecordIds.debit(accounts)),
+            name(Json.text(shown, "credit_account_id"), participant, RecordIds.credit(accounts)),
+            ledger(TransferRequest.ledger(accounts, 0), size),
             hold);
     return new LogProof(extra.write(), Json.number(proof, "number"), path(proof), checkpoint);
+  }
+
+  /** Empty for a refused transfer that names no ledger, or one that does not exist. */
+  private Optional<Proved> ledger(int number, long size) {
+    try {
+      return number == 0
+          ? Optional.empty()
+          : Optional.of(proved("/v1/ledgers/" + Integer.toUnsignedString(number), size));
+    } catch (TallystickException e) {
+      if (e.kind() != ErrorKind.NOT_FOUND) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   /** Waits for a checkpoint that covers the transfer; returns the newest one. */
@@ -123,13 +133,10 @@ public final class ReceiptFetch {
   /**
    * The name in a form that third parties can check; empty if it does not match the record's id.
    */
-  private String name(String shown, long high, long low) {
-    Id id = new Id(high, low);
-    for (String name : List.of(shown, "@" + participant + '/' + shown)) {
-      if (Id.isWellFormed(name) && Id.parse(name, Id.OPERATOR).equals(id)) {
-        return name;
-      }
-    }
-    return "";
+  private static String name(String shown, String scope, Id id) {
+    return Stream.of(shown, "@" + scope + '/' + shown)
+        .filter(name -> RecordIds.isNameOf(name, id))
+        .findFirst()
+        .orElse("");
   }
 }

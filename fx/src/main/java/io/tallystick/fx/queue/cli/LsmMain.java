@@ -1,5 +1,6 @@
 package io.tallystick.fx.queue.cli;
 
+import io.tallystick.options.InternalErrors;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
@@ -23,6 +24,7 @@ public final class LsmMain {
   private LsmMain() {}
 
   public static void main(String[] arguments) {
+    InternalErrors.guardMainThread();
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int exitCode = run(out, err, arguments);
@@ -31,7 +33,7 @@ public final class LsmMain {
   }
 
   /**
-   * Runs one command line: 0 is done, 1 refused, 2 a wrong command line.
+   * Runs one command line: 0 is done, 1 refused, 2 a wrong command line, 12 an internal error.
    *
    * @param out results
    * @param err failures and notes
@@ -50,6 +52,7 @@ public final class LsmMain {
     root.setParameterExceptionHandler((failure, given) -> Problems.tellUsage(failure, given));
     root.setExecutionExceptionHandler(
         (failure, command, parsed) -> Problems.tell(failure, command));
+    InternalErrors.separate(root);
     if (arguments.length == 0) {
       root.usage(err);
       return CommandLine.ExitCode.USAGE;

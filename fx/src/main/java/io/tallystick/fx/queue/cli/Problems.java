@@ -2,8 +2,10 @@ package io.tallystick.fx.queue.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.options.InternalErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -14,6 +16,7 @@ import picocli.CommandLine;
 /** Reports failures like the other commands: as text, or as JSON with {@code --json}. */
 final class Problems {
   private static final String JSON = "--json";
+  private static final int REFUSED = 1;
 
   private Problems() {}
 
@@ -29,7 +32,8 @@ final class Problems {
     boolean json = command.getParseResult().hasMatchedOption(JSON);
     PrintWriter err = command.getErr();
     if (failure instanceof TallystickException ours) {
-      return tell(err, json, ours.code(), message(ours), "", CommandLine.ExitCode.SOFTWARE);
+      int exitCode = ours.kind() == ErrorKind.INTERNAL ? InternalErrors.EXIT_CODE : REFUSED;
+      return tell(err, json, ours.code(), message(ours), "", exitCode);
     }
     if (failure instanceof NoSuchFileException) {
       String message = "There is no file or folder " + failure.getMessage() + ".";
@@ -39,8 +43,9 @@ final class Problems {
       String message = "No permission for " + failure.getMessage() + ".";
       return tell(err, json, "file_not_accessible", message, "", CommandLine.ExitCode.USAGE);
     }
-    String code = failure instanceof IOException ? "io_failed" : "unexpected";
-    return tell(err, json, code, failure.toString(), "", CommandLine.ExitCode.SOFTWARE);
+    return failure instanceof IOException
+        ? tell(err, json, "io_failed", failure.toString(), "", REFUSED)
+        : tell(err, json, "unexpected", failure.toString(), "", InternalErrors.EXIT_CODE);
   }
 
   private static int tell(
