@@ -7,6 +7,7 @@ import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.OrderStatus;
@@ -166,10 +167,11 @@ final class BankWeekTest {
   private Placed pay(String member, long amount, String reference) {
     PaymentOrder order =
         new PaymentOrder(amount, 2, reference, tables.instruction(member, "EUR"), NOSTRO);
-    assertThat(orders.isApproved(order)).isFalse();
+    OrderRequests requests = new OrderRequests(ledger, money, orders);
+    assertThat(requests.isApproved(order)).isFalse();
     ledger.approveAll();
-    assertThat(orders.isApproved(order)).isTrue();
-    List<Posting> chain = new ArrayList<>(orders.first(order));
+    assertThat(requests.isApproved(order)).isTrue();
+    List<Posting> chain = new ArrayList<>(requests.placing(order, 0));
     chain.addAll(money.payOut(member, amount, "EUR", reference));
     assertThat(ledger.submit(Ops.chain(chain)).join()).allMatch(result -> result.isCreated());
     expected.merge(member, -amount, Long::sum);
@@ -213,7 +215,7 @@ final class BankWeekTest {
     Map<String, Long> balances = new TreeMap<>();
     Map<String, Balances> sheet = ledger.balances(money.accounts(NOSTRO), Ledger.NOW);
     for (String member : MEMBERS) {
-      balances.put(member, sheet.get(PlainMoney.account(member, "EUR")).net());
+      balances.put(member, sheet.get(PlainMoney.settlement(member, "EUR")).net());
     }
     return balances;
   }

@@ -79,7 +79,7 @@ final class OpenItemsTest {
   }
 
   private long has(String member) {
-    return ledger.net(PlainMoney.account(member, "EUR"));
+    return ledger.net(PlainMoney.settlement(member, "EUR"));
   }
 
   @Test

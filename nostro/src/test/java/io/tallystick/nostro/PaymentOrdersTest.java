@@ -264,6 +264,8 @@ final class PaymentOrdersTest {
     assertThat(bank.has("NORTH")).isEqualTo(60_00);
     int number = 0;
     long balance = 100;
+    boolean isBack = false;
+    boolean isDebited = false;
     for (Answer answer : answers) {
       number++;
       Path file = folder.resolve("answer-" + number);
@@ -288,7 +290,9 @@ final class PaymentOrdersTest {
       }
       bank.load(file);
       bank.load(file);
-      boolean isBack = answer != Answer.DEBITED || number > 1;
+      // A rejection after the debit refunds nothing.
+      isBack |= answer != Answer.DEBITED && !(answer == Answer.REJECTED && isDebited);
+      isDebited |= answer == Answer.DEBITED;
       assertThat(bank.has("NORTH")).isEqualTo(isBack ? 100_00 : 60_00);
     }
     assertThat(find(PAY_OUT).state()).isIn(OrderState.REJECTED, OrderState.RETURNED);

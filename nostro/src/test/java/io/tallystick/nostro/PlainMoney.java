@@ -22,24 +22,26 @@ final class PlainMoney implements MemberMoney {
 
   private final Ledger ledger;
   private final List<String> members;
+  private final String currency;
   private final KeyedIds ids = new KeyedIds("plain:");
 
   PlainMoney(Ledger ledger, List<String> members, String currency) {
     this.ledger = ledger;
     this.members = members;
+    this.currency = currency;
     List<AccountDraft> drafts = new ArrayList<>();
     drafts.add(new AccountDraft("marked", Ops.LEDGER, 700, Set.of()));
     drafts.add(SharedAccounts.control());
     for (String member : members) {
       drafts.add(
           new AccountDraft(
-              account(member, currency), currency, 1, Set.of("debits_must_not_exceed_credits")));
+              settlement(member, currency), currency, 1, Set.of("debits_must_not_exceed_credits")));
       drafts.add(SharedAccounts.outside(member, currency));
     }
     ledger.open(drafts);
   }
 
-  static String account(String member, String currency) {
+  static String settlement(String member, String currency) {
     return "set:" + member + ':' + currency;
   }
 
@@ -49,8 +51,13 @@ final class PlainMoney implements MemberMoney {
   }
 
   @Override
-  public String account(String member, Nostro nostro) {
-    return account(member, nostro.currency());
+  public List<String> currencies(String member) {
+    return members.contains(member) ? List.of(currency) : List.of();
+  }
+
+  @Override
+  public String account(String member, String code) {
+    return settlement(member, code);
   }
 
   @Override

@@ -94,7 +94,7 @@ final class TestBank {
   }
 
   long has(String member) {
-    return ledger.net(PlainMoney.account(member, "EUR"));
+    return ledger.net(PlainMoney.settlement(member, "EUR"));
   }
 
   long suspense() {

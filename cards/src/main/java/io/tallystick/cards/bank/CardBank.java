@@ -3,6 +3,7 @@ package io.tallystick.cards.bank;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.Treasury;
 import io.tallystick.cards.flow.Treasury.Payment;
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.desk.BankProgram;
@@ -10,6 +11,7 @@ import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -59,6 +61,19 @@ public final class CardBank implements BankProgram {
             .announcePayIn(payment.member(), payment.amount(), payment.reference());
       }
     }
+  }
+
+  /** The rows that repay a member's debt from a typed pay-in. */
+  public List<Posting> repayment(Ledger ledger, Payment payment, Use use) {
+    String member = payment.member();
+    String currency = payment.currency();
+    String account =
+        use == Use.COLLATERAL
+            ? Accounts.collateral(member, currency)
+            : Accounts.settlement(member, currency);
+    String key = "typed " + account + '/' + payment.reference();
+    return new Debts(ledger, money(ledger))
+        .repayment(member, currency, account, payment.amount(), key);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.cards.flow.Treasury;
+import io.tallystick.cards.flow.Treasury.Payment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
@@ -12,14 +14,16 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Transfers of members' settlement funds and collateral for settlement banks. */
 final class CardMoney implements MemberMoney {
-  private static final String TYPED = "pay-in ";
-  private static final String BY = " by ";
+  private static final String TYPED = Typed.PAY_IN + ' ';
 
   private final Ledger ledger;
   private final Collection<Member> members;
@@ -33,6 +37,19 @@ final class CardMoney implements MemberMoney {
   @Override
   public String program() {
     return "cards";
+  }
+
+  @Override
+  public Collection<String> currencies(String member) {
+    return members.stream()
+        .filter(one -> one.code().equals(member))
+        .flatMap(one -> one.currencies().stream())
+        .toList();
+  }
+
+  @Override
+  public String account(String member, String currency) {
+    return Accounts.settlement(member, currency);
   }
 
   @Override
@@ -87,7 +104,7 @@ final class CardMoney implements MemberMoney {
     return ledger.find(Query.of(Code.PAY_IN).between(fromNs, toNs)).stream()
         .filter(payIn -> payIn.note().startsWith(TYPED))
         .filter(payIn -> isInto(payIn, nostro))
-        .map(CardMoney::typed)
+        .map(this::typed)
         .toList();
   }
 
@@ -97,15 +114,20 @@ final class CardMoney implements MemberMoney {
         && credited.equals(account(Accounts.memberOf(credited), nostro));
   }
 
-  /** The note is that of {@code cards pay-in}: {@code pay-in REFERENCE by WHO}. */
-  private static Typed typed(Settled payIn) {
-    String note = payIn.note();
+  private Typed typed(Settled payIn) {
+    String member = Accounts.memberOf(payIn.movement().credit());
+    Movement movement = payIn.movement();
+    Predicate<String> isItsOwn =
+        reference ->
+            new Treasury(ledger)
+                .paidIn(new Payment(member, movement.ledger(), movement.amount(), reference))
+                .equals(Optional.of(payIn));
     return new Typed(
         Typed.PAY_IN,
         payIn.id(),
-        Accounts.memberOf(payIn.movement().credit()),
-        payIn.movement().amount(),
-        note.substring(TYPED.length(), note.lastIndexOf(BY)),
+        member,
+        movement.amount(),
+        ReferenceNote.reference(payIn, Typed.PAY_IN, isItsOwn),
         payIn.timestampNs());
   }
 

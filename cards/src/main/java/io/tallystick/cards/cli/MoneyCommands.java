@@ -10,8 +10,7 @@ import io.tallystick.cards.flow.Treasury.Payment;
 import io.tallystick.cards.flow.Treasury.Purpose;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.cli.LedgerCommand;
@@ -39,10 +38,11 @@ final class MoneyCommands {
    * Result of a command.
    *
    * @param file the order for the settlement bank; empty if there is none
+   * @param order of a pay-out through a nostro account
    */
-  private record Moved(PaymentOutcome outcome, Optional<Path> file) {
+  private record Moved(PaymentOutcome outcome, Optional<Path> file, Optional<Paid> order) {
     static Moved of(PaymentOutcome outcome) {
-      return new Moved(outcome, Optional.empty());
+      return new Moved(outcome, Optional.empty(), Optional.empty());
     }
   }
 
@@ -93,12 +93,14 @@ final class MoneyCommands {
                 .put("reference", reference)
                 .put("outcome", outcome.name().toLowerCase(Locale.ROOT));
         file.ifPresent(path -> answer.put("file", path.toString()));
+        moved.order().flatMap(Paid::state).ifPresent(state -> answer.put("state", state.text()));
         print(answer);
       } else {
         print(sentence(outcome, Money.format(payment.amount(), code) + ' ' + code));
       }
       if (!connection.isJson()) {
         file.ifPresent(path -> print("payment file for the settlement bank: " + path));
+        moved.order().flatMap(Paid::remark).ifPresent(this::print);
       }
       return waiting.exitCode(outcome);
     }
@@ -119,10 +121,13 @@ final class MoneyCommands {
     Moved move(Ledger ledger, Payment payment) {
       Treasury treasury = new Treasury(ledger);
       Purpose purpose = collateral ? Purpose.COLLATERAL : Purpose.SETTLEMENT;
-      if (!treasury.isPaidIn(payment)) {
-        new CardBank().announcePayIn(ledger, payment, collateral ? Use.COLLATERAL : Use.SETTLEMENT);
+      Use use = collateral ? Use.COLLATERAL : Use.SETTLEMENT;
+      CardBank bank = new CardBank();
+      if (treasury.paidIn(payment).isEmpty()) {
+        bank.announcePayIn(ledger, payment, use);
       }
-      return Moved.of(treasury.payIn(payment, purpose, who()));
+      return Moved.of(
+          treasury.payIn(payment, purpose, who(), bank.repayment(ledger, payment, use)));
     }
   }
 
@@ -153,27 +158,25 @@ final class MoneyCommands {
       if (reference.length() > Pacs009.REFERENCE_MAX) {
         throw usage("banks take references of up to " + Pacs009.REFERENCE_MAX + " characters");
       }
+      if (reference.chars().anyMatch(Character::isISOControl)) {
+        throw usage("a reference cannot contain control characters, such as a line break");
+      }
       CardBank bank = new CardBank();
-      BankTables tables = bank.tables(ledger);
-      Optional<Nostro> nostro = tables.payingFrom(payment.currency(), Use.SETTLEMENT);
-      return nostro.isPresent()
-          ? order(ledger, bank, tables, nostro.get(), payment)
-          : payAtOnce(ledger, payment);
-    }
-
-    private Moved order(
-        Ledger ledger, CardBank bank, BankTables tables, Nostro nostro, Payment payment)
-        throws IOException {
       Path folder = Objects.requireNonNullElse(payments, ServeCommand.ORDERS);
-      PayOuts payOuts =
-          new PayOuts(ledger, bank, tables, new OrderFolder(folder, ShippedCalendars.read()));
-      PayOuts.Paid paid =
-          payOuts.pay(
-              new io.tallystick.nostro.desk.PayOut(
-                  payment.member(), payment.currency(), payment.amount(), payment.reference()),
-              nostro,
-              who());
-      return new Moved(paid.outcome(), paid.file());
+      Optional<Paid> paid =
+          new PayOuts(
+                  ledger,
+                  bank,
+                  bank.tables(ledger),
+                  new OrderFolder(folder, ShippedCalendars.read()))
+              .payByOrder(
+                  new io.tallystick.nostro.desk.PayOut(
+                      payment.member(), payment.currency(), payment.amount(), payment.reference()),
+                  Use.SETTLEMENT,
+                  who());
+      return paid.isPresent()
+          ? new Moved(paid.get().outcome(), paid.get().file(), paid)
+          : payAtOnce(ledger, payment);
     }
 
     private Moved payAtOnce(Ledger ledger, Payment payment) throws IOException {
@@ -183,7 +186,8 @@ final class MoneyCommands {
           new PaymentFile(
               Objects.requireNonNullElse(payments, PAYMENTS),
               new Catalogue(ledger).asOf(Long.MAX_VALUE));
-      return new Moved(outcome, Optional.of(file.write(payment, treasury.paidOut(payment))));
+      return new Moved(
+          outcome, Optional.of(file.write(payment, treasury.paidOut(payment))), Optional.empty());
     }
   }
 

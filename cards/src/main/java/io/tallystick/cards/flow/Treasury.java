@@ -8,12 +8,14 @@ import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
@@ -52,6 +54,16 @@ public final class Treasury {
 
   /** Records a pay-in entered by an operator. Requires approval by a second person. */
   public PaymentOutcome payIn(Payment payment, Purpose purpose, String who) {
+    return payIn(payment, purpose, who, List.of());
+  }
+
+  /**
+   * The same, linked to further rows.
+   *
+   * @param repayment the rows that repay the member's debt from it
+   */
+  public PaymentOutcome payIn(
+      Payment payment, Purpose purpose, String who, List<Posting> repayment) {
     Movement movement =
         new Movement(
             Accounts.outside(payment.member(), payment.currency()),
@@ -60,22 +72,36 @@ public final class Treasury {
                 : Accounts.collateral(payment.member(), payment.currency()),
             payment.amount(),
             payment.currency());
-    String note = "pay-in " + payment.reference() + " by " + who;
-    return typed(
+    Optional<Settled> before = paidIn(payment);
+    if (before.isPresent()) {
+      if (!before.get().movement().equals(movement)) {
+        throw referenceUsed();
+      }
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    IntFunction<Posting> row =
         attempt ->
-            Posting.of(
-                    ids.payIn(payment.member(), payment.currency(), payment.reference(), attempt),
-                    Code.PAY_IN,
-                    movement)
-                .with(note));
+            ReferenceNote.on(
+                Posting.of(payInId(payment, attempt), Code.PAY_IN, movement),
+                "pay-in",
+                payment.reference(),
+                who);
+    List<RowResult> results =
+        attempts.request(attempt -> FourEyes.typed(row.apply(attempt), repayment, ids));
+    if (results.get(0).isTakenOtherwise()) {
+      // A request of an earlier release may still wait, without the reference's length.
+      return typed(attempt -> row.apply(attempt).with(UserData.NONE));
+    }
+    return outcome(results);
   }
 
-  /** Whether a pay-in with this reference exists. */
-  public boolean isPaidIn(Payment payment) {
-    return findFirst(
-            attempt ->
-                ids.payIn(payment.member(), payment.currency(), payment.reference(), attempt))
-        .isPresent();
+  private Id payInId(Payment payment, int attempt) {
+    return ids.payIn(payment.member(), payment.currency(), payment.reference(), attempt);
+  }
+
+  /** The pay-in with this reference. */
+  public Optional<Settled> paidIn(Payment payment) {
+    return findFirst(attempt -> payInId(payment, attempt));
   }
 
   /** Pays out available funds of a member's settlement account. */
@@ -202,7 +228,8 @@ public final class Treasury {
   }
 
   private PaymentOutcome typed(IntFunction<Posting> posting) {
-    return outcome(attempts.request(attempt -> FourEyes.typed(posting.apply(attempt), ids)));
+    return outcome(
+        attempts.request(attempt -> FourEyes.typed(posting.apply(attempt), List.of(), ids)));
   }
 
   private static PaymentOutcome outcome(List<RowResult> chain) {

@@ -10,6 +10,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -61,9 +62,12 @@ public final class FourEyes {
     return Ops.chain(List.of(held.posting(ids), control(held, ids, attempt), draw));
   }
 
-  /** A transfer entered by an operator, such as a pay-in or a correction. */
-  public static List<Posting> typed(Posting posting, Ids ids) {
-    return Ops.chain(List.of(posting, control(KeyedIds.hex(posting.id()), ids, 0)));
+  /** A transfer entered by an operator, such as a pay-in, with the rows that follow from it. */
+  public static List<Posting> typed(Posting posting, List<Posting> following, Ids ids) {
+    List<Posting> rows = new ArrayList<>(List.of(posting));
+    rows.addAll(following);
+    rows.add(control(KeyedIds.hex(posting.id()), ids, 0));
+    return Ops.chain(rows);
   }
 
   private static Posting control(StateChange change, Ids ids, int attempt) {

@@ -8,6 +8,7 @@ import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
@@ -33,7 +34,7 @@ public final class DeskBank implements BankProgram {
 
   @Override
   public MemberMoney money(Ledger ledger) {
-    return new DeskMoney(ledger);
+    return new DeskMoney(ledger, rules(ledger).tables());
   }
 
   @Override
@@ -67,6 +68,17 @@ public final class DeskBank implements BankProgram {
             .announcePayIn(payment.bank(), payment.amount(), payment.reference());
       }
     }
+  }
+
+  /** The rows that repay a member's debt from a typed pay-in. */
+  public List<Posting> repayment(Ledger ledger, Payment payment) {
+    MemberMoney money = money(ledger);
+    String account = money.account(payment.bank(), payment.currency());
+    String key = "typed " + account + '/' + payment.reference();
+    return money.has(payment.bank(), payment.currency())
+        ? new Debts(ledger, money)
+            .repayment(payment.bank(), payment.currency(), account, payment.amount(), key)
+        : List.of();
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.tallystick.fx.bank;
 
 import io.tallystick.client.Balances;
+import io.tallystick.client.UserData;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.money.PaymentRows;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.load.DeskTables;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
@@ -13,20 +15,27 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Transfers of members' balances for settlement banks, and of the desk's nostro positions. */
 final class DeskMoney implements MemberMoney {
-  private static final String TYPED = "pay-in ";
-  private static final String BY = " by ";
+  private static final String TYPED = Typed.PAY_IN + ' ';
 
   private final Ledger ledger;
+  private final DeskTables tables;
   private final Ids ids = new Ids();
   private final PaymentRows rows = new PaymentRows();
 
-  DeskMoney(Ledger ledger) {
+  DeskMoney(Ledger ledger, DeskTables tables) {
+    this.tables = tables;
     this.ledger = ledger;
   }
 
@@ -36,8 +45,15 @@ final class DeskMoney implements MemberMoney {
   }
 
   @Override
-  public String account(String member, Nostro nostro) {
-    return Accounts.balance(member, nostro.currency());
+  public Collection<String> currencies(String member) {
+    return tables.members().containsKey(member)
+        ? new TreeSet<>(tables.instalments().keySet())
+        : List.of();
+  }
+
+  @Override
+  public String account(String member, String currency) {
+    return Accounts.balance(member, currency);
   }
 
   @Override
@@ -46,7 +62,7 @@ final class DeskMoney implements MemberMoney {
     Payment payment =
         new Payment(member, nostro.currency(), amount, reference, /* byHand= */ false, "the bank");
     List<Posting> chain = new ArrayList<>(rows.in(payment));
-    chain.set(0, chain.get(0).with(("bank: " + text).strip()));
+    chain.set(0, chain.get(0).with(UserData.NONE).with(("bank: " + text).strip()));
     return chain;
   }
 
@@ -91,8 +107,8 @@ final class DeskMoney implements MemberMoney {
 
   /** A short limit is credited to the member's balance, but is not the member's money. */
   @Override
-  public long creditLine(String member, Nostro nostro) {
-    String line = Accounts.line(member, nostro.currency());
+  public long creditLine(String member, String currency) {
+    String line = Accounts.line(member, currency);
     return -ledger.balances(List.of(line), Ledger.NOW).getOrDefault(line, Balances.ZERO).net();
   }
 
@@ -106,25 +122,33 @@ final class DeskMoney implements MemberMoney {
     return ledger.find(Query.of(Code.PAY_IN).between(fromNs, toNs)).stream()
         .filter(payIn -> payIn.note().startsWith(TYPED))
         .filter(payIn -> payIn.movement().ledger().equals(nostro.currency()))
-        .map(DeskMoney::typed)
+        .map(this::typed)
         .toList();
   }
 
-  /** The note is that of {@code fx pay-in}: {@code pay-in REFERENCE by WHO}. */
-  private static Typed typed(Settled payIn) {
-    String note = payIn.note();
+  private Typed typed(Settled payIn) {
+    String member = Accounts.memberOf(payIn.movement().credit());
+    Movement movement = payIn.movement();
+    Predicate<String> isItsOwn =
+        reference ->
+            ledger.find(rows.inId(member, movement.ledger(), reference)).equals(Optional.of(payIn));
     return new Typed(
         Typed.PAY_IN,
         payIn.id(),
-        Accounts.memberOf(payIn.movement().credit()),
-        payIn.movement().amount(),
-        note.substring(TYPED.length(), note.lastIndexOf(BY)),
+        member,
+        movement.amount(),
+        ReferenceNote.reference(payIn, Typed.PAY_IN, isItsOwn),
         payIn.timestampNs());
   }
 
-  /** Trades move money between members, so the sum of their balances equals the funds received. */
+  /** A credit line is negative by what it adds to the member's balance. */
   @Override
   public List<String> accounts(Nostro nostro) {
-    return List.of(Accounts.nostro(nostro.currency()));
+    String currency = nostro.currency();
+    return tables.members().keySet().stream()
+        .flatMap(
+            member ->
+                Stream.of(Accounts.balance(member, currency), Accounts.line(member, currency)))
+        .toList();
   }
 }

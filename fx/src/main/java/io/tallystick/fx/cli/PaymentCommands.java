@@ -7,13 +7,13 @@ import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.money.PaymentResult;
+import io.tallystick.fx.desk.money.Treasury;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.PaymentFile;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.load.BankFolder;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
@@ -75,10 +75,12 @@ final class PaymentCommands {
             .transfer()
             .ifPresent(id -> answer.put("transfer", ledger().publicId(id).toReference()));
         moved.file().ifPresent(path -> answer.put("file", path.toString()));
+        moved.order().flatMap(Paid::state).ifPresent(state -> answer.put("state", state.text()));
         print(answer);
       } else {
         print(sentence(moved.outcome(), new Amounts(rules.scales()).named(minor, code)));
         moved.file().ifPresent(path -> print("payment order for the nostro bank: " + path));
+        moved.order().flatMap(Paid::remark).ifPresent(this::print);
       }
       return waiting.exitCode(moved.outcome());
     }
@@ -89,10 +91,12 @@ final class PaymentCommands {
    *
    * @param transfer the transfer of the money, or the first one that waits
    * @param file the order for the nostro bank
+   * @param order of a pay-out through a nostro account
    */
-  private record Moved(PaymentOutcome outcome, Optional<Id> transfer, Optional<Path> file) {
+  private record Moved(
+      PaymentOutcome outcome, Optional<Id> transfer, Optional<Path> file, Optional<Paid> order) {
     static Moved of(PaymentResult result, Optional<Path> file) {
-      return new Moved(result.outcome(), Optional.of(result.transfer()), file);
+      return new Moved(result.outcome(), Optional.of(result.transfer()), file, Optional.empty());
     }
   }
 
@@ -106,10 +110,11 @@ final class PaymentCommands {
 
     @Override
     Moved move(Desk desk, DeskRules rules, Payment payment) {
+      DeskBank bank = new DeskBank(new OpenDesk(desk, rules));
       if (!desk.isPaidIn(payment)) {
-        new DeskBank(new OpenDesk(desk, rules)).announcePayIn(ledger(), payment);
+        bank.announcePayIn(ledger(), payment);
       }
-      return Moved.of(desk.payIn(payment), Optional.empty());
+      return Moved.of(desk.payIn(payment, bank.repayment(ledger(), payment)), Optional.empty());
     }
   }
 
@@ -131,9 +136,15 @@ final class PaymentCommands {
         throw usage(
             "references in payment orders have up to " + Pacs009.REFERENCE_MAX + " characters");
       }
-      Optional<Nostro> nostro = rules.banks().payingFrom(payment.currency(), Use.FX);
-      if (nostro.isPresent()) {
-        return order(desk, rules, payment, nostro.get());
+      Treasury.check(payment);
+      Optional<Paid> paid = order(desk, rules, payment);
+      if (paid.isPresent()) {
+        PaymentOutcome outcome = paid.get().outcome();
+        Optional<Id> transfer =
+            outcome == PaymentOutcome.WAITING
+                ? Optional.empty()
+                : Optional.of(desk.payOut(payment).transfer());
+        return new Moved(outcome, transfer, paid.get().file(), paid);
       }
       PaymentResult result = desk.payOut(payment);
       Path file =
@@ -142,23 +153,18 @@ final class PaymentCommands {
       return Moved.of(result, Optional.of(file));
     }
 
-    private Moved order(Desk desk, DeskRules rules, Payment payment, Nostro nostro)
-        throws IOException {
+    private Optional<Paid> order(Desk desk, DeskRules rules, Payment payment) throws IOException {
       PayOuts payOuts =
           new PayOuts(
               ledger(),
               new DeskBank(new OpenDesk(desk, rules)),
               rules.banks(),
               new OrderFolder(BankFolder.orders(place.bank()), rules.calendars()));
-      Paid paid =
-          payOuts.pay(
-              new io.tallystick.nostro.desk.PayOut(
-                  payment.bank(), payment.currency(), payment.amount(), payment.reference()),
-              nostro,
-              who());
-      return paid.outcome() == PaymentOutcome.WAITING
-          ? new Moved(paid.outcome(), Optional.empty(), paid.file())
-          : new Moved(paid.outcome(), Optional.of(desk.payOut(payment).transfer()), paid.file());
+      return payOuts.payByOrder(
+          new io.tallystick.nostro.desk.PayOut(
+              payment.bank(), payment.currency(), payment.amount(), payment.reference()),
+          Use.FX,
+          who());
     }
   }
 }

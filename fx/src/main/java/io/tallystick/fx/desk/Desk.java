@@ -219,8 +219,13 @@ public final class Desk {
 
   /** Records a funding payment. One typed by an operator may require approval. */
   public PaymentResult payIn(Payment payment) {
+    return payIn(payment, List.of());
+  }
+
+  /** The same with the rows that repay the member's debt from it. */
+  public PaymentResult payIn(Payment payment, List<Posting> repayment) {
     requireKnown(payment);
-    return treasury.payIn(payment);
+    return treasury.payIn(payment, repayment);
   }
 
   /** Pays out a long balance, provided that all risk tests still pass. */

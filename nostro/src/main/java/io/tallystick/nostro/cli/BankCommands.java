@@ -22,6 +22,9 @@ public final class BankCommands {
         .addSubcommand(new BankLoadCommand(context, program))
         .addSubcommand(new ReconcileCommand(context, program))
         .addSubcommand(new OrdersCommand(context, program))
+        .addSubcommand(new OrderEndCommands.Withdraw(context, program))
+        .addSubcommand(new OrderEndCommands.Reject(context, program))
+        .addSubcommand(new OrderEndCommands.Confirm(context, program))
         .addSubcommand(new OpenItemCommands.Assign(context, program))
         .addSubcommand(new OpenItemCommands.Match(context, program));
   }

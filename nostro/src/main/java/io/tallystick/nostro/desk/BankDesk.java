@@ -1,30 +1,32 @@
 package io.tallystick.nostro.desk;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
-import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.inbox.QuietFiles;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
- * A server's repeated work with settlement banks: loads received files and makes approved pay-outs.
- * Does nothing if the table {@code nostros} is empty.
+ * A server's repeated work with settlement banks: loads received files, collects debts and makes
+ * approved pay-outs. Only debts are collected if the table {@code nostros} is empty.
  */
 public final class BankDesk {
-  /** Older approvals are not paid automatically; repeating the command still pays them. */
-  private static final Duration APPROVED = Duration.ofDays(7);
-
   private final Ledger ledger;
   private final BankProgram program;
   private final Path folder;
@@ -32,12 +34,18 @@ public final class BankDesk {
   private final InstantSource clock;
   private final Results results;
   private final QuietFiles quiet;
-  private final Set<String> tried = new HashSet<>();
 
-  /** Orders approved before this time have been processed, in nanoseconds since 1970. */
-  private long approvedFromNs;
+  /** Created in the first round with tables, and kept so that each order is read once. */
+  private OrderBook orders;
 
-  /** Receives the results. */
+  private OrderRequests requests;
+
+  /** The code of each pay-out's last refusal, which is reported once. */
+  private final Map<PayOut, String> refusals = new HashMap<>();
+
+  /** Time of the newest transfer in the last complete round. Without a later one nothing is due. */
+  private long checkedNs = -1;
+
   public interface Results extends BankFolder.Results {
     void paid(PaymentOrder order, PayOuts.Paid paid);
 
@@ -45,7 +53,7 @@ public final class BankDesk {
   }
 
   /**
-   * A desk.
+   * Creates the service of one program.
    *
    * @param folder holds {@code in} and {@code out}
    */
@@ -65,48 +73,64 @@ public final class BankDesk {
     this.quiet = new QuietFiles(clock);
   }
 
-  /** One round. */
+  /** Does what is due. A pay-out that is refused is tried again in later rounds. */
   public void run(String who) throws IOException {
     BankTables tables = program.tables(ledger);
-    if (tables.nostros().isEmpty()) {
+    if (tables.members().isEmpty()) {
       return;
     }
-    BankFileLoading loading =
-        new BankFileLoading(
-            ledger,
-            program.money(ledger),
-            tables,
-            currency -> program.scale(ledger, currency),
-            clock);
-    new BankFolder(folder, loading, quiet, results).run();
-    OrderFolder out = new OrderFolder(BankFolder.orders(folder), calendars);
-    OrderBook orders = new OrderBook(ledger, program.money(ledger));
-    out.finish(orders::find);
-    PayOuts payOuts = new PayOuts(ledger, program, tables, out);
-    long newestNs = ledger.newestNs();
-    for (PaymentOrder order :
-        orders.approved(Math.max(approvedFromNs, newestNs - APPROVED.toNanos()))) {
-      // An order under former tables requests a new approval once.
-      if (tried.add(OrderNote.write(order))) {
-        pay(payOuts, tables, order, who);
-      }
+    MemberMoney money = program.money(ledger);
+    if (orders == null) {
+      orders = new OrderBook(ledger, money);
+      requests = new OrderRequests(ledger, money, orders);
     }
-    approvedFromNs = newestNs;
+    OrderFolder out = new OrderFolder(BankFolder.orders(folder), calendars);
+    out.finish(orders::find, requests::isWithdrawn);
+    if (!tables.nostros().isEmpty()) {
+      BankFileLoading loading =
+          new BankFileLoading(
+              ledger, money, tables, currency -> program.scale(ledger, currency), clock);
+      new BankFolder(folder, loading, quiet, results).run();
+    }
+    long newestNs = ledger.newestNs();
+    if (newestNs != checkedNs) {
+      new Debts(ledger, money).collect(tables.members());
+      checkedNs = payApproved(tables, out, who) ? newestNs : -1;
+    }
   }
 
-  private void pay(PayOuts payOuts, BankTables tables, PaymentOrder order, String who)
-      throws IOException {
-    String currency = order.payee().currency();
-    PayOut payOut = new PayOut(order.payee().member(), currency, order.amount(), order.reference());
-    try {
-      results.paid(
-          order,
-          payOuts.pay(
-              payOut,
-              tables.payingFrom(currency, order.nostro().use()).orElse(order.nostro()),
-              who));
-    } catch (TallystickException e) {
-      results.notPaid(order, e);
+  /** Returns whether every refusal will last until the ledger changes. */
+  private boolean payApproved(BankTables tables, OrderFolder out, String who) throws IOException {
+    List<PaymentOrder> due =
+        requests.unpaid().stream().filter(Unpaid::isDue).map(Unpaid::order).toList();
+    refusals.keySet().retainAll(due.stream().map(PayOut::of).toList());
+    boolean isLasting = true;
+    for (PaymentOrder order : due) {
+      PayOut payOut = PayOut.of(order);
+      try {
+        // An order that was approved under other tables requests a new approval.
+        Nostro nostro =
+            tables
+                .payingFrom(payOut.currency(), order.nostro().use())
+                .orElseThrow(() -> nostroMissing(order));
+        results.paid(
+            order, new PayOuts(ledger, program, tables, out, orders).pay(payOut, nostro, who));
+      } catch (TallystickException e) {
+        isLasting &= e.kind() == ErrorKind.UNPROCESSABLE;
+        if (!e.code().equals(refusals.put(payOut, e.code()))) {
+          results.notPaid(order, e);
+        }
+      }
     }
+    return isLasting;
+  }
+
+  private static TallystickException nostroMissing(PaymentOrder order) {
+    return TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "nostro_unknown",
+        "nostros no longer has an account in "
+            + order.payee().currency()
+            + ": load its row again, or withdraw the order");
   }
 }

@@ -8,11 +8,13 @@ import io.tallystick.program.ledger.KeyedIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,12 +69,20 @@ public final class OrderFolder {
     return file;
   }
 
+  /** Writes an order as a possible duplicate, unless the bank is known to have it. */
+  Optional<Path> writeAgain(Placed placed) throws IOException {
+    return placed.progress().mayBeUnsent()
+        ? Optional.of(write(placed, /* isRepeated= */ true))
+        : Optional.empty();
+  }
+
   /**
    * Writes the orders whose money had moved when a process ended.
    *
    * @param find returns the order of a pay-out
    */
-  void finish(Function<String, Optional<Placed>> find) throws IOException {
+  void finish(Function<String, Optional<Placed>> find, Predicate<String> isWithdrawn)
+      throws IOException {
     if (!Files.isDirectory(folder)) {
       return;
     }
@@ -81,12 +91,20 @@ public final class OrderFolder {
       announced = files.filter(file -> file.toString().endsWith(ANNOUNCED)).toList();
     }
     for (Path file : announced) {
+      String payOut;
+      try {
+        payOut = Files.readString(file);
+      } catch (NoSuchFileException e) {
+        // The process that announced it has written the order.
+        continue;
+      }
       // Another process may do the same. Both then write the same order, marked as a possible
       // duplicate.
-      Optional<Placed> placed = find.apply(Files.readString(file));
+      Optional<Placed> placed = find.apply(payOut);
       if (placed.isPresent()) {
-        write(placed.get(), true);
-        // Earlier versions named announcements differently.
+        writeAgain(placed.get());
+      }
+      if (placed.isPresent() || isWithdrawn.test(payOut)) {
         Files.deleteIfExists(file);
       }
     }

@@ -1,5 +1,7 @@
 package io.tallystick.nostro.desk;
 
+import io.tallystick.nostro.order.PaymentOrder;
+
 /**
  * A payment from the network to a member.
  *
@@ -8,4 +10,9 @@ package io.tallystick.nostro.desk;
  * @param amount minor units, above 0
  * @param reference identifies the pay-out among the member's; a repeat has no effect
  */
-public record PayOut(String member, String currency, long amount, String reference) {}
+public record PayOut(String member, String currency, long amount, String reference) {
+  static PayOut of(PaymentOrder order) {
+    return new PayOut(
+        order.payee().member(), order.payee().currency(), order.amount(), order.reference());
+  }
+}

@@ -3,56 +3,109 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.NostroFunds;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 
 /** Pays members by orders to the settlement bank: approval, then the money, then the file. */
 public final class PayOuts {
+  private static final int ATTEMPTS_MAX = 20;
+
   private final Ledger ledger;
   private final BankProgram program;
   private final BankTables tables;
   private final OrderFolder folder;
+  private final MemberMoney money;
   private final OrderBook orders;
+  private final OrderRequests requests;
 
   /**
    * Result of a pay-out.
    *
-   * @param file the order; empty while it waits, and where the money left before orders were made
+   * @param file the order; empty while it waits, and once the bank is known to have it
+   * @param state of the order; empty while it waits, and if the money left without an order
    */
-  public record Paid(PaymentOutcome outcome, Optional<Path> file) {}
+  public record Paid(PaymentOutcome outcome, Optional<Path> file, Optional<OrderState> state) {
+    private static Paid withoutOrder(PaymentOutcome outcome) {
+      return new Paid(outcome, Optional.empty(), Optional.empty());
+    }
+
+    /** Explains a repeat that wrote no file. */
+    public Optional<String> remark() {
+      return state
+          .filter(any -> file.isEmpty())
+          .map(
+              known ->
+                  "the order is "
+                      + known.text()
+                      + ", so no file was written; a new payment needs a new reference");
+    }
+  }
 
   public PayOuts(Ledger ledger, BankProgram program, BankTables tables, OrderFolder folder) {
+    this(ledger, program, tables, folder, new OrderBook(ledger, program.money(ledger)));
+  }
+
+  /** The same with a book that has read the orders before. */
+  PayOuts(
+      Ledger ledger, BankProgram program, BankTables tables, OrderFolder folder, OrderBook orders) {
     this.ledger = ledger;
     this.program = program;
     this.tables = tables;
     this.folder = folder;
-    this.orders = new OrderBook(ledger, program.money(ledger));
+    this.money = program.money(ledger);
+    this.orders = orders;
+    this.requests = new OrderRequests(ledger, money, orders);
   }
 
   /**
-   * Pays a member from a nostro account. A repeat writes the same order again.
+   * Pays a member by an order if the table {@code nostros} has the currency, or had it when the
+   * pay-out was ordered.
+   *
+   * @return empty if the caller has to pay without an order; the member then owes nothing
+   */
+  public Optional<Paid> payByOrder(PayOut payOut, Nostro.Use use, String who) throws IOException {
+    Optional<Nostro> nostro = tables.payingFrom(payOut.currency(), use);
+    if (nostro.isPresent()) {
+      return Optional.of(pay(payOut, nostro.get(), who));
+    }
+    Optional<Paid> repeated = repeat(payOut);
+    if (repeated.isEmpty() && !program.payment(ledger, payOut, who).isDone()) {
+      new Debts(ledger, money).requireNone(payOut.member());
+    }
+    return repeated;
+  }
+
+  /**
+   * Pays a member from a nostro account. A repeat moves nothing, and writes the same order again
+   * while the bank may lack it.
    *
    * @param who pays, for the note
    */
   public Paid pay(PayOut payOut, Nostro nostro, String who) throws IOException {
-    String key = OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference());
-    Optional<Placed> placed = orders.find(key);
-    if (placed.isPresent()) {
-      refuseOther(placed.get(), payOut);
-      return new Paid(
-          PaymentOutcome.DONE_BEFORE,
-          Optional.of(folder.write(placed.get(), /* isRepeated= */ true)));
+    Optional<Paid> repeated = repeat(payOut);
+    if (repeated.isPresent()) {
+      return repeated.get();
     }
-    MemberPayment money = program.payment(ledger, payOut, who);
-    if (money.isDone()) {
-      return new Paid(PaymentOutcome.DONE_BEFORE, Optional.empty());
+    MemberPayment payment = program.payment(ledger, payOut, who);
+    if (payment.isDone()) {
+      // Another program may have placed the order just now.
+      return repeat(payOut).orElse(Paid.withoutOrder(PaymentOutcome.DONE_BEFORE));
     }
     PaymentOrder order =
         new PaymentOrder(
@@ -61,22 +114,70 @@ public final class PayOuts {
             payOut.reference(),
             tables.instruction(payOut.member(), payOut.currency()),
             nostro);
-    money.refuseUnfunded();
-    if (!orders.isApproved(order)) {
-      return new Paid(PaymentOutcome.WAITING, Optional.empty());
-    }
-    folder.announce(key);
-    money.move(orders.first(order));
-    Placed done = orders.find(key).orElseThrow();
-    return new Paid(PaymentOutcome.DONE, Optional.of(folder.write(done, /* isRepeated= */ false)));
+    new Debts(ledger, money).requireNone(payOut.member());
+    return place(order, payment);
   }
 
-  private static void refuseOther(Placed placed, PayOut payOut) {
-    if (placed.order().amount() != payOut.amount()) {
+  private Paid place(PaymentOrder order, MemberPayment payment) throws IOException {
+    PayOut payOut = PayOut.of(order);
+    // Any value serves, as long as another program has another.
+    long writer = new SecureRandom().nextLong() >>> 1;
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      // Taken before the checks, so that an order which is placed meanwhile fails this attempt.
+      List<Posting> rows = requests.placing(order, writer);
+      try {
+        payment.refuseUnfunded();
+        new NostroFunds(ledger, money, orders).require(order, tables);
+        if (!requests.isApproved(order)) {
+          return Paid.withoutOrder(PaymentOutcome.WAITING);
+        }
+        folder.announce(order.payOut());
+        payment.move(rows);
+      } catch (TallystickException e) {
+        if (ledger.find(rows.get(0).id()).isEmpty() && !requests.isWithdrawn(order.payOut())) {
+          throw e;
+        }
+      }
+      Optional<Settled> turn = ledger.find(rows.get(0).id());
+      if (turn.isPresent() && turn.get().data().equals(rows.get(0).data())) {
+        Placed placed = orders.find(order.payOut()).orElseThrow();
+        Path file = folder.write(placed, /* isRepeated= */ false);
+        return new Paid(PaymentOutcome.DONE, Optional.of(file), Optional.of(placed.state()));
+      }
+      Optional<Paid> repeated = repeat(payOut);
+      if (repeated.isPresent()) {
+        return repeated.get();
+      }
+    }
+    throw TallystickException.of(
+        ErrorKind.UNAVAILABLE,
+        "order_changing",
+        "other orders from " + order.nostro().name() + " were first: run the command again");
+  }
+
+  /** The result of a pay-out that was ordered before; empty if it was not. */
+  private Optional<Paid> repeat(PayOut payOut) throws IOException {
+    String key = PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
+    Optional<Placed> placed = orders.find(key);
+    if (placed.isEmpty()) {
+      if (requests.isWithdrawn(key)) {
+        throw TallystickException.of(
+            ErrorKind.CONFLICT,
+            "order_withdrawn",
+            "the pay-out with this reference was withdrawn: use a new one");
+      }
+      return Optional.empty();
+    }
+    if (placed.get().order().amount() != payOut.amount()) {
       throw TallystickException.of(
           ErrorKind.CONFLICT,
           "reference_used",
           "another amount was paid out under this reference: use a new one");
     }
+    return Optional.of(
+        new Paid(
+            PaymentOutcome.DONE_BEFORE,
+            folder.writeAgain(placed.get()),
+            Optional.of(placed.get().state())));
   }
 }

@@ -2,12 +2,10 @@ package io.tallystick.nostro.ledger;
 
 import io.tallystick.nostro.ledger.Debts.Debt;
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,13 +20,13 @@ public final class Backlog {
   private final String suspense;
   private final String bank;
   private final OpenKeys items;
-  private final Set<String> orders = new HashSet<>();
+  private final OrderBook orders;
 
   /** Members that have paid in what the bank has taken back. */
   private final Set<String> reversed = new TreeSet<>();
 
   private final Debts debts;
-  private final String currency;
+  private final Nostro nostro;
   private long suspenseReadNs;
   private long bankReadNs;
 
@@ -37,8 +35,9 @@ public final class Backlog {
     this.ledger = ledger;
     this.suspense = accounts.suspense(nostro.currency());
     this.bank = accounts.bank(nostro);
-    this.debts = new Debts(ledger, money.program());
-    this.currency = nostro.currency();
+    this.debts = new Debts(ledger, money);
+    this.nostro = nostro;
+    this.orders = new OrderBook(ledger, money);
     this.items = new OpenKeys(accounts.world(nostro));
   }
 
@@ -50,7 +49,6 @@ public final class Backlog {
             bank,
             bankReadNs,
             row -> {
-              order(row);
               reversal(row);
             });
   }
@@ -68,18 +66,6 @@ public final class Backlog {
     return latestNs[0];
   }
 
-  private void order(Settled row) {
-    if (row.code() != Codes.BANK_STATE) {
-      return;
-    }
-    OrderState state = OrderState.numbered(row.data().data32());
-    if (state == OrderState.ORDERED) {
-      orders.add(row.note().substring(0, row.note().lastIndexOf(' ')));
-    } else {
-      orders.removeIf(payOut -> row.note().startsWith(payOut + ' ' + state));
-    }
-  }
-
   private void reversal(Settled row) {
     // Read as JSON only if needed, since there may be 100,000 entries.
     if (row.code() == Codes.BANK_ENTRY && row.note().contains(Purpose.PAY_IN_TAKEN_BACK.name())) {
@@ -89,7 +75,7 @@ public final class Backlog {
 
   /** Members' debts from pay-ins that the bank has reversed. */
   public List<Debt> debts() {
-    return reversed.isEmpty() ? List.of() : debts.of(reversed, currency);
+    return reversed.isEmpty() ? List.of() : debts.of(reversed);
   }
 
   /** Entries not yet attributed to a member, order or pay-in. */
@@ -99,6 +85,6 @@ public final class Backlog {
 
   /** Payment orders that the bank has neither answered nor executed. */
   public int unansweredOrders() {
-    return orders.size();
+    return orders.unanswered(nostro);
   }
 }

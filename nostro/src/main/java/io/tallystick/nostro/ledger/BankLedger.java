@@ -164,15 +164,7 @@ public final class BankLedger {
 
   /** An order's state at that time. */
   public OrderState stateAt(Placed order, long atNs) {
-    OrderState state = OrderState.ORDERED;
-    for (int number = 2; number <= order.number(); number++) {
-      Optional<Settled> next =
-          ledger
-              .find(ids.state(order.payOut(), number))
-              .filter(settled -> settled.timestampNs() <= atNs);
-      state = next.map(settled -> OrderState.numbered(settled.data().data32())).orElse(state);
-    }
-    return state;
+    return order.progressAt(atNs).state();
   }
 
   /** Typed pay-ins since the account's first day that no entry had been matched with by then. */

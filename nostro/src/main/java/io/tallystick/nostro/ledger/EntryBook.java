@@ -11,7 +11,6 @@ import io.tallystick.nostro.match.ReportedBefore;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
@@ -140,7 +139,7 @@ public final class EntryBook {
         && !entry.isReversal()
         && entry.details().isEmpty()
         && !booked.hasOther(kind, entry.side(), entry.amount())
-        && orders.named(entry.references(), entry.uetr()).isEmpty();
+        && !orders.concerns(nostro, entry);
   }
 
   /**
@@ -321,8 +320,8 @@ public final class EntryBook {
     return switch (note.purpose()) {
       case PAY_IN -> payIn(note, entry.amount(), reference);
       case PAY_IN_TAKEN_BACK -> takeBack(note, entry.amount(), reference);
-      case ORDER_EXECUTED -> orders.next(note.subject(), OrderState.EXECUTED, note.key());
-      case ORDER_RETURNED -> orders.moneyBack(note.subject(), OrderState.RETURNED, note.key());
+      case ORDER_EXECUTED, ORDER_RETURNED ->
+          orders.entry(nostro, entry, true, note.key()).orElseThrow().rows();
       case BATCH -> List.of();
       case OPEN, PERHAPS_TYPED -> List.of(suspense(entry, note));
     };
@@ -379,7 +378,7 @@ public final class EntryBook {
     String account = money.account(member, nostro);
     Balances balance =
         ledger.balances(List.of(account), Ledger.NOW).getOrDefault(account, Balances.ZERO);
-    long own = balance.available() - money.creditLine(member, nostro);
+    long own = balance.available() - money.creditLine(member, nostro.currency());
     long missing = Math.max(0, amount - Math.max(0, own));
     List<Posting> rows = new ArrayList<>();
     if (missing > 0) {

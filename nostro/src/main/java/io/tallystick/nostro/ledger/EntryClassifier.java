@@ -1,7 +1,6 @@
 package io.tallystick.nostro.ledger;
 
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.table.Nostro;
@@ -48,20 +47,10 @@ final class EntryClassifier {
    * return message was processed before, the member's money does not move again.
    */
   private Optional<Decision> order(BankEntry entry) {
-    Optional<Placed> order = orders.named(entry.references(), entry.uetr());
-    if (order.isEmpty()) {
-      return Optional.empty();
-    }
-    String payOut = order.get().payOut();
-    boolean isRepeated =
-        booked.withAmount(entry.side(), entry.amount()).stream()
-            .anyMatch(earlier -> EntryNote.read(earlier.note()).subject().equals(payOut));
-    if (order.get().order().amount() != entry.amount() || isRepeated) {
-      return Optional.of(Decision.OPEN);
-    }
-    boolean isDebit = entry.side() == Side.DEBIT;
-    return Optional.of(
-        new Decision(isDebit ? Purpose.ORDER_EXECUTED : Purpose.ORDER_RETURNED, payOut));
+    Purpose placed = entry.side() == Side.DEBIT ? Purpose.ORDER_EXECUTED : Purpose.ORDER_RETURNED;
+    return orders
+        .entry(nostro, entry, entry.isReversal() || entry.isReturn(), "")
+        .map(order -> order.isPlaced() ? new Decision(placed, order.payOut()) : Decision.OPEN);
   }
 
   private Decision credit(BankEntry entry) {

@@ -4,6 +4,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -14,8 +15,21 @@ public interface MemberMoney {
   /** {@code cards} or {@code fx}: prefix of account names and ids. */
   String program();
 
+  /** The currencies in which a member has accounts; empty for an unknown member. */
+  Collection<String> currencies(String member);
+
+  /** Whether a member has accounts in a currency. */
+  default boolean has(String member, String currency) {
+    return currencies(member).contains(currency);
+  }
+
+  /** The account from which a member is paid out. */
+  String account(String member, String currency);
+
   /** The account that a pay-in through a nostro credits. */
-  String account(String member, Nostro nostro);
+  default String account(String member, Nostro nostro) {
+    return account(member, nostro.currency());
+  }
 
   /**
    * Transfers that credit a member with a reported payment.
@@ -39,7 +53,7 @@ public interface MemberMoney {
   /**
    * Credit line of a member's account, in minor units: credited to it, but not the member's money.
    */
-  default long creditLine(String member, Nostro nostro) {
+  default long creditLine(String member, String currency) {
     return 0;
   }
 

@@ -3,288 +3,364 @@ package io.tallystick.nostro.ledger;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
-import io.tallystick.client.UserData;
+import io.tallystick.nostro.ledger.OrderJournal.Records;
+import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OrderStatus;
+import io.tallystick.nostro.message.Side;
+import io.tallystick.nostro.order.OrderEvent;
+import io.tallystick.nostro.order.OrderEvent.Kind;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
+import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.order.OrderRules;
+import io.tallystick.nostro.order.OrderRules.Effect;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.order.StepNote;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * Payment orders in the ledger. An order starts as a transfer of 0 whose note two people approve.
- * Then its money moves, linked to its first state. From then on the order is fixed: a repeat writes
- * the same file, even if the tables have changed.
+ * Payment orders whose money has moved, and what the bank reports about them. From its first step
+ * on an order is fixed: a repeat writes the same file, even if the tables have changed. Use one
+ * instance per file or command, since entries are compared with the orders known when the first
+ * was. Not thread-safe.
  */
 public final class OrderBook {
   private static final int ATTEMPTS_MAX = 5;
 
   private final Ledger ledger;
-  private final MemberMoney money;
   private final BankIds ids;
-  private final BankAccounts accounts;
+  private final OrderRows rows;
+  private final OrderJournal journal;
+  private final FormerOrders former;
+  private final OrderSearch search;
+
+  /** An order's progress from a time on, in nanoseconds since 1970. */
+  public record Step(long timestampNs, OrderProgress progress) {}
 
   /**
    * An order whose money has moved.
    *
-   * @param payOut {@code MEMBER/CURRENCY/REFERENCE}
-   * @param number of its latest state, from 1
-   * @param orderedNs when its money moved
+   * @param number of its latest step in the ledger, from 1
+   * @param steps oldest first; the first is when its money moved
    */
-  public record Placed(
+  public record Placed(PaymentOrder order, OrderName name, int number, List<Step> steps) {
+    /** {@code MEMBER/CURRENCY/REFERENCE}. */
+    public String payOut() {
+      return order.payOut();
+    }
+
+    public long orderedNs() {
+      return steps.get(0).timestampNs();
+    }
+
+    public OrderProgress progress() {
+      return progressAt(Long.MAX_VALUE);
+    }
+
+    public OrderState state() {
+      return progress().state();
+    }
+
+    public OrderProgress progressAt(long atNs) {
+      return steps.stream()
+          .filter(step -> step.timestampNs() <= atNs)
+          .map(Step::progress)
+          .reduce(OrderProgress.NEW, (earlier, later) -> later);
+    }
+  }
+
+  /**
+   * What a bank's entry means for an order.
+   *
+   * @param payOut empty if several orders fit
+   * @param isPlaced whether it is the order's debit or return; if not, it is an open item
+   * @param rows to be linked with the entry; they fail if the order has changed meanwhile
+   * @param rest minor units that the order does not explain, negative for a loss
+   * @param remark explains the rest
+   */
+  public record OrderEntry(
       String payOut,
-      PaymentOrder order,
-      OrderName name,
-      OrderState state,
-      int number,
-      long orderedNs) {}
+      boolean isPlaced,
+      List<Posting> rows,
+      long rest,
+      String remark,
+      boolean isAlarm) {}
+
+  /**
+   * The result of a pacs.002 or pacs.004.
+   *
+   * @param order as it is now; empty unless exactly one of this program's fits
+   * @param alarm a sentence for the operator; empty if the answer is routine
+   */
+  public record OrderAnswer(Optional<Placed> order, String alarm) {}
+
+  /**
+   * An order for which the bank has yet to book something.
+   *
+   * @param name used in commands
+   * @param amount minor units, negative for a debit
+   * @param isOpenItem whether the bank has rejected it, but may have paid
+   */
+  public record InFlight(
+      String payOut, String name, String what, long amount, boolean isOpenItem) {}
 
   public OrderBook(Ledger ledger, MemberMoney money) {
     this.ledger = ledger;
-    this.money = money;
     this.ids = new BankIds(money.program());
-    this.accounts = new BankAccounts(money.program());
+    this.rows = new OrderRows(ledger, money);
+    this.journal = new OrderJournal(ledger, money.approval().credit());
+    this.former = new FormerOrders(ledger, new BankAccounts(money.program()));
+    this.search = new OrderSearch(journal, this::find);
   }
 
   /** The key of a pay-out. */
   public static String payOut(String member, String currency, String reference) {
-    return member + '/' + currency + '/' + reference;
+    return PaymentOrder.payOut(member, currency, reference);
   }
 
-  /**
-   * Requests approval of an order unless it is approved. Not required without a policy on {@code
-   * control}.
-   *
-   * @return whether the money may move
-   */
-  public boolean isApproved(PaymentOrder order) {
-    Posting row = row(order);
-    Posting control =
-        Posting.of(ids.of("control/" + KeyedIds.hex(row.id())), Codes.BANK_ORDER, money.approval());
-    List<RowResult> results = ledger.submit(Ops.chain(List.of(row, control))).join();
-    if (results.get(0).isSettled()) {
-      return true;
-    }
-    if (results.get(0).isWaiting()) {
-      return false;
-    }
-    if (results.get(1).result().equals("authorisation_required")) {
-      return ledger.submit(List.of(row)).join().get(0).isSettled();
-    }
-    throw TallystickException.of(
-        ErrorKind.UNPROCESSABLE, results.get(0).result(), "the ledger refused the payment order");
-  }
-
-  private Posting row(PaymentOrder order) {
-    String note = OrderNote.write(order);
-    Id digest = ids.digest(note);
-    return Posting.of(
-            ids.order(payOut(order), digest),
-            Codes.BANK_ORDER,
-            Ops.none(money.approval().credit(), Ops.CONTROL))
-        .with(new UserData(digest, OrderName.of(digest).number(), 0))
-        .with(note);
-  }
-
-  private static String payOut(PaymentOrder order) {
-    return payOut(order.payee().member(), order.payee().currency(), order.reference());
-  }
-
-  /** Orders approved since a given time whose money has not moved, oldest first. */
-  public List<PaymentOrder> approved(long fromNs) {
-    return ledger.find(Query.of(Codes.BANK_ORDER).between(fromNs, Long.MAX_VALUE)).stream()
-        .filter(row -> !row.note().isEmpty())
-        .map(row -> OrderNote.read(row.note()))
-        // Other programs use the same code with their own ids.
-        .filter(order -> ledger.find(row(order).id()).isPresent())
-        .filter(order -> ledger.find(ids.state(payOut(order), 1)).isEmpty())
-        .toList();
-  }
-
-  /** The first state of an approved order, to be linked to the transfers of its money. */
-  public List<Posting> first(PaymentOrder order) {
-    ledger.open(accounts.of(order.nostro()));
-    Id digest = ids.digest(OrderNote.write(order));
-    long number = OrderName.of(digest).number();
-    return List.of(
-        state(order, 1, OrderState.ORDERED, digest, ""),
-        Posting.of(ids.orderName(number), Codes.BANK_REFERENCE, none(order.nostro()))
-            .with(payOut(order)));
-  }
-
-  private Posting state(PaymentOrder order, int number, OrderState state, Id digest, String why) {
-    String payOut = payOut(order);
-    return Posting.of(ids.state(payOut, number), Codes.BANK_STATE, none(order.nostro()))
-        .with(new UserData(digest, 0, state.number()))
-        .with((payOut + ' ' + state + ' ' + why).strip());
-  }
-
-  /** Moves no money, but appears in the nostro account's history. */
-  private Movement none(Nostro nostro) {
-    return new Movement(accounts.world(nostro), accounts.bank(nostro), 0, nostro.currency());
+  OrderJournal journal() {
+    return journal;
   }
 
   /** The order of a pay-out; empty if its money has not moved. */
   public Optional<Placed> find(String payOut) {
-    Optional<Settled> first = ledger.find(ids.state(payOut, 1));
-    if (first.isEmpty()) {
+    List<Settled> steps = new ArrayList<>();
+    Optional<Settled> step =
+        ledger.find(ids.state(payOut, 1)).filter(first -> first.code() == Codes.BANK_STATE);
+    while (step.isPresent()) {
+      steps.add(step.get());
+      step = ledger.find(ids.state(payOut, steps.size() + 1));
+    }
+    if (steps.isEmpty()) {
       return Optional.empty();
     }
-    Id digest = first.get().data().data128();
-    Settled order = ledger.find(ids.order(payOut, digest)).orElseThrow();
-    Settled latest = first.get();
-    int number = 1;
-    Optional<Settled> next = ledger.find(ids.state(payOut, 2));
-    while (next.isPresent()) {
-      latest = next.get();
-      number++;
-      next = ledger.find(ids.state(payOut, number + 1));
-    }
+    Id digest = steps.get(0).data().data128();
+    PaymentOrder order =
+        OrderNote.read(ledger.find(ids.order(payOut, digest)).orElseThrow().note());
+    List<Settled> states = steps.stream().filter(row -> row.code() == Codes.BANK_STATE).toList();
+    List<Settled> later = steps.subList(states.size(), steps.size());
+    long toNs = later.isEmpty() ? Long.MAX_VALUE : later.get(0).timestampNs();
     return Optional.of(
-        new Placed(
-            payOut,
-            OrderNote.read(order.note()),
-            OrderName.of(digest),
-            OrderState.numbered(latest.data().data32()),
-            number,
-            first.get().timestampNs()));
+        assemble(order, digest, steps.size(), former.steps(order, states, toNs), later));
   }
 
-  /** The order that one of a bank's references names. */
-  public Optional<Placed> named(List<String> references, String uetr) {
-    List<String> all = new ArrayList<>(references);
-    all.add(uetr);
-    for (String reference : all) {
-      OptionalLong number = OrderName.number(reference);
-      if (number.isPresent()) {
-        Optional<Placed> placed =
-            ledger
-                .find(ids.orderName(number.getAsLong()))
-                .flatMap(name -> find(name.note()))
-                .filter(order -> order.name().isNamedBy(reference));
-        if (placed.isPresent()) {
-          return placed;
-        }
-      }
+  /** The same without a request, if the journal has all steps. */
+  Optional<Placed> find(Records records) {
+    if (records.turn.isEmpty()) {
+      return records.isApproved() && !records.isWithdrawn ? find(records.payOut) : Optional.empty();
     }
-    return Optional.empty();
+    Id digest = records.turn.get().data().data128();
+    List<Step> first = List.of(new Step(records.turn.get().timestampNs(), OrderProgress.NEW));
+    PaymentOrder order = records.requests.get(digest).order();
+    return Optional.of(assemble(order, digest, records.steps.size() + 1, first, records.steps));
   }
 
-  /** Orders from a nostro account whose money moved in a period, oldest first. */
+  private static Placed assemble(
+      PaymentOrder order, Id digest, int number, List<Step> first, List<Settled> later) {
+    List<Step> steps = new ArrayList<>(first);
+    later.forEach(
+        row -> steps.add(new Step(row.timestampNs(), StepNote.read(row.note()).progress())));
+    return new Placed(order, OrderName.of(digest), number, steps);
+  }
+
+  /** All orders from a nostro account whose money moved in a period, oldest first. */
   public List<Placed> placed(Nostro nostro, long fromNs, long toNs) {
-    List<String> payOuts = new ArrayList<>();
-    ledger.transfersOf(
-        accounts.bank(nostro),
-        fromNs,
-        toNs,
-        row -> {
-          boolean isFirst = row.data().data32() == OrderState.ORDERED.number();
-          if (row.code() == Codes.BANK_STATE && isFirst) {
-            payOuts.add(row.note().substring(0, row.note().lastIndexOf(' ')));
-          }
-        });
-    return payOuts.stream().map(this::find).flatMap(Optional::stream).toList();
+    journal.catchUp();
+    return journal.all().stream()
+        .filter(records -> records.uses(nostro))
+        .flatMap(records -> find(records).stream())
+        .filter(one -> one.order().nostro().name().equals(nostro.name()))
+        .filter(one -> one.orderedNs() >= fromNs && one.orderedNs() <= toNs)
+        .sorted(Comparator.comparingLong(Placed::orderedNs))
+        .toList();
   }
 
-  /**
-   * Records the bank's response to an order. Returns the updated order; empty if it is not this
-   * program's.
-   */
-  public Optional<Placed> answer(OrderStatus status) {
-    Optional<Placed> order = named(List.of(status.order()), status.uetr());
-    Optional<OrderState> next = OrderState.of(status);
-    if (order.isPresent() && next.isPresent()) {
-      record(order.get().payOut(), next.get(), status.reason());
-    }
-    return order.flatMap(one -> find(one.payOut()));
-  }
-
-  /**
-   * Records the return of an order's money. Returns the updated order; empty if it is not this
-   * program's.
-   */
-  public Optional<Placed> answer(OrderReturn returned) {
-    Optional<Placed> order = named(List.of(returned.order()), returned.uetr());
-    if (order.isPresent()) {
-      if (order.get().order().amount() != returned.amount()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "return_amount_differs",
-            "the bank returns another amount than it was ordered to pay for "
-                + order.get().payOut()
-                + ": its credit entry becomes an open item");
+  /** Orders by which members' money differed from the bank's balance at a time. */
+  public List<InFlight> inFlight(Nostro nostro, long atNs) {
+    List<InFlight> all = new ArrayList<>();
+    for (Placed order : placed(nostro, 0, atNs)) {
+      OrderProgress progress = order.progressAt(atNs);
+      long amount = progress.unbooked(order.order().amount());
+      if (amount != 0) {
+        String name = order.name().instruction();
+        all.add(new InFlight(order.payOut(), name, what(progress), amount, progress.isInDoubt()));
       }
-      record(order.get().payOut(), OrderState.RETURNED, returned.reason());
     }
-    return order.flatMap(one -> find(one.payOut()));
+    return all;
   }
 
-  private void record(String payOut, OrderState next, String why) {
+  private static String what(OrderProgress progress) {
+    if (progress.isInDoubt()) {
+      return "order rejected, but possibly paid";
+    }
+    return progress.awaitsCredit() ? "return not booked by the bank" : "order not executed";
+  }
+
+  /** The number of orders that the bank has neither answered nor executed. */
+  public int unanswered(Nostro nostro) {
+    return (int)
+        placed(nostro, 0, Long.MAX_VALUE).stream()
+            .filter(order -> order.progress().equals(OrderProgress.NEW))
+            .count();
+  }
+
+  /**
+   * The order that an operator means by its name, UETR, pay-out or reference.
+   *
+   * @throws TallystickException {@code order_ambiguous}
+   */
+  public Optional<Placed> called(Nostro nostro, String text) {
+    return search.called(text, order -> order.nostro().name().equals(nostro.name()));
+  }
+
+  /** The same among the orders from all accounts. */
+  public Optional<Placed> called(String text) {
+    return search.called(text, order -> true);
+  }
+
+  /** Whether a bank's entry names an order. Costs no request if it does not. */
+  public boolean concerns(Nostro nostro, BankEntry entry) {
+    return !search.ofEntry(nostro, entry).orders().isEmpty();
+  }
+
+  /**
+   * Decides what a new entry means for the order that it names; empty if it names none.
+   *
+   * @param isReturn whether it is a reversal or carries return information
+   * @param key of the entry, for the note
+   */
+  public Optional<OrderEntry> entry(Nostro nostro, BankEntry entry, boolean isReturn, String key) {
+    OrderSearch.Found found = search.ofEntry(nostro, entry);
+    if (found.orders().isEmpty()) {
+      return Optional.empty();
+    }
+    long signed = entry.side().signed(entry.amount());
+    if (found.orders().size() > 1) {
+      return Optional.of(
+          new OrderEntry("", false, List.of(), signed, "fits several orders", false));
+    }
+    Placed order = found.orders().get(0);
+    Optional<String> doubt = OrderSearch.doubt(nostro, entry, isReturn, order, found.isNamed());
+    if (doubt.isPresent()) {
+      String remark = doubt.get() + ": " + order.payOut();
+      return Optional.of(new OrderEntry(order.payOut(), false, List.of(), signed, remark, false));
+    }
+    Kind kind = entry.side() == Side.DEBIT ? Kind.DEBIT : Kind.CREDIT;
+    return Optional.of(entry(order, new OrderEvent(kind, entry.amount()), key));
+  }
+
+  private OrderEntry entry(Placed order, OrderEvent event, String key) {
+    Effect effect = OrderRules.decide(order.order().amount(), order.progress(), event);
+    return new OrderEntry(
+        order.payOut(),
+        effect.fits(),
+        rows.step(order, effect.next(), key),
+        effect.rest(),
+        effect.remark().isEmpty() ? "" : effect.remark() + ": " + order.payOut(),
+        effect.isAlarm());
+  }
+
+  /**
+   * States that an open item is an order's debit, or the credit of its return.
+   *
+   * @param amount of the item in minor units, negative for a debit
+   * @throws TallystickException {@code order_does_not_fit}
+   */
+  public OrderEntry match(Placed order, long amount, String key) {
+    OrderEvent event = new OrderEvent(amount < 0 ? Kind.MATCH : Kind.CREDIT, Math.abs(amount));
+    OrderEntry entry = entry(order, event, key);
+    if (!entry.isPlaced()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "order_does_not_fit",
+          entry.remark() + ". Book the item to the member or the network, or match two items");
+    }
+    return entry;
+  }
+
+  /**
+   * States that an entry was not the order's, such as a notice that no statement confirms. A refund
+   * stays with the member until two people confirm or reject the order.
+   *
+   * @param amount of the entry in minor units, negative for a debit
+   */
+  public OrderEntry undo(String payOut, long amount, String key) {
+    Kind kind = amount < 0 ? Kind.UNDO_DEBIT : Kind.UNDO_CREDIT;
+    return entry(find(payOut).orElseThrow(), OrderEvent.of(kind), key);
+  }
+
+  /** Records a bank's pacs.002. */
+  public OrderAnswer answer(OrderStatus status) {
+    List<Placed> orders = search.ofAnswer(status.original(), List.of());
+    Optional<OrderEvent> event = OrderEvent.ofStatus(status.status(), status.reasons());
+    if (orders.size() != 1 || event.isEmpty()) {
+      return unrecorded(orders, status.status());
+    }
+    String why = (status.status() + ' ' + String.join(" ", status.reasons())).strip();
+    return record(orders.get(0), event.get(), why);
+  }
+
+  /** Records a bank's pacs.004. */
+  public OrderAnswer answer(OrderReturn returned) {
+    List<Placed> orders = search.ofAnswer(returned.original(), OrderSearch.amounts(returned));
+    if (orders.size() != 1) {
+      return unrecorded(orders, "return");
+    }
+    Placed order = orders.get(0);
+    boolean isSameCurrency = returned.currency().equals(order.order().payee().currency());
+    OrderEvent event = new OrderEvent(Kind.RETURN, isSameCurrency ? returned.amount() : 0);
+    return record(order, event, returned.reason());
+  }
+
+  private static OrderAnswer unrecorded(List<Placed> orders, String what) {
+    if (orders.size() <= 1) {
+      return new OrderAnswer(orders.stream().findFirst(), "");
+    }
+    return new OrderAnswer(
+        Optional.empty(),
+        "the bank's answer ("
+            + what
+            + ") changes nothing, since it fits several orders: "
+            + String.join(", ", orders.stream().map(Placed::payOut).toList()));
+  }
+
+  private OrderAnswer record(Placed found, OrderEvent event, String why) {
+    Placed order = found;
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      List<Posting> rows =
-          next.isMoneyBack() ? moneyBack(payOut, next, why) : next(payOut, next, why);
-      if (rows.isEmpty()) {
-        return;
+      Effect effect = OrderRules.decide(order.order().amount(), order.progress(), event);
+      List<Posting> step = rows.step(order, effect.next(), why);
+      String alarm =
+          effect.remark().isEmpty() ? "" : "order " + order.payOut() + ": " + effect.remark();
+      if (step.isEmpty()) {
+        return new OrderAnswer(Optional.of(order), alarm);
       }
-      RowResult result = ledger.submit(Ops.chain(rows)).join().get(0);
-      if (result.isSettled()) {
-        return;
+      List<RowResult> results = ledger.submit(Ops.chain(step)).join();
+      order = find(order.payOut()).orElseThrow();
+      if (results.get(0).isSettled()) {
+        return new OrderAnswer(Optional.of(order), alarm);
       }
-      if (!result.isTakenOtherwise()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE, result.result(), "the ledger refused an order's next state");
+      if (!results.get(0).isTakenOtherwise()) {
+        throw Approvals.refusal(results, "the next step of the order " + order.payOut());
       }
-      // Another program has recorded a state since this one read the order.
+      // Another program has recorded a step since this one read the order.
     }
     throw TallystickException.of(
         ErrorKind.UNAVAILABLE,
         "order_changing",
-        "the order " + payOut + " changed while an answer was recorded; read the file again");
-  }
-
-  /** The row of the next state; empty if the current state does not allow it. */
-  List<Posting> next(String payOut, OrderState next, String why) {
-    Placed order = find(payOut).orElseThrow();
-    if (!order.state().allows(next)) {
-      return List.of();
-    }
-    return List.of(state(order.order(), order.number() + 1, next, Id.ZERO, why));
-  }
-
-  /** Transfers that return the money to the member; empty if it was returned before. */
-  List<Posting> moneyBack(String payOut, OrderState next, String why) {
-    List<Posting> rows = new ArrayList<>(next(payOut, next, why));
-    if (!rows.isEmpty()) {
-      PaymentOrder order = find(payOut).orElseThrow().order();
-      String member = order.payee().member();
-      String currency = order.payee().currency();
-      rows.add(
-          Posting.of(
-                  ids.back(payOut),
-                  Codes.BANK_BACK,
-                  new Movement(
-                      SharedAccounts.outside(member, currency).name(),
-                      money.account(member, order.nostro()),
-                      order.amount(),
-                      currency))
-              .with("pay-out " + order.reference() + " came back"));
-      rows.addAll(money.beside(true, order.amount(), order.nostro(), "back " + payOut));
-    }
-    return rows;
+        "the order "
+            + order.payOut()
+            + " changed while an answer was recorded; load the file again");
   }
 }

@@ -76,7 +76,7 @@ public final class BankFileLoading {
       throw booking.refusal.get();
     }
     if (booking.result.entries().containsKey(Purpose.PAY_IN_TAKEN_BACK)) {
-      booking.result.owe(new Debts(ledger, money.program()).of(tables));
+      booking.result.owe(new Debts(ledger, money).of(tables));
     }
     return booking.result;
   }
@@ -225,13 +225,13 @@ public final class BankFileLoading {
 
     @Override
     public void status(OrderStatus status) {
-      result.addAnswer(orders.answer(status));
+      result.addAnswer(orders.answer(status).order());
     }
 
     @Override
     public void returned(OrderReturn money) {
       try {
-        result.addAnswer(orders.answer(money));
+        result.addAnswer(orders.answer(money).order());
       } catch (TallystickException e) {
         // The file's other returns are booked first.
         refusal = refusal.or(() -> Optional.of(e));

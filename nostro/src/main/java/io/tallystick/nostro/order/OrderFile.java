@@ -2,7 +2,6 @@ package io.tallystick.nostro.order;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.file.IsoText;
 import io.tallystick.program.file.XmlTree;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -26,8 +25,8 @@ public final class OrderFile {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx").withZone(ZoneOffset.UTC);
 
-  private static final int REFERENCE_MAX = 35;
-  private static final int REMITTANCE_MAX = 140;
+  /** CBPR+ requires a service. This one is that of the standards release of November 2026. */
+  private static final String USUAL_SERVICE = "swift.cbprplus.04";
 
   private final XmlTree xml;
   private final PaymentOrder order;
@@ -80,9 +79,8 @@ public final class OrderFile {
     }
     xml.text("BizMsgIdr", name.instruction());
     xml.text("MsgDefIdr", MESSAGE);
-    if (!order.nostro().service().isEmpty()) {
-      xml.text("BizSvc", order.nostro().service());
-    }
+    String service = order.nostro().service();
+    xml.text("BizSvc", service.isEmpty() ? USUAL_SERVICE : service);
     xml.text("CreDt", TIME.format(ordered));
     if (isRepeated) {
       xml.text("PssblDplct", "true");
@@ -105,7 +103,7 @@ public final class OrderFile {
     xml.open("CdtTrfTxInf");
     xml.open("PmtId");
     xml.text("InstrId", name.instruction());
-    xml.text("EndToEndId", IsoText.of(order.reference(), REFERENCE_MAX));
+    xml.text("EndToEndId", SwiftText.reference(order.reference()));
     xml.text("UETR", name.uetr());
     xml.close();
     xml.text(
@@ -124,7 +122,7 @@ public final class OrderFile {
     party("Cdtr", order.payee().bic());
     account("CdtrAcct", order.payee().account());
     xml.open("RmtInf");
-    xml.text("Ustrd", IsoText.of(order.reference(), REMITTANCE_MAX));
+    xml.text("Ustrd", SwiftText.reference(order.reference()));
     xml.close();
     xml.close();
     xml.close();

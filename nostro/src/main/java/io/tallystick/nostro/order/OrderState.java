@@ -1,17 +1,15 @@
 package io.tallystick.nostro.order;
 
-import io.tallystick.nostro.message.OrderStatus;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Locale;
 import java.util.stream.Stream;
 
-/** State of an order at the bank. */
+/** State of an order at the bank. {@link OrderRules} decides how it changes. */
 public enum OrderState {
   /** Its file is written; the bank has not answered. */
   ORDERED(1),
   ACCEPTED(2),
 
-  /** The bank rejected it; the money was returned. */
+  /** The bank rejected it; the money is refunded. */
   REJECTED(3),
 
   /** The payee's bank returned the money. */
@@ -19,10 +17,6 @@ public enum OrderState {
 
   /** The bank has booked the debit. */
   EXECUTED(5);
-
-  /** ISO 20022 external codes for accepted and settled payments. */
-  private static final Set<String> POSITIVE =
-      Set.of("ACTC", "ACCP", "ACSP", "ACWC", "ACSC", "ACCC");
 
   private final int number;
 
@@ -40,29 +34,13 @@ public enum OrderState {
     return Stream.of(values()).filter(state -> state.number == number).findFirst().orElseThrow();
   }
 
-  /** The state after a bank's response; empty for interim responses such as PDNG. */
-  public static Optional<OrderState> of(OrderStatus status) {
-    if (POSITIVE.contains(status.status())) {
-      return Optional.of(ACCEPTED);
-    }
-    return status.status().equals("RJCT") ? Optional.of(REJECTED) : Optional.empty();
-  }
-
-  /**
-   * Whether an order may go from this state to another one. Messages may arrive out of order: a
-   * late acceptance changes nothing, and money is returned only once.
-   */
-  public boolean allows(OrderState next) {
-    return switch (this) {
-      case ORDERED -> next != ORDERED;
-      case ACCEPTED -> next != ORDERED && next != ACCEPTED;
-      case EXECUTED -> next == RETURNED || next == REJECTED;
-      case REJECTED, RETURNED -> false;
-    };
-  }
-
-  /** Whether the money was returned to the member. */
+  /** Whether the payment has failed, so that the payee does not keep the money. */
   public boolean isMoneyBack() {
     return this == REJECTED || this == RETURNED;
+  }
+
+  /** As commands print it. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
   }
 }

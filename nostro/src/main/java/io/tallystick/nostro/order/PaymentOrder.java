@@ -1,7 +1,10 @@
 package io.tallystick.nostro.order;
 
+import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * An order to pay a member from a nostro account. It contains everything for its file, so that a
@@ -14,4 +17,42 @@ import io.tallystick.nostro.table.Nostro;
  * @param nostro the account that is debited
  */
 public record PaymentOrder(
-    long amount, int scale, String reference, Instruction payee, Nostro nostro) {}
+    long amount, int scale, String reference, Instruction payee, Nostro nostro) {
+  /** The part of a BIC before the branch. */
+  private static final int BANK_LENGTH = 8;
+
+  /** The key of its pay-out: {@code MEMBER/CURRENCY/REFERENCE}. */
+  public String payOut() {
+    return payOut(payee.member(), payee.currency(), reference);
+  }
+
+  public static String payOut(String member, String currency, String reference) {
+    return member + '/' + currency + '/' + reference;
+  }
+
+  /** Whether the party of a bank's entry is neither the payee nor ourselves. */
+  public boolean isContradictedBy(Counterparty party) {
+    if (!party.account().isEmpty()) {
+      return !isSame(party.account(), payee.account())
+          && !isSame(party.account(), nostro.account());
+    }
+    return party.bic().length() >= BANK_LENGTH
+        && Stream.of(payee.bic(), payee.agent(), nostro.bic(), nostro.ownBic())
+            .noneMatch(bic -> bic.regionMatches(true, 0, party.bic(), 0, BANK_LENGTH));
+  }
+
+  /** Banks may state the domestic number within an IBAN, or put a bank code before it. */
+  private static boolean isSame(String account, String other) {
+    String one = number(account);
+    String two = number(other);
+    return one.contains(two) || two.contains(one);
+  }
+
+  private static String number(String account) {
+    return account
+        .substring(account.lastIndexOf('/') + 1)
+        .toUpperCase(Locale.ROOT)
+        .replaceAll("[^A-Z0-9]", "")
+        .replaceFirst("^0+", "");
+  }
+}

@@ -74,7 +74,7 @@ final class OrderFileTest {
     assertThat(order.getCdtr().getFinInstnId().getBICFI()).isEqualTo("BBBBDEFF");
     assertThat(order.getCdtr().getFinInstnId().getNm()).isNull();
     assertThat(order.getCdtrAcct().getId().getIBAN()).isEqualTo("DE89370400440532013000");
-    assertThat(order.getPmtId().getEndToEndId()).isEqualTo("out-1 <&> ");
+    assertThat(order.getPmtId().getEndToEndId()).isEqualTo("out-1 ... .");
   }
 
   @Test

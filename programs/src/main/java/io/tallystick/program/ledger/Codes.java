@@ -96,6 +96,23 @@ public final class Codes {
   /** Money in suspense is assigned to its member. */
   public static final int BANK_ASSIGNED = 906;
 
+  /** A later step of a payment order; moves no money. */
+  public static final int BANK_ORDER_STEP = 913;
+
+  /** A payment order that waits for approval; moves no money. */
+  public static final int BANK_ORDER_REQUEST = 914;
+
+  /** Numbers the payment orders from one account; moves no money. */
+  public static final int BANK_ORDER_TURN = 915;
+
+  public static final int BANK_ORDER_WITHDRAWN = 916;
+
+  /** A member's debt arises or is repaid. */
+  public static final int BANK_DEBT = 917;
+
+  /** A change of the table {@code nostros} for approval, or a program's claim to a bank account. */
+  public static final int BANK_NOSTROS = 918;
+
   // --- quarantine ---
 
   /** Removes an account's foreign transfers up to the time in {@code user_data_64}. */
@@ -118,6 +135,6 @@ public final class Codes {
 
   /** Whether a transfer concerns settlement banks. Each program has its own ids and accounts. */
   public static boolean isOfBanks(int code) {
-    return code >= BANK_REFERENCE && code <= BANK_ASSIGNED;
+    return code >= BANK_REFERENCE && code <= BANK_NOSTROS;
   }
 }

@@ -7,6 +7,7 @@ import io.tallystick.fx.ledger.Ids;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,19 +20,27 @@ public final class PaymentRows {
 
   /** A pay-in. Its final debit of {@code control} subjects it to that account's approval policy. */
   public List<Posting> in(Payment payment) {
+    return in(payment, List.of());
+  }
+
+  /** The same with the rows that repay the member's debt from it. */
+  List<Posting> in(Payment payment, List<Posting> repayment) {
     String key = key(payment);
     String currency = payment.currency();
     List<Posting> rows = new ArrayList<>();
     rows.add(
-        Posting.of(
-                ids.of("in/" + key),
+        ReferenceNote.on(
+            Posting.of(
+                inId(payment.bank(), currency, payment.reference()),
                 Code.PAY_IN,
                 new Movement(
                     Accounts.bank(payment.bank(), currency),
                     Accounts.balance(payment.bank(), currency),
                     payment.amount(),
-                    currency))
-            .with("pay-in " + payment.reference() + " by " + payment.who()));
+                    currency)),
+            "pay-in",
+            payment.reference(),
+            payment.who()));
     rows.add(
         Posting.of(
             ids.of("nostro/in/" + key),
@@ -41,10 +50,16 @@ public final class PaymentRows {
                 Accounts.nostro(currency),
                 payment.amount(),
                 currency)));
+    rows.addAll(repayment);
     if (payment.byHand()) {
       rows.add(Posting.of(ids.of("control/in/" + key), Code.PAY_IN, Ops.approval(Accounts.TURNED)));
     }
     return Ops.chain(rows);
+  }
+
+  /** The row that credits the member with a pay-in. */
+  public Id inId(String member, String currency, String reference) {
+    return ids.of("in/" + member + '/' + currency + '/' + reference);
   }
 
   /** The row that reserves a pay-out's reference. Refusals for lack of funds do not burn its id. */

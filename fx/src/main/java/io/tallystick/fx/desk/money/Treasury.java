@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
 import io.tallystick.fx.desk.history.History;
 import io.tallystick.fx.desk.position.AmountBound;
 import io.tallystick.fx.desk.position.PositionReader;
@@ -51,11 +52,28 @@ public final class Treasury {
     this.balances = balances;
   }
 
-  /** Records a funding payment. */
-  public PaymentResult payIn(Payment payment) {
+  /**
+   * Records a funding payment.
+   *
+   * @param repayment the rows that repay the member's debt from it
+   */
+  public PaymentResult payIn(Payment payment, List<Posting> repayment) {
     check(payment);
-    var chain = rows.in(payment);
+    List<Posting> chain = rows.in(payment, repayment);
+    Optional<Settled> before = ledger.find(chain.get(0).id());
+    if (before.isPresent()) {
+      if (!before.get().movement().equals(chain.get(0).movement())) {
+        throw referenceUsed(payment);
+      }
+      return new PaymentResult(PaymentOutcome.DONE_BEFORE, chain.get(0).id());
+    }
     RowResult result = Refusals.ofChain(history.submit(chain));
+    if (result.isTakenOtherwise()) {
+      // A request of an earlier release may still wait, without the reference's length.
+      List<Posting> former = new ArrayList<>(rows.in(payment));
+      former.set(0, former.get(0).with(UserData.NONE));
+      result = Refusals.ofChain(history.submit(former));
+    }
     if (result.isTakenOtherwise()) {
       throw referenceUsed(payment);
     }
@@ -156,7 +174,8 @@ public final class Treasury {
         : " available; " + balances.text(currency, balance.debitsPending()) + " is on hold";
   }
 
-  private static void check(Payment payment) {
+  /** Refuses an amount or a reference that the desk cannot book. */
+  public static void check(Payment payment) {
     AmountBound.check(payment.amount(), "amount");
     if (!REFERENCE.matcher(payment.reference()).matches()) {
       throw refused(

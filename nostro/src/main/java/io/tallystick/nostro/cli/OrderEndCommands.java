@@ -1,0 +1,128 @@
+package io.tallystick.nostro.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderDecisions;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.WaitingOption;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Commands that end a payment order without a message from the bank. */
+final class OrderEndCommands {
+  private OrderEndCommands() {}
+
+  private abstract static class About extends LedgerCommand {
+    @Parameters(
+        index = "0",
+        paramLabel = "ORDER",
+        description = "Its name or pay-out as bank orders shows them, or its reference.")
+    String order;
+
+    @Mixin final WaitingOption waiting = new WaitingOption();
+
+    private final BankProgram program;
+
+    About(ProgramContext context, BankProgram program) {
+      super(context);
+      this.program = program;
+    }
+
+    @Override
+    protected final int run(Ledger ledger) {
+      return end(ledger, program.money(ledger));
+    }
+
+    /** Returns the exit code. */
+    abstract int end(Ledger ledger, MemberMoney money);
+
+    final Placed placed(Ledger ledger, MemberMoney money) {
+      return new OrderBook(ledger, money)
+          .called(order)
+          .orElseThrow(
+              () ->
+                  TallystickException.of(
+                      ErrorKind.NOT_FOUND,
+                      "order_not_found",
+                      "no order that was sent is named " + order + ": bank orders lists them"));
+    }
+
+    final int report(String payOut, PaymentOutcome outcome, String done) {
+      if (connection.isJson()) {
+        print(
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("pay_out", payOut)
+                .put("outcome", outcome.name().toLowerCase(Locale.ROOT)));
+      } else {
+        print(outcome == PaymentOutcome.WAITING ? sentence(outcome, "") : payOut + ' ' + done);
+      }
+      return waiting.exitCode(outcome);
+    }
+  }
+
+  @Command(
+      name = "withdraw",
+      description = "Withdraw a pay-out whose money has not moved. Its reference is used up.")
+  static final class Withdraw extends About {
+    Withdraw(ProgramContext context, BankProgram program) {
+      super(context, program);
+    }
+
+    @Override
+    int end(Ledger ledger, MemberMoney money) {
+      OrderRequests requests = new OrderRequests(ledger, money, new OrderBook(ledger, money));
+      String payOut = requests.called(order);
+      return report(payOut, requests.withdraw(payOut, who()), "is withdrawn");
+    }
+  }
+
+  @Command(
+      name = "reject",
+      description = {
+        "End an order as rejected and refund it, once the bank has confirmed that it will not pay.",
+        "A second person approves it."
+      })
+  static final class Reject extends About {
+    Reject(ProgramContext context, BankProgram program) {
+      super(context, program);
+    }
+
+    @Override
+    int end(Ledger ledger, MemberMoney money) {
+      Placed placed = placed(ledger, money);
+      PaymentOutcome outcome = new OrderDecisions(ledger, money).reject(placed, who());
+      return report(placed.payOut(), outcome, "is rejected and refunded");
+    }
+  }
+
+  @Command(
+      name = "confirm",
+      description = {
+        "End a debited order as executed, and take back a refund that the bank will not credit.",
+        "A second person approves it."
+      })
+  static final class Confirm extends About {
+    Confirm(ProgramContext context, BankProgram program) {
+      super(context, program);
+    }
+
+    @Override
+    int end(Ledger ledger, MemberMoney money) {
+      Placed placed = placed(ledger, money);
+      PaymentOutcome outcome = new OrderDecisions(ledger, money).confirm(placed, who());
+      return report(placed.payOut(), outcome, "is executed");
+    }
+  }
+}

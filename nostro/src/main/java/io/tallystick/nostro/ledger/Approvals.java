@@ -1,0 +1,56 @@
+package io.tallystick.nostro.ledger;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Asks the approvers of {@code control}, if it has any, for transfers that move no money. */
+final class Approvals {
+  private Approvals() {}
+
+  /**
+   * Requests approval of the rows, whose notes the approvers see. A repeat has no effect.
+   *
+   * @return whether they are approved
+   */
+  static boolean request(Ledger ledger, MemberMoney money, List<Posting> rows) {
+    Posting first = rows.get(0);
+    List<Posting> chain = new ArrayList<>(rows);
+    chain.add(
+        Posting.of(
+            new BankIds(money.program()).of("control/" + KeyedIds.hex(first.id())),
+            first.code(),
+            money.approval()));
+    if (ledger.find(first.id()).isPresent()) {
+      return true;
+    }
+    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
+    if (results.get(rows.size()).result().equals("authorisation_required")) {
+      // control has no policy.
+      results = ledger.submit(Ops.chain(rows)).join();
+    }
+    if (!results.get(0).isSettled() && !results.get(0).isWaiting()) {
+      throw refusal(results, "the request for approval");
+    }
+    return results.get(0).isSettled();
+  }
+
+  /** The error for a refused chain, with the result of the row that broke it. */
+  static TallystickException refusal(List<RowResult> results, String what) {
+    String code =
+        results.stream()
+            .map(RowResult::result)
+            .filter(result -> !result.equals(RowResult.LINKED_EVENT_FAILED))
+            .findFirst()
+            .orElse(RowResult.LINKED_EVENT_FAILED);
+    String message =
+        code.equals("authorisation_required") ? Ops.POLICY_MISSING : "the ledger refused " + what;
+    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
+  }
+}
