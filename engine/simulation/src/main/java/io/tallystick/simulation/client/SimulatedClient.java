@@ -186,6 +186,8 @@ public final class SimulatedClient {
           if (outcome != null) {
             likelyLeader = node;
             finish(submission);
+          } else if (awaitsUpgrade(problem)) {
+            finish(submission);
           } else {
             again(submission, attempt);
           }
@@ -194,9 +196,18 @@ public final class SimulatedClient {
 
   /** Whether the request was certainly not executed. */
   private static boolean neverEntered(Throwable problem) {
-    Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
-    return cause instanceof TallystickException known
+    return cause(problem) instanceof TallystickException known
         && (known.kind() == ErrorKind.UNAVAILABLE || known.kind() == ErrorKind.TOO_MANY);
+  }
+
+  /** As with the Java client, there is no retry: a run may end before its upgrade does. */
+  private static boolean awaitsUpgrade(Throwable problem) {
+    return cause(problem) instanceof TallystickException known
+        && known.code().equals("upgrade_unfinished");
+  }
+
+  private static Throwable cause(Throwable problem) {
+    return problem instanceof CompletionException ? problem.getCause() : problem;
   }
 
   /** Repeats the request, unless it has been repeated since this attempt. */

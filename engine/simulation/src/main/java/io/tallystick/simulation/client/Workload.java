@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Creates random requests: single and bulk transfers, pending ones with posts and voids, chains
- * that may break, repeated rows, and rows that must be refused.
+ * that may break, repeated rows, restrictions of accounts, and rows that must be refused.
  */
 public final class Workload {
   private static final int ROW = Body.RECORD_BYTES;
@@ -74,7 +74,7 @@ public final class Workload {
   public Body next() {
     int shape = random.nextInt(20);
     if (shape == 0) {
-      return moreAccounts();
+      return random.nextInt(4) == 0 ? restrictions() : moreAccounts();
     }
     int rows = shape < 11 ? 1 : random.nextInt(2, Bounds.BODY_ROWS_MAX + 1);
     byte[] records = new byte[rows * ROW];
@@ -93,9 +93,20 @@ public final class Workload {
     for (int row = 0; row < rows; row++) {
       boolean again = random.nextInt(3) == 0;
       int id = again ? random.nextInt(1, nextAccount) : nextAccount++;
-      account(records, row * ROW, id, random.nextInt(1, 4), random.nextInt(4) == 0 ? 1 : 0);
+      int flags = random.nextInt(4) == 0 ? AccountFlags.LINKED : 0;
+      flags |= random.nextInt(8) == 0 ? AccountFlags.RESTRICTED : 0;
+      account(records, row * ROW, id, random.nextInt(1, 4), flags);
     }
     return new Body(BodyKind.ACCOUNTS, rows, records, List.of(), false);
+  }
+
+  private Body restrictions() {
+    int rows = random.nextInt(1, 4);
+    byte[] records = new byte[rows * ROW];
+    for (int row = 0; row < rows; row++) {
+      AccountRequest.id(records, row * ROW, 0, random.nextInt(1, nextAccount + 1));
+    }
+    return new Body(BodyKind.RESTRICTIONS, rows, records, List.of(), false);
   }
 
   private void remember(byte[] records, int rows) {
