@@ -61,6 +61,18 @@ class GoldenAdditionsTest {
       List<byte[]> sealedByHand() {
         return GoldenMembers.annotated().sealed();
       }
+    },
+    /** Restricted accounts. */
+    RESTRICTIONS("golden-restrictions-v3.txt") {
+      @Override
+      List<byte[]> entriesByHand() {
+        return GoldenMembers.restricted().entries();
+      }
+
+      @Override
+      List<byte[]> sealedByHand() {
+        return GoldenMembers.restricted().sealed();
+      }
     };
 
     private final String resource;

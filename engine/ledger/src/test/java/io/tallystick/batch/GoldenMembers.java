@@ -55,6 +55,23 @@ final class GoldenMembers {
     return new GoldenMembers(new GoldenAnnotations());
   }
 
+  private GoldenMembers(GoldenRestrictions second) {
+    firstHeight();
+    second.height(writer, refusals);
+    finish(
+        GoldenRestrictions.STAMP_NS,
+        second.records,
+        GoldenRestrictions.RECORDS,
+        new SideWriter(),
+        new long[3][4],
+        3);
+  }
+
+  /** The same height 1, and a height 2 with the additions of format version 3. */
+  static GoldenMembers restricted() {
+    return new GoldenMembers(new GoldenRestrictions());
+  }
+
   List<byte[]> entries() {
     return entries;
   }
