@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * This version can open data folders of released versions and continue, including with its new
@@ -31,31 +32,41 @@ class StoredFoldersTest {
 
   @TempDir Path folder;
 
-  @Test
-  void aFolderAloneGoesOn() throws Exception {
-    Path data = unpack("alone");
-    goesOn("alone", data, CassandraChoice.none());
+  /** One folder of each release: e23e52d4, 6c003f9e and b8628f67. */
+  @ParameterizedTest
+  @ValueSource(strings = {"alone", "with-cassandra-6c003f9e", "with-cassandra-b8628f67"})
+  void aFolderAloneGoesOn(String name) throws Exception {
+    Path data = unpack(name);
+    goesOn(name, data, CassandraChoice.none());
     assertThat(
             TestNode.command("verify", "--without-cassandra", "--data", data.toString()).exitCode())
         .isZero();
     try (TestNode node = TestNode.start(data, CassandraChoice.none())) {
-      assertThat(NotesTest.noteOf(node, "new")).isEqualTo("since then");
+      keepsWhatWasAdded(node);
     }
   }
 
-  @Test
-  void aFolderWithCassandraGoesOnAndIsRebuiltWithAllItHolds() throws Exception {
-    Path data = unpack("with-cassandra");
-    goesOn("with-cassandra", data, CassandraChoice.child());
+  /** The first and the latest release. */
+  @ParameterizedTest
+  @ValueSource(strings = {"with-cassandra", "with-cassandra-b8628f67"})
+  void aFolderWithCassandraGoesOnAndIsRebuiltWithAllItHolds(String name) throws Exception {
+    Path data = unpack(name);
+    goesOn(name, data, CassandraChoice.child());
     Path rebuilt = Files.createDirectories(folder.resolve("rebuilt"));
     Files.move(data.resolve("cassandra"), rebuilt.resolve("cassandra"));
     TestNode.Ran ran =
         TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
     try (TestNode node = TestNode.start(rebuilt, CassandraChoice.child())) {
-      sameAsStored("with-cassandra", node, "accounts", Set.of("a:0", "a:13"));
-      assertThat(NotesTest.noteOf(node, "new")).isEqualTo("since then");
+      sameAsStored(name, node, "accounts", Set.of("a:0", "a:13"));
+      keepsWhatWasAdded(node);
     }
+  }
+
+  private static void keepsWhatWasAdded(TestNode node) throws Exception {
+    assertThat(NotesTest.noteOf(node, "new")).isEqualTo("since then");
+    assertThat(node.get("/v1/accounts/a:13").body()).contains("\"restricted\":true");
+    assertThat(node.get("/v1/accounts/a:0").body()).contains("\"restricted\":false");
   }
 
   private Path unpack(String name) throws Exception {
@@ -74,6 +85,8 @@ class StoredFoldersTest {
       JsonNode status = JSON.readTree(STORED.resolve(name + ".json").toFile()).path("status");
       String newest = node.get("/v1/batches/" + status.path("sealed_height").asText()).body();
       assertThat(newest).contains(status.path("sealed_hash").asText());
+      assertThat(node.post("/v1/accounts/restrictions", "{\"id\":\"a:13\"}").body())
+          .contains("\"created\"");
       assertThat(node.post("/v1/transfers", PAYMENT).body()).contains("\"created\"");
       if (cassandra.mode() != CassandraChoice.Mode.NONE) {
         Awaitility.await()

@@ -33,6 +33,7 @@ final class RollingUpgrade implements AutoCloseable {
   private static final long FINISHED_MS_MAX = 60_000;
   private static final int CLIENTS = 3;
   private static final int ROWS_PER_SECOND = 200;
+  private static final String RESTRICTIONS = "/v1/accounts/restrictions";
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
@@ -93,6 +94,9 @@ final class RollingUpgrade implements AutoCloseable {
       waiting.remove(node);
       for (int next : moves(node, waiting)) {
         lead(next);
+        if (!waiting.isEmpty()) {
+          refuseRestriction(node);
+        }
         if (findings.count() > 0) {
           return findings;
         }
@@ -157,6 +161,7 @@ final class RollingUpgrade implements AutoCloseable {
     tell(history.rowsChecked() + " acknowledged rows exist, " + history.records() + " records");
     for (int node : plan.numbers()) {
       annotate(node);
+      restrict(node);
     }
     clients.close();
     level.await("after the upgrade");
@@ -187,7 +192,7 @@ final class RollingUpgrade implements AutoCloseable {
       boolean taken =
           NodeGroup.await(
               () -> {
-                last[0] = post(client, transfer);
+                last[0] = post(client, "/v1/transfers", transfer);
                 return last[0].status() != UNAVAILABLE;
               },
               FINISHED_MS_MAX);
@@ -202,9 +207,62 @@ final class RollingUpgrade implements AutoCloseable {
     }
   }
 
-  private static JsonClient.Answer post(JsonClient client, String transfer) {
+  /** While a node runs the earlier release, nothing is restricted, whichever node leads. */
+  private void refuseRestriction(int node) throws IOException {
+    String account =
+        """
+        {"id": "too-early", "ledger": "EUR", "code": 1, "restricted": true}
+        """;
+    try (JsonClient client = new JsonClient(group.url(node))) {
+      for (JsonClient.Answer answer :
+          List.of(
+              decided(client, "/v1/accounts", account, true),
+              decided(client, RESTRICTIONS, "{\"id\": \"campaign:1\"}", true))) {
+        if (!awaitsUpgrade(answer)) {
+          findings.add(
+              "node " + node + " does not refuse a restriction in a mixed group: " + answer);
+        }
+      }
+    }
+  }
+
+  /** Within seconds after the last upgrade, the nodes restrict accounts of the earlier release. */
+  private void restrict(int node) throws IOException {
+    String id = "campaign:" + node;
+    try (JsonClient client = new JsonClient(group.url(node))) {
+      JsonClient.Answer answer = decided(client, RESTRICTIONS, "{\"id\": \"" + id + "\"}", false);
+      JsonNode account = client.get("/v1/accounts/" + id).body();
+      if (answer.status() != OK || !account.path("restricted").asBoolean()) {
+        findings.add("node " + node + " does not restrict after the upgrade: " + answer + account);
+      }
+    }
+  }
+
+  /**
+   * Repeats a request while the group is unavailable.
+   *
+   * @param mixed whether {@code upgrade_unfinished} is a final answer
+   */
+  private static JsonClient.Answer decided(
+      JsonClient client, String path, String body, boolean mixed) {
+    JsonClient.Answer[] last = {null};
+    NodeGroup.await(
+        () -> {
+          last[0] = post(client, path, body);
+          return last[0].status() < UNAVAILABLE || (mixed && awaitsUpgrade(last[0]));
+        },
+        FINISHED_MS_MAX);
+    return last[0];
+  }
+
+  private static boolean awaitsUpgrade(JsonClient.Answer answer) {
+    return answer.body() != null
+        && answer.body().path("code").asText().equals("upgrade_unfinished");
+  }
+
+  private static JsonClient.Answer post(JsonClient client, String path, String body) {
     try {
-      return client.post("/v1/transfers", transfer);
+      return client.post(path, body);
     } catch (IOException lost) {
       return new JsonClient.Answer(UNAVAILABLE, null, 0);
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "Upgrades three real nodes under load, one at a time, and moves the leader between nodes of"
           + " both releases. Checks that every confirmed transfer exists exactly once, that all"
           + " nodes end with the same head, and that each folder verifies.",
-      "Example: load-tests/upgrade --from e23e52d4"
+      "Example: load-tests/upgrade --from b8628f67"
     })
 public final class UpgradeCommand implements Callable<Integer> {
   private static final int NODES = 3;
