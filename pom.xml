@@ -44,7 +44,7 @@
     <typesafe.config.version>1.4.2</typesafe.config.version>
     <kryo.version>5.6.2</kryo.version>
     <lz4.version>1.10.1</lz4.version>
-    <jackson.version>2.18.3</jackson.version>
+    <jackson.version>2.18.12</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.15.5</micrometer.version>
     <poi.version>5.5.1</poi.version>
@@ -80,7 +80,7 @@
     <!-- What gatling/ runs with: Gatling brings newer logging, JSON and settings than the engine has. -->
     <gatling.version>3.15.1</gatling.version>
     <gatling.plugin.version>4.21.12</gatling.plugin.version>
-    <gatling.jackson.version>2.21.3</gatling.jackson.version>
+    <gatling.jackson.version>2.21.9</gatling.jackson.version>
     <gatling.slf4j.version>2.0.18</gatling.slf4j.version>
     <gatling.logback.version>1.5.32</gatling.logback.version>
     <gatling.scala.version>2.13.18</gatling.scala.version>

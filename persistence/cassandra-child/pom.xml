@@ -8,12 +8,13 @@
   <!--
     The parent pins the engine's logging and JSON versions; Cassandra was built and tested with its own, and one half
     of a pair (logback-core, jcl-over-slf4j) is not pinned by the parent at all. These are the versions of
-    cassandra-parent 5.0.9.
+    cassandra-parent 5.0.9, except for Jackson: its 2.19 gets no security fixes.
   -->
   <properties>
     <child.slf4j.version>2.0.17</child.slf4j.version>
     <child.logback.version>1.5.18</child.logback.version>
-    <child.jackson.version>2.19.2</child.jackson.version>
+    <child.jackson.version>2.21.9</child.jackson.version>
+    <child.jackson.annotations.version>2.21</child.jackson.annotations.version>
     <child.hdrhistogram.version>2.1.12</child.hdrhistogram.version>
   </properties>
   <dependencyManagement>
@@ -22,7 +23,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${child.logback.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${child.jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${child.jackson.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${child.jackson.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${child.jackson.annotations.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${child.jackson.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${child.hdrhistogram.version}</version></dependency>
     </dependencies>
