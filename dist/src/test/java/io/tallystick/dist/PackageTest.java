@@ -162,4 +162,11 @@ final class PackageTest {
     }
     assertThat(missing).isEmpty();
   }
+
+  @Test
+  void itContainsTheLicenceOfTheLmdbInsideLmdbjava() {
+    assertThat(home.resolve("THIRD-PARTY.md"))
+        .content()
+        .contains("Howard Chu", "The OpenLDAP Public License\nVersion 2.8, 17 August 2003");
+  }
 }
