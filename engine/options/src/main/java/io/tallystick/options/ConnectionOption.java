@@ -6,15 +6,16 @@ import io.tallystick.client.ConnectionChoice;
 import io.tallystick.config.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code --url}, {@code --key}, {@code --certificate} and {@code --tls}: the server to use, and the
- * credentials for it. {@link ClientConfig} supplies the defaults. Each command line adds further
- * options in a subclass.
+ * {@code --url}, {@code --key}, {@code --participant}, {@code --certificate} and {@code --tls}: the
+ * server to use, and the credentials for it. {@link ClientConfig} supplies the defaults. Each
+ * command line adds further options in a subclass.
  */
 public class ConnectionOption {
   @Option(
@@ -33,6 +34,14 @@ public class ConnectionOption {
           "Private key that signs the requests (default: environment variable TALLYSTICK_KEY;"
               + " without a key requests are not signed).")
   private Path key;
+
+  @Option(
+      names = "--participant",
+      paramLabel = "CODE",
+      description =
+          "The participant that owns the key (default: environment variable"
+              + " TALLYSTICK_PARTICIPANT).")
+  private String participant;
 
   @Option(
       names = "--certificate",
@@ -60,6 +69,11 @@ public class ConnectionOption {
     return url != null;
   }
 
+  /** The participant from the command line or the configuration. */
+  public final Optional<String> participant() {
+    return participant == null ? ClientConfig.load().get("participant") : Optional.of(participant);
+  }
+
   /**
    * The matching client options, which can be extended.
    *
@@ -68,7 +82,9 @@ public class ConnectionOption {
   public final ClientOptions client() throws IOException {
     ConnectionChoice.Typed typed = new ConnectionChoice.Typed(url, key, certificate, tls);
     try {
-      return ConnectionChoice.of(typed, ClientConfig.load()).options(ClientTls::of);
+      return ConnectionChoice.of(typed, ClientConfig.load())
+          .options(ClientTls::of)
+          .participant(participant().orElse(""));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
