@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Retries;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
@@ -83,8 +84,12 @@ final class TlsTest {
                   .path("status")
                   .asText())
           .isEqualTo("live");
-      assertThatThrownBy(() -> client(server, stranger).get("/v1/status"))
-          .isInstanceOf(TallystickException.class);
+      // A reset of the connection may overtake the server's alert; that is retried.
+      ApiClient retrying = client(server, stranger).askingAgain(Retries.of(30_000));
+      assertThatThrownBy(() -> retrying.get("/v1/status"))
+          .isInstanceOfSatisfying(
+              TallystickException.class,
+              refused -> assertThat(refused.code()).isEqualTo("tls_not_trusted"));
     }
   }
 

@@ -212,7 +212,7 @@ public final class FakeServer implements AutoCloseable {
       return FakeAnswer.problem(429, "busy", null, null, "too many bodies");
     }
     if (failure == Failure.UNAVAILABLE_503) {
-      return FakeAnswer.problem(503, "backlog_full", null, null, "the journal is behind");
+      return FakeAnswer.problem(503, "journal_backlog_full", null, null, "the journal is behind");
     }
     int[] results = books.settle(records, rows);
     if (failure == Failure.UNKNOWN_504) {

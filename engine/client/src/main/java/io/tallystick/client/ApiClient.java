@@ -17,6 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -326,18 +327,25 @@ public final class ApiClient {
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw TallystickException.of(
           ErrorKind.UNAVAILABLE, "unreachable", "No server answers at " + base + ".", e);
-    } catch (SSLHandshakeException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "tls_not_trusted",
-          "No TLS connection to " + base + ": " + e.getMessage(),
-          e);
     } catch (IOException e) {
-      throw broken(e, submits);
+      throw failed(e, submits);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw broken(e, submits);
     }
+  }
+
+  private TallystickException failed(IOException cause, boolean submits) {
+    Optional<String> refusal = TlsFailures.refusal(cause);
+    if (refusal.isPresent()) {
+      return TallystickException.of(
+          ErrorKind.UNAVAILABLE,
+          TlsFailures.NOT_TRUSTED,
+          "No TLS connection to " + base + ": " + refusal.get(),
+          cause);
+    }
+    // No request is sent before the handshake has ended.
+    return broken(cause, submits && !(cause instanceof SSLHandshakeException));
   }
 
   private TallystickException broken(Exception cause, boolean submits) {

@@ -393,8 +393,7 @@ public final class LedgerClient implements AutoCloseable {
     try {
       return Optional.of(read.get());
     } catch (TallystickException problem) {
-      // Not path_unknown: a wrong address does not prove that the ledger has no such entry.
-      if (problem.kind() == ErrorKind.NOT_FOUND && problem.code().endsWith("_not_found")) {
+      if (problem.kind() == ErrorKind.NOT_FOUND && ServerCodes.ABSENT.contains(problem.code())) {
         return Optional.empty();
       }
       throw problem;

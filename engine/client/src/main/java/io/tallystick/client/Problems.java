@@ -41,10 +41,13 @@ final class Problems {
     String code = problem == null ? "" : Json.text(problem, "code");
     boolean ofServer =
         CODE.matcher(code).matches() && problem.path("status").asInt(status) == status;
-    if (submits && leavesOpen(status, ofServer)) {
+    if (submits && leavesOpen(status, ofServer ? code : "")) {
       return Outcomes.unknown(
           ofServer
-              ? Json.text(problem, "detail", code) + " (" + code + ")"
+              ? Json.text(problem, "detail", base + " answered with HTTP status " + status)
+                  + " ("
+                  + code
+                  + ")"
               : base
                   + " answered with HTTP status "
                   + status
@@ -68,13 +71,15 @@ final class Problems {
   }
 
   /**
-   * Whether a submission may have taken effect. Only the server's own 503 means that nothing
-   * entered; a load balancer may return any of these after forwarding the request.
+   * Whether a submission may have taken effect. A load balancer may return a 408 or any 5xx after
+   * forwarding the request, so only the server's own codes prove that nothing entered.
    */
-  private static boolean leavesOpen(int status, boolean ofServer) {
-    return ofServer
-        ? status >= SERVER_ERROR && status != UNAVAILABLE
-        : status >= SERVER_ERROR || status == REQUEST_TIMEOUT;
+  private static boolean leavesOpen(int status, String code) {
+    return switch (status) {
+      case REQUEST_TIMEOUT -> !ServerCodes.TIMED_OUT.contains(code);
+      case UNAVAILABLE -> !ServerCodes.NOT_ENTERED.contains(code);
+      default -> status >= SERVER_ERROR;
+    };
   }
 
   private static TallystickException ofServer(

@@ -21,7 +21,7 @@ public final class Retries {
   private static final long NANOS_PER_MS = 1_000_000L;
 
   /** Failures that persist until the settings are changed. */
-  private static final Set<String> SETTINGS = Set.of(Json.NOT_TALLYSTICK, "tls_not_trusted");
+  private static final Set<String> SETTINGS = Set.of(Json.NOT_TALLYSTICK, TlsFailures.NOT_TRUSTED);
 
   /** Waits; replaced in tests. */
   @FunctionalInterface

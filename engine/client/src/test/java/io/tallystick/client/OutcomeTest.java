@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,8 @@ class OutcomeTest {
   @ParameterizedTest(name = "{0} {1}: {2}, a read {3}")
   @CsvSource({
     "503, queue_full,        UNAVAILABLE,     UNAVAILABLE",
+    "503, upstream_reset,    OUTCOME_UNKNOWN, UNAVAILABLE",
+    "503, {\"code\":\"upstream_reset\"}, OUTCOME_UNKNOWN, UNAVAILABLE",
     "503, <html>,            OUTCOME_UNKNOWN, UNAVAILABLE",
     "503, {\"code\":503},    OUTCOME_UNKNOWN, UNAVAILABLE",
     "500, internal_error,    OUTCOME_UNKNOWN, UNAVAILABLE",
@@ -51,6 +56,7 @@ class OutcomeTest {
     "504, <html>,            OUTCOME_UNKNOWN, UNAVAILABLE",
     "520, <html>,            OUTCOME_UNKNOWN, UNAVAILABLE",
     "408, body_timeout,      INVALID,         INVALID",
+    "408, upstream_timeout,  OUTCOME_UNKNOWN, INVALID",
     "408, <html>,            OUTCOME_UNKNOWN, UNAVAILABLE",
     "413, <html>,            UNAVAILABLE,     UNAVAILABLE",
     "403, <html>,            UNAVAILABLE,     UNAVAILABLE",
@@ -74,6 +80,22 @@ class OutcomeTest {
     }
   }
 
+  @Test
+  void theCodesThatProveThatNothingEnteredAreThoseOfTheDocs() throws IOException {
+    List<String> rows = Files.readAllLines(Path.of("../../docs/errors.md"));
+    assertThat(codes(rows, "429|503")).containsExactlyInAnyOrderElementsOf(ServerCodes.NOT_ENTERED);
+    assertThat(codes(rows, "408")).containsExactlyInAnyOrderElementsOf(ServerCodes.TIMED_OUT);
+    assertThat(codes(rows, "404")).containsAll(ServerCodes.ABSENT);
+  }
+
+  private static List<String> codes(List<String> rows, String statuses) {
+    return rows.stream()
+        .filter(row -> row.matches("\\| (" + statuses + ") \\|.*"))
+        .flatMap(row -> Pattern.compile("`(\\w+)`").matcher(row.split("\\|", -1)[2]).results())
+        .map(code -> code.group(1))
+        .toList();
+  }
+
   private static String failure(Runnable request) {
     return catchThrowableOfType(TallystickException.class, request::run).kind().name();
   }
@@ -85,10 +107,11 @@ class OutcomeTest {
             new ScriptedServer(
                 answer(404, PROBLEM, missing),
                 answer(404, PROBLEM, missing.replace("transfer_not_found", "path_unknown")),
+                answer(404, PROBLEM, missing.replace("transfer_not_found", "route_not_found")),
                 answer(404, "text/plain", "default backend - 404"));
         LedgerClient client = client(server)) {
       assertThat(client.transfer(TransferId.of("t-1"))).isEmpty();
-      for (int i = 0; i < 2; i++) {
+      for (int i = 0; i < 3; i++) {
         assertThatThrownBy(() -> client.transfer(TransferId.of("t-1")))
             .isInstanceOf(TallystickException.class);
       }
