@@ -3,12 +3,12 @@ package io.tallystick.cards.exchange;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileSummary;
-import io.tallystick.cards.file.FileWriter;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.ResultWriter;
 import io.tallystick.cards.file.SealedCard;
 import io.tallystick.cards.flow.ClearedRecords;
 import io.tallystick.program.file.WholeFile;
+import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.PublicId;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,13 +29,11 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private final WholeFile resultFile;
   private final OutputStream resultStream;
   private final ResultWriter result;
-  private final Map<String, IssuerFile> issuers = new TreeMap<>();
+  private final Map<String, IssuerSpool> issuers = new TreeMap<>();
   private final SortedMap<String, Long> rejects = new TreeMap<>();
   private final boolean repeated;
   private long accepted;
   private boolean finished;
-
-  private record IssuerFile(WholeFile file, FileWriter writer) {}
 
   /**
    * Starts the files.
@@ -45,7 +43,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   ClearedFiles(Path out, FileSummary summary) throws IOException {
     this.out = out;
     this.header = summary.header();
-    Path file = out.resolve(header.member()).resolve(name("result"));
+    Path file = MemberFolders.of(out, header.member()).resolve(name("result"));
     // Written last, so an interrupted clearing has none.
     this.repeated = Files.exists(file);
     this.resultFile = new WholeFile(file);
@@ -61,10 +59,9 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   public void accepted(RecordTransfers chain, PublicId transfer, int window) throws IOException {
     accepted++;
     result.accepted(chain.presentment().arn(), transfer.toReference(), window, chain.feeOfSender());
-    IssuerFile issuer = issuers.get(chain.issuer());
+    IssuerSpool issuer = issuers.get(chain.issuer());
     if (issuer == null) {
-      WholeFile file = new WholeFile(out.resolve(chain.issuer()).resolve(name("tcf")));
-      issuer = new IssuerFile(file, new FileWriter(file.open(), header));
+      issuer = new IssuerSpool(out, header);
       issuers.put(chain.issuer(), issuer);
     }
     SealedCard card = chain.presentment().card();
@@ -80,10 +77,10 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   }
 
   /** Publishes all files under their names, the result last. */
-  ClearedFile finish() throws IOException {
-    for (IssuerFile issuer : issuers.values()) {
-      issuer.writer().close();
-      issuer.file().finish();
+  ClearedFile finish(Outboxes.Delivery delivery) throws IOException {
+    for (Map.Entry<String, IssuerSpool> issuer : issuers.entrySet()) {
+      issuer.getValue().writer().close();
+      delivery.deliver(issuer.getKey(), name("tcf"), issuer.getValue()::copyTo);
     }
     result.finish();
     resultStream.close();
@@ -94,23 +91,19 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
 
   @Override
   public void close() {
+    issuers.values().forEach(ClearedFiles::discard);
     if (!finished) {
-      drop(resultStream, resultFile);
-      issuers.values().forEach(issuer -> drop(issuer.writer(), issuer.file()));
+      discard(resultStream);
+      discard(resultFile::drop);
     }
   }
 
   /** Ignores failures, since the original failure, such as a full disk, is reported. */
-  private static void drop(Closeable stream, WholeFile file) {
+  private static void discard(Closeable unfinished) {
     try {
-      stream.close();
+      unfinished.close();
     } catch (IOException full) {
-      // The file is deleted anyway.
-    }
-    try {
-      file.drop();
-    } catch (IOException stays) {
-      // The next run overwrites it.
+      // The next run replaces what is left.
     }
   }
 }

@@ -7,8 +7,8 @@ import io.tallystick.cards.exchange.Inbox.Arrived;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileSummary;
 import io.tallystick.cards.flow.FileClearing;
+import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.program.inbox.MemberFolders;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,6 +33,7 @@ public final class Exchange {
 
   private final Path in;
   private final Path out;
+  private final Outboxes outboxes;
   private final FileClearing clearing;
   private final InstantSource clock;
   private final Map<String, Inbox> inboxes = new HashMap<>();
@@ -47,6 +48,7 @@ public final class Exchange {
   public Exchange(Path in, Path out, FileClearing clearing, InstantSource clock) {
     this.in = in;
     this.out = out;
+    this.outboxes = new Outboxes(out);
     this.clearing = clearing;
     this.clock = clock;
   }
@@ -84,10 +86,11 @@ public final class Exchange {
    * @return whether files remain that can be cleared now
    */
   public boolean clearArrived(String member, Instant until, Consumer<ClearedFile> each) {
-    RefusalNotices notices = new RefusalNotices(out.resolve(member), clock);
     try {
+      RefusalNotices notices = new RefusalNotices(MemberFolders.of(out, member), clock);
       boolean hasMore = clearInOrder(member, until, each, notices);
       notices.removeAnswered();
+      outboxes.deliverKept(member);
       return hasMore;
     } catch (IOException e) {
       throw notWritten(e);
@@ -97,8 +100,9 @@ public final class Exchange {
   private boolean clearInOrder(
       String member, Instant until, Consumer<ClearedFile> each, RefusalNotices notices)
       throws IOException {
-    Inbox inbox = inboxes.computeIfAbsent(member, name -> new Inbox(in.resolve(name)));
-    for (Arrived file : inbox.files()) {
+    Inbox inbox = inboxes.computeIfAbsent(member, name -> new Inbox(in, name));
+    Optional<List<Arrived>> files = inbox.files(() -> !clock.instant().isBefore(until));
+    for (Arrived file : files.orElse(List.of())) {
       Outcome outcome = clear(member, file, notices);
       outcome.result().ifPresent(each);
       if (outcome.blocksNext()) {
@@ -108,7 +112,7 @@ public final class Exchange {
         return true;
       }
     }
-    return false;
+    return files.isEmpty();
   }
 
   /**
@@ -127,39 +131,69 @@ public final class Exchange {
   }
 
   private Outcome clear(String member, Arrived arrived, RefusalNotices notices) throws IOException {
-    FileSummary summary;
-    TakenFile taken;
+    MemberFile content;
     try {
       if (isYoung(arrived) && !arrived.isComplete()) {
         return arrived.header().isPresent() ? Outcome.WAITING : Outcome.SKIPPED;
       }
-      summary = clearing.check(() -> Files.newInputStream(arrived.file()));
-      refuseForeign(summary.header().member(), member);
-      taken = clearing.take(summary);
-    } catch (NoSuchFileException | FileNotFoundException gone) {
-      // The sender has deleted it.
+      // Before the content is checked, since a refusal quotes its totals.
+      arrived.header().ifPresent(header -> refuseForeign(header.member(), member));
+      content = arrived.open();
+    } catch (NoSuchFileException deletedBySender) {
       return Outcome.SKIPPED;
+    } catch (MemberFile.Changed rewritten) {
+      return Outcome.WAITING;
     } catch (TallystickException e) {
-      if (!isRefusal(e)) {
-        throw e;
-      }
-      if (e.code().equals(SEQUENCE_GAP) && isYoung(arrived)) {
+      return refuse(member, arrived, e, notices);
+    }
+    try (content) {
+      return clear(member, arrived, content, notices);
+    }
+  }
+
+  private Outcome clear(String member, Arrived arrived, MemberFile content, RefusalNotices notices)
+      throws IOException {
+    FileSummary summary;
+    TakenFile taken;
+    try {
+      summary = clearing.check(content::read);
+      if (!content.version().equals(arrived.version()) || !content.isUnchanged()) {
         return Outcome.WAITING;
       }
-      notices.write(arrived, e);
-      Files.deleteIfExists(arrived.file());
-      return Outcome.of(ClearedFile.refused(member, arrived.sequenceOf(member), e.code()));
+      refuseForeign(summary.header().member(), member);
+      taken = clearing.take(summary);
+    } catch (MemberFile.Changed rewritten) {
+      return Outcome.WAITING;
+    } catch (TallystickException e) {
+      return refuse(member, arrived, e, notices);
     }
     // Renamed, since the sender may send another file with the same name.
-    Path file =
-        Files.move(
-            arrived.file(),
-            in.resolve(member).resolve('.' + name(summary.header()) + Inbox.TAKEN),
-            StandardCopyOption.ATOMIC_MOVE);
-    ClearedFile cleared = clear(summary, taken, file);
-    Files.deleteIfExists(file);
-    notices.accepted(arrived);
+    Path file = arrived.file();
+    if (content.isUnchanged()) {
+      Path renamed = file.resolveSibling('.' + name(summary.header()) + Inbox.TAKEN);
+      file = Files.move(file, renamed, StandardCopyOption.ATOMIC_MOVE);
+    }
+    ClearedFile cleared = clear(summary, taken, content, outboxes::deliverOrKeep);
+    if (content.version().isAt(file)) {
+      Files.deleteIfExists(file);
+    }
+    notices.accepted(arrived, summary.header());
     return Outcome.of(cleared);
+  }
+
+  private Outcome refuse(
+      String member, Arrived arrived, TallystickException reason, RefusalNotices notices)
+      throws IOException {
+    if (!isRefusal(reason)) {
+      throw reason;
+    }
+    boolean isEarly = reason.code().equals(SEQUENCE_GAP) && isYoung(arrived);
+    if (isEarly || !arrived.version().isAt(arrived.file())) {
+      return Outcome.WAITING;
+    }
+    notices.write(arrived, reason);
+    Files.deleteIfExists(arrived.file());
+    return Outcome.of(ClearedFile.refused(member, arrived.sequenceOf(member), reason.code()));
   }
 
   private static void refuseForeign(String sender, String member) {
@@ -177,19 +211,23 @@ public final class Exchange {
    * @throws TallystickException if the whole file is refused or the ledger is unavailable
    */
   public ClearedFile clear(Path file) throws IOException {
-    FileSummary summary = clearing.check(() -> Files.newInputStream(file));
-    TakenFile taken = clearing.take(summary);
-    try {
-      return clear(summary, taken, file);
-    } catch (IOException e) {
-      throw notWritten(e);
+    try (MemberFile content = MemberFile.open(file.toRealPath(), Long.MAX_VALUE)) {
+      FileSummary summary = clearing.check(content::read);
+      TakenFile taken = clearing.take(summary);
+      try {
+        return clear(summary, taken, content, outboxes::deliver);
+      } catch (IOException e) {
+        throw notWritten(e);
+      }
     }
   }
 
-  private ClearedFile clear(FileSummary summary, TakenFile taken, Path file) throws IOException {
+  private ClearedFile clear(
+      FileSummary summary, TakenFile taken, MemberFile content, Outboxes.Delivery delivery)
+      throws IOException {
     try (ClearedFiles files = new ClearedFiles(out, summary)) {
-      clearing.clear(taken, () -> Files.newInputStream(file), files);
-      return files.finish();
+      clearing.clear(taken, content::read, files);
+      return files.finish(delivery);
     }
   }
 

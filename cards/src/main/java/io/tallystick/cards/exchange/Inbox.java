@@ -5,9 +5,12 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FirstPass;
 import io.tallystick.cards.file.Tcf;
+import io.tallystick.program.inbox.MemberFile;
+import io.tallystick.program.inbox.MemberFile.Version;
+import io.tallystick.program.inbox.MemberFolders;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.RandomAccessFile;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,10 +20,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 
 /**
  * A member's folder of incoming files. Headers are cached until a file changes, so that thousands
@@ -30,6 +34,12 @@ final class Inbox {
   /** Suffix of files being cleared, including those interrupted by a crash. */
   static final String TAKEN = ".taken";
 
+  /** Largest file: about twenty million records. */
+  private static final long FILE_BYTES_MAX = 1L << 32;
+
+  /** Headers read between two checks of the clock. */
+  private static final int HEADERS_AT_ONCE = 500;
+
   /** Hex digits of the SHA-256 at the end of a trailer. */
   private static final int DIGEST_DIGITS = 64;
 
@@ -37,22 +47,32 @@ final class Inbox {
       Comparator.comparingInt(Arrived::sequence)
           .thenComparing(arrived -> arrived.file().getFileName());
 
-  private final Path folder;
-  private Map<Path, Arrived> known = new HashMap<>();
+  private final Path in;
+  private final String member;
+  private final Map<Path, Arrived> known = new HashMap<>();
 
-  Inbox(Path folder) {
-    this.folder = folder;
+  Inbox(Path in, String member) {
+    this.in = in;
+    this.member = member;
   }
 
   /**
    * A file in the folder.
    *
    * @param header empty if the first line is not a header
-   * @param isBegun whether the first line is complete, even if it is not a header
-   * @param modified when the sender wrote to it last
+   * @param isBegun whether the first line is complete, even if it is not a header; also true for
+   *     what cannot be a clearing file at all
    */
-  record Arrived(
-      Path file, Optional<FileHeader> header, boolean isBegun, long bytes, FileTime modified) {
+  record Arrived(Path file, Optional<FileHeader> header, boolean isBegun, Version version) {
+    /** When the sender wrote to it last. */
+    FileTime modified() {
+      return version.modified();
+    }
+
+    MemberFile open() throws IOException {
+      return MemberFile.open(file, FILE_BYTES_MAX);
+    }
+
     /** The file's sequence number; 0 without a header. */
     int sequence() {
       return header.map(FileHeader::sequence).orElse(0);
@@ -68,10 +88,9 @@ final class Inbox {
       if (header.isEmpty()) {
         return isBegun;
       }
-      try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-        byte[] end = new byte[(int) Math.min(in.length(), Tcf.TRAILER_BYTES_MAX + 2)];
-        in.seek(in.length() - end.length);
-        in.readFully(end);
+      try (MemberFile content = open()) {
+        int endBytes = Tcf.TRAILER_BYTES_MAX + 2;
+        byte[] end = content.peek(Math.max(0, content.version().bytes() - endBytes), endBytes);
         try {
           return endsWithTrailer(end);
         } finally {
@@ -85,50 +104,66 @@ final class Inbox {
   /**
    * The files of the folder in the order of their sequence.
    *
+   * @param isTurnOver checked while many new files are read
+   * @return empty if the turn ended first; the next call continues
    * @throws TallystickException {@code member_folder_unusable}
    */
-  List<Arrived> files() {
-    Map<Path, Arrived> now = new HashMap<>();
-    try (Stream<Path> entries = Files.list(folder)) {
-      for (Path file : entries.filter(Inbox::isWhole).toList()) {
-        arrived(file).ifPresent(arrived -> now.put(file, arrived));
+  Optional<List<Arrived>> files(BooleanSupplier isTurnOver) {
+    List<Arrived> files = new ArrayList<>();
+    try {
+      List<Path> entries = MemberFolders.entries(in, member);
+      known.keySet().retainAll(new HashSet<>(entries));
+      int headers = 0;
+      for (Path file : entries) {
+        Arrived before = known.get(file);
+        Optional<Arrived> now = isWhole(file) ? arrived(file, before) : Optional.empty();
+        now.ifPresent(files::add);
+        if (now.isPresent() && !now.get().equals(before)) {
+          known.put(file, now.get());
+          if (++headers % HEADERS_AT_ONCE == 0 && isTurnOver.getAsBoolean()) {
+            return Optional.empty();
+          }
+        }
       }
     } catch (IOException e) {
-      throw unusable();
+      // Only the reason: a file's name may contain a card number.
+      throw unusable(e instanceof FileSystemException named ? named.getReason() : null);
     }
-    known = now;
-    if (!now.isEmpty() && !Files.isWritable(folder)) {
+    if (!files.isEmpty() && !Files.isWritable(in.resolve(member))) {
       // A file that cannot be deleted would be cleared repeatedly.
-      throw unusable();
+      throw unusable(null);
     }
-    List<Arrived> files = new ArrayList<>(now.values());
     files.sort(ORDER);
-    return files;
+    return Optional.of(files);
   }
 
   /** Empty for a folder, and for a file that the sender has deleted. */
-  private Optional<Arrived> arrived(Path file) throws IOException {
+  private static Optional<Arrived> arrived(Path file, Arrived before) throws IOException {
     try {
-      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-      if (!now.isRegularFile()) {
+      BasicFileAttributes now = MemberFile.attributes(file);
+      if (now.isDirectory()) {
         return Optional.empty();
       }
-      Arrived before = known.get(file);
-      if (before != null
-          && before.bytes() == now.size()
-          && before.modified().equals(now.lastModifiedTime())) {
-        return Optional.of(before);
-      }
-      Optional<FileHeader> header = FirstPass.header(Files.newInputStream(file));
+      Version version = Version.of(now);
       return Optional.of(
-          new Arrived(
-              file,
-              header,
-              header.isPresent() || hasFirstLine(file),
-              now.size(),
-              now.lastModifiedTime()));
-    } catch (NoSuchFileException gone) {
+          before != null && before.version().equals(version) ? before : read(file, version));
+    } catch (NoSuchFileException | MemberFile.Changed removed) {
       return Optional.empty();
+    }
+  }
+
+  private static Arrived read(Path file, Version version) throws IOException {
+    byte[] begin;
+    try (MemberFile content = MemberFile.open(file, FILE_BYTES_MAX)) {
+      begin = content.peek(0, Tcf.LINE_BYTES_MAX + 1);
+    } catch (TallystickException refusedInItsTurn) {
+      return new Arrived(file, Optional.empty(), true, version);
+    }
+    try {
+      Optional<FileHeader> header = FirstPass.header(new ByteArrayInputStream(begin));
+      return new Arrived(file, header, header.isPresent() || hasFirstLine(begin), version);
+    } finally {
+      Arrays.fill(begin, (byte) 0);
     }
   }
 
@@ -136,18 +171,12 @@ final class Inbox {
    * Whether the sender has written the first line. Some programs set a file's length first, so that
    * it briefly starts with zeros.
    */
-  private static boolean hasFirstLine(Path file) throws IOException {
-    byte[] begin;
-    try (InputStream in = Files.newInputStream(file)) {
-      begin = in.readNBytes(Tcf.LINE_BYTES_MAX + 1);
-    }
+  private static boolean hasFirstLine(byte[] begin) {
     boolean isLine = begin.length > Tcf.LINE_BYTES_MAX;
     for (byte one : begin) {
       isLine |= one == '\n';
     }
-    boolean isWritten = begin.length > 0 && begin[0] != 0;
-    Arrays.fill(begin, (byte) 0);
-    return isLine && isWritten;
+    return isLine && begin[0] != 0;
   }
 
   /** Whether the last non-empty line is a trailer with a complete digest. */
@@ -170,14 +199,16 @@ final class Inbox {
 
   /** Excludes hidden files, which programs use while writing. */
   private static boolean isWhole(Path file) {
-    String name = file.getFileName().toString();
-    return !name.startsWith(".") || name.endsWith(TAKEN);
+    return !MemberFolders.isHidden(file) || file.getFileName().toString().endsWith(TAKEN);
   }
 
-  private TallystickException unusable() {
+  private TallystickException unusable(String reason) {
+    Path folder = in.resolve(member);
     return TallystickException.of(
         ErrorKind.UNAVAILABLE,
         "member_folder_unusable",
-        "this program requires permission to read and delete files in " + folder);
+        reason == null
+            ? "this program requires permission to read and delete files in " + folder
+            : folder + ": " + reason);
   }
 }

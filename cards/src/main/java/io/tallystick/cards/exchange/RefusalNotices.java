@@ -2,7 +2,10 @@ package io.tallystick.cards.exchange;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.exchange.Inbox.Arrived;
+import io.tallystick.cards.file.FileHeader;
 import io.tallystick.program.file.WholeFile;
+import io.tallystick.program.inbox.MemberFile;
+import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,9 +53,9 @@ final class RefusalNotices {
   }
 
   /** A file was accepted. */
-  void accepted(Arrived file) throws IOException {
+  void accepted(Arrived file, FileHeader header) throws IOException {
     accepted = file;
-    Files.deleteIfExists(folder.resolve(Exchange.name(file.header().orElseThrow()) + ENDING));
+    Files.deleteIfExists(folder.resolve(Exchange.name(header) + ENDING));
   }
 
   /** Deletes the notices resolved by the accepted files. */
@@ -62,10 +65,14 @@ final class RefusalNotices {
     }
     List<Path> notices;
     try (Stream<Path> entries = Files.list(folder)) {
-      notices = entries.filter(file -> file.toString().endsWith(ENDING)).toList();
+      notices =
+          entries
+              .filter(file -> file.toString().endsWith(ENDING))
+              .limit(MemberFolders.ENTRIES_MAX)
+              .toList();
     }
     for (Path notice : notices) {
-      FileTime written = Files.getLastModifiedTime(notice);
+      FileTime written = MemberFile.attributes(notice).lastModifiedTime();
       if (number(notice) <= accepted.sequence() && accepted.modified().compareTo(written) > 0) {
         Files.deleteIfExists(notice);
       }

@@ -188,7 +188,7 @@ public final class ReportPage {
         .sum();
   }
 
-  private CategoryChart rejects(int window) throws IOException {
+  private CategoryChart rejects(int window) {
     long closedNs = reads.mark(window).orElseThrow().timestampNs();
     // file M/SEQUENCE records N sha256 DIGEST
     List<String> files =

@@ -13,10 +13,8 @@ import io.tallystick.cards.table.Tables;
 import io.tallystick.client.Balances;
 import io.tallystick.program.currency.SettlementZones;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Writes members' statements of a window: camt.053 and a CSV with every record. */
 public final class Statements {
@@ -69,7 +66,11 @@ public final class Statements {
     }
   }
 
-  /** Writes the statements of all members. The window's transfers are read once. */
+  /**
+   * Writes the statements of all members. The window's transfers are read once.
+   *
+   * @throws IOException the first failure in a member's folder, after all others were written
+   */
   public List<Written> write(int window) throws IOException {
     Settled mark =
         reads
@@ -81,38 +82,14 @@ public final class Statements {
                         "window_not_closed",
                         "window " + window + " was not closed yet"));
     long beganNs = reads.beganNs(window);
-    Map<String, StatementFiles> byAccount = new TreeMap<>();
-    try {
-      begin(window, beganNs, mark.timestampNs(), byAccount);
-      ledger.transfers(beganNs + 1, mark.timestampNs(), settled -> add(settled, byAccount));
-      List<Written> written = new ArrayList<>();
-      for (StatementFiles files : byAccount.values()) {
-        written.add(new Written(files.head(), files.entries(), files.finish()));
-      }
-      return written;
-    } finally {
-      for (StatementFiles files : byAccount.values()) {
-        files.close();
-      }
+    try (OpenStatements open = new OpenStatements(out, spreadsheet)) {
+      begin(window, beganNs, mark.timestampNs(), open);
+      ledger.transfers(beganNs + 1, mark.timestampNs(), open::add);
+      return open.finish();
     }
   }
 
-  private static void add(Settled settled, Map<String, StatementFiles> byAccount) {
-    Movement movement = settled.movement();
-    try {
-      for (String account : List.of(movement.debit(), movement.credit())) {
-        StatementFiles files = byAccount.get(account);
-        if (files != null) {
-          files.add(settled);
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void begin(int window, long beganNs, long closedNs, Map<String, StatementFiles> begun)
-      throws IOException {
+  private void begin(int window, long beganNs, long closedNs, OpenStatements open) {
     Tables tables = catalogue.asOf(closedNs);
     List<String> accounts = new ArrayList<>();
     for (Member member : tables.members().values()) {
@@ -137,7 +114,7 @@ public final class Statements {
                 day(tables, currency, closed),
                 opening.get(account).net(),
                 closing.get(account).net());
-        begun.put(account, new StatementFiles(out.resolve(member.code()), head, spreadsheet));
+        open.begin(account, head);
       }
     }
   }

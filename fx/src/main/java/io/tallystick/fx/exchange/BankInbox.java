@@ -7,21 +7,29 @@ import io.tallystick.fx.exchange.BankFolders.Taken;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.file.FileNames;
 import io.tallystick.program.file.WholeFile;
+import io.tallystick.program.inbox.MemberFile;
+import io.tallystick.program.inbox.MemberFile.Version;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.inbox.QuietFiles;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.tables.ReadOptions;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Captures the files of one bank, one after another. Not thread-safe. */
@@ -30,6 +38,9 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
    * Largest file. The first pass, which detects the columns, cannot be interrupted by other banks.
    */
   static final long FILE_BYTES_MAX = 1L << 28;
+
+  /** In {@code done/BANK}: holds the copy that is being captured. */
+  private static final String COPIES = ".capturing";
 
   private final Path in;
   private final Path out;
@@ -47,6 +58,9 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
   /** The file being captured, or null. */
   private Path current;
 
+  /** The version of the current file that was copied. */
+  private Version version;
+
   private RunningCapture running;
 
   /**
@@ -56,8 +70,8 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
    */
   BankInbox(
       Path folder, String bank, FileCapture capture, InstantSource clock, Consumer<Taken> taken) {
-    this.in = folder.resolve("in").resolve(bank);
-    this.out = folder.resolve("out").resolve(bank);
+    this.in = folder.resolve("in");
+    this.out = folder.resolve("out");
     this.done = folder.resolve("done").resolve(bank);
     this.bank = bank;
     this.capture = capture;
@@ -76,13 +90,17 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
   public boolean run(Instant until) {
     List<Path> files;
     try {
-      files = MemberFolders.visible(in);
+      files =
+          MemberFolders.entries(in, bank).stream()
+              .filter(file -> !MemberFolders.isHidden(file))
+              .toList();
     } catch (IOException e) {
-      fail(in, e);
+      fail(in.resolve(bank), e);
       return false;
     }
     quiet.retain(files);
-    retries.forgetIf(file -> !files.contains(file));
+    Set<Path> present = new HashSet<>(files);
+    retries.forgetIf(file -> !present.contains(file));
     for (Path file : currentFirst(files)) {
       boolean isOver = !takeArrived(file, until);
       if (isOver || !clock.instant().isBefore(until)) {
@@ -94,7 +112,7 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
 
   /** Puts the file being captured first, whatever its name. */
   private List<Path> currentFirst(List<Path> files) {
-    if (!files.contains(current)) {
+    if (current == null || !files.contains(current)) {
       abandon();
       return files;
     }
@@ -113,6 +131,9 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
       Optional<Taken> outcome = capture(file, until);
       outcome.ifPresent(taken);
       return outcome.isPresent();
+    } catch (MemberFile.Changed stillWritten) {
+      abandon();
+      return true;
     } catch (IOException | RuntimeException e) {
       abandon();
       if (Failures.isOutage(e)) {
@@ -132,7 +153,13 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
   }
 
   private boolean isDue(Path file) throws IOException {
-    return retries.isDue(file) && quiet.isComplete(file);
+    try {
+      BasicFileAttributes entry = MemberFile.attributes(file);
+      return retries.isDue(file)
+          && (entry.isRegularFile() ? quiet.isComplete(file) : !entry.isDirectory());
+    } catch (NoSuchFileException removedBySender) {
+      return false;
+    }
   }
 
   /** The result of a file; empty if the turn ended before it was complete. */
@@ -162,22 +189,35 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
       taken = new Taken(file, Optional.empty(), text);
       Files.deleteIfExists(result(file));
     }
-    abandon();
     moveToDone(file);
+    abandon();
     retries.succeeded(file);
     return Optional.of(taken);
   }
 
+  /** Captures a copy, since the file is read several times and the bank can still change it. */
   private void begin(Path file) throws IOException {
     abandon();
-    if (Files.size(file) > FILE_BYTES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "file_too_large",
-          "a file has at most " + FILE_BYTES_MAX / (1 << 20) + " MiB: split it");
+    // Nothing is captured for a bank that cannot receive the result.
+    MemberFolders.of(out, bank);
+    for (Path left : MemberFolders.visible(done.resolve(COPIES))) {
+      Files.delete(left);
     }
-    running = capture.begin(file, Optional.of(bank), ReadOptions.AUTOMATIC);
+    version = Version.of(MemberFile.attributes(file));
+    try (MemberFile content = MemberFile.open(file, FILE_BYTES_MAX);
+        InputStream bytes = content.read()) {
+      Files.createDirectories(done.resolve(COPIES));
+      Files.copy(bytes, copy(file));
+      if (!version.isAt(file)) {
+        throw new MemberFile.Changed();
+      }
+    }
+    running = capture.begin(copy(file), Optional.of(bank), ReadOptions.AUTOMATIC);
     current = file;
+  }
+
+  private Path copy(Path file) {
+    return done.resolve(COPIES).resolve(file.getFileName());
   }
 
   private void abandon() {
@@ -193,21 +233,35 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
   }
 
   /** A file has either a result or a refusal: the latest answer replaces the other. */
-  private Path result(Path file) {
-    return FileNames.of(out, "", file, ".result.csv");
+  private Path result(Path file) throws IOException {
+    return FileNames.of(MemberFolders.of(out, bank), "", file, ".result.csv");
   }
 
-  private Path refusal(Path file) {
-    return FileNames.of(out, "", file, ".refused.txt");
+  private Path refusal(Path file) throws IOException {
+    return FileNames.of(MemberFolders.of(out, bank), "", file, ".refused.txt");
   }
 
-  /** Keeps an earlier file of the same name: the later one is prefixed with the time. */
+  /**
+   * Keeps what was captured. An earlier file of the same name stays: the later one is prefixed with
+   * the time. If the bank has sent another version meanwhile, that remains to be captured.
+   */
   private void moveToDone(Path file) throws IOException {
     Path target = Files.createDirectories(done).resolve(file.getFileName());
     if (Files.exists(target)) {
       target = FileNames.of(done, clock.millis() + "-", file, "");
     }
-    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    if (Files.exists(copy(file))) {
+      WholeFile.force(copy(file));
+      Files.move(copy(file), target, StandardCopyOption.ATOMIC_MOVE);
+      Files.delete(done.resolve(COPIES));
+      WholeFile.force(done);
+    } else if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && version.isAt(file)) {
+      // Too large to be copied.
+      Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+    if (version.isAt(file)) {
+      Files.delete(file);
+    }
   }
 
   @Override

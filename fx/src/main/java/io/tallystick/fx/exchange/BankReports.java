@@ -14,6 +14,7 @@ import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.file.TableFile;
+import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,10 +89,10 @@ public final class BankReports {
     for (String bank : rules.tables().members().keySet()) {
       List<TradeView> own = trades.getOrDefault(bank, List.of());
       try {
-        TableFile.write(out.resolve(bank).resolve("trades.csv"), table -> trades(own, table));
-        TableFile.write(out.resolve(bank).resolve("alleged.csv"), table -> alleged(bank, table));
-        TableFile.write(
-            out.resolve(bank).resolve("dues.csv"), table -> dues(bank, schedule, table));
+        Path folder = MemberFolders.of(out, bank);
+        TableFile.write(folder.resolve("trades.csv"), table -> trades(own, table));
+        TableFile.write(folder.resolve("alleged.csv"), table -> alleged(bank, table));
+        TableFile.write(folder.resolve("dues.csv"), table -> dues(bank, schedule, table));
       } catch (IOException e) {
         // A folder that cannot be written does not affect other banks.
         failure = failure == null ? e : failure;

@@ -1,6 +1,7 @@
 package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.fx.desk.history.Snapshot;
 import io.tallystick.fx.exchange.BankFolders;
@@ -8,6 +9,7 @@ import io.tallystick.fx.exchange.BankFolders.Taken;
 import io.tallystick.fx.exchange.BankReports;
 import io.tallystick.fx.exchange.CapturedFile.Counts;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -51,6 +53,74 @@ class BankFilesTest extends DeskCase {
     assertThat(taken).extracting(one -> one.counts().isPresent()).containsExactly(false, true);
     assertThat(taken.get(0).refusal()).contains("will be retried");
     assertThat(folders.take()).isEmpty();
+  }
+
+  @Test
+  void linksPipesAndHugeFilesAreRefusedUnread() throws Exception {
+    Path other = handIn("B", ".unfinished", now.minusSeconds(60));
+    Files.createSymbolicLink(folder.resolve("in/A/1.csv"), other);
+    String pipe = folder.resolve("in/A/2.csv").toString();
+    assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+    Path huge = folder.resolve("in/A/3.csv");
+    try (RandomAccessFile sparse = new RandomAccessFile(huge.toFile(), "rw")) {
+      sparse.setLength((1L << 28) + 1);
+    }
+    Files.setLastModifiedTime(huge, FileTime.from(now.minusSeconds(60)));
+    assertThat(folders.take())
+        .extracting(one -> one.refusal().replaceFirst(":.*", ""))
+        .containsExactly("file_not_regular", "file_not_regular", "file_too_large");
+    assertThat(folder.resolve("in/A")).isEmptyDirectory();
+    assertThat(folder.resolve("done/A").toFile().list()).containsExactly("3.csv");
+    assertThat(other).exists();
+  }
+
+  @Test
+  void aFolderThatIsALinkIsNeitherReadNorWritten() throws IOException {
+    Path elsewhere = Files.createDirectories(folder.resolve("elsewhere"));
+    Files.delete(folder.resolve("in/A"));
+    Files.createSymbolicLink(folder.resolve("in/A"), folder.resolve("in/B"));
+    Files.createSymbolicLink(
+        Files.createDirectories(folder.resolve("out")).resolve("B"), elsewhere);
+    Path file = handIn("B", "day.csv", now.minusSeconds(60));
+    assertThat(folders.take())
+        .hasSize(2)
+        .allMatch(one -> one.refusal().contains("must not be a link"));
+    assertThat(file).exists();
+    assertThat(desk.book().trades()).isEmpty();
+
+    BankReports reports = new BankReports(folder, desk, Samples.rules(LIMITS), () -> now);
+    assertThatThrownBy(reports::writeIfChanged).hasMessageContaining("must not be a link");
+    assertThat(elsewhere).isEmptyDirectory();
+    assertThat(folder.resolve("out/A/dues.csv")).exists();
+  }
+
+  /** Each call of the clock ends a turn, so the bank can act in the middle of a capture. */
+  @Test
+  void aFileThatIsRewrittenDuringItsCaptureIsCapturedInBothVersions() throws IOException {
+    folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now = now.plusSeconds(1));
+    Path file = handIn("A", "day.csv", now.minusSeconds(60));
+    String trade = Files.readString(file);
+    String first = trade + "x\n".repeat(9_000);
+    Files.setLastModifiedTime(Files.writeString(file, first), FileTime.from(now.minusSeconds(60)));
+    assertThat(folders.take()).isEmpty();
+
+    Files.writeString(file, trade.replace("\n1,", "\n2,"));
+    Files.setLastModifiedTime(file, FileTime.from(now.minusSeconds(30)));
+    assertThat(folders.take().get(0).counts()).contains(new Counts(1, 0, 9_000, 0));
+    assertThat(folder.resolve("done/A/day.csv")).hasContent(first);
+    assertThat(folders.take().get(0).counts()).contains(new Counts(1, 0, 0, 0));
+    assertThat(desk.book().trades()).hasSize(2);
+    assertThat(folder.resolve("in/A")).isEmptyDirectory();
+  }
+
+  @Test
+  void aTradeOfAnotherPartyIsRefused() throws IOException {
+    Path file = handIn("A", "day.csv", now.minusSeconds(60));
+    Path foreign = Files.copy(file, folder.resolve("in/B/day.csv"));
+    Files.setLastModifiedTime(foreign, FileTime.from(now.minusSeconds(60)));
+    folders.take();
+    assertThat(folder.resolve("out/B/day.csv.result.csv")).content().contains("party_differs");
+    assertThat(desk.book().trades()).hasSize(1);
   }
 
   @Test

@@ -70,12 +70,10 @@ public final class WholeFile {
       Files.createDirectories(folder);
       force(folder.getParent());
     }
+    // In a member's folder, a link or a pipe may wait under this name. CREATE_NEW opens neither.
+    drop();
     return new Forced(
-        FileChannel.open(
-            unfinished,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE));
+        FileChannel.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
   }
 
   /** Gives the closed file its name, replacing an existing file. */
@@ -90,9 +88,9 @@ public final class WholeFile {
     Files.deleteIfExists(unfinished);
   }
 
-  /** Forces a folder to disk, such as after a move into it. */
-  public static void force(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+  /** Forces a file or a folder to disk, such as a folder after a move into it. */
+  public static void force(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }

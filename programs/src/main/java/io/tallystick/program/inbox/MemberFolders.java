@@ -1,7 +1,10 @@
 package io.tallystick.program.inbox;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
  * with thousands of files delays others by only one turn. Not thread-safe.
  */
 public final class MemberFolders<I extends MemberFolders.Inbox> {
+  /** Most entries of a member's folder, which is listed in each turn. */
+  public static final int ENTRIES_MAX = 50_000;
+
   /** Longest turn of a member while others wait. */
   private static final Duration TURN = Duration.ofSeconds(1);
 
@@ -47,11 +53,51 @@ public final class MemberFolders<I extends MemberFolders.Inbox> {
     this.open = open;
   }
 
-  /** Creates the folders that are missing. */
+  /** Creates the folders that are missing. Whatever else has a member's name is left alone. */
   public static void create(Path in, Iterable<String> members) throws IOException {
     for (String member : members) {
-      Files.createDirectories(in.resolve(member));
+      if (!Files.exists(in.resolve(member), LinkOption.NOFOLLOW_LINKS)) {
+        Files.createDirectories(in.resolve(member));
+      }
     }
+  }
+
+  /**
+   * A member's folder, which need not exist. Fails if it is a link, which could lead to the folder
+   * of another member or of the program.
+   */
+  public static Path of(Path parent, String member) throws IOException {
+    Path folder = parent.resolve(member);
+    if (Files.isSymbolicLink(folder)) {
+      throw new FileSystemException(
+          folder.toString(), null, "a member's folder must not be a link: use a folder or a mount");
+    }
+    return folder;
+  }
+
+  /**
+   * All entries of a member's folder by name. Fails if there are more than {@link #ENTRIES_MAX}.
+   */
+  public static List<Path> entries(Path parent, String member) throws IOException {
+    return entries(of(parent, member), ENTRIES_MAX);
+  }
+
+  static List<Path> entries(Path folder, int entriesMax) throws IOException {
+    try (Stream<Path> listed = Files.list(folder)) {
+      List<Path> entries = listed.limit(entriesMax + 1L).sorted().toList();
+      if (entries.size() > entriesMax) {
+        throw new FileSystemException(
+            folder.toString(), null, "more than " + entriesMax + " entries: move some away");
+      }
+      return entries;
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** Whether an entry is hidden: programs write unfinished files under such names. */
+  public static boolean isHidden(Path entry) {
+    return entry.getFileName().toString().startsWith(".");
   }
 
   /** Members that have a folder. */
@@ -77,18 +123,15 @@ public final class MemberFolders<I extends MemberFolders.Inbox> {
   }
 
   /**
-   * Files and folders by name, except hidden ones, under which programs write unfinished files. A
-   * folder that does not exist has none.
+   * Files and folders by name, except hidden ones, in a folder that no member controls. A folder
+   * that does not exist has none.
    */
   public static List<Path> visible(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> entries = Files.list(folder)) {
-      return entries
-          .filter(entry -> !entry.getFileName().toString().startsWith("."))
-          .sorted()
-          .toList();
+      return entries.filter(entry -> !isHidden(entry)).sorted().toList();
     }
   }
 }

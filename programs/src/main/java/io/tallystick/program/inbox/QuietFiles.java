@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 
 /**
@@ -56,6 +57,6 @@ public final class QuietFiles {
 
   /** Forgets files that no longer exist. */
   public void retain(Collection<Path> files) {
-    ahead.keySet().retainAll(files);
+    ahead.keySet().retainAll(new HashSet<>(files));
   }
 }
