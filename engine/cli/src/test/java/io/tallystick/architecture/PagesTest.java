@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ class PagesTest {
   private static final Path ROOT = Path.of("..", "..");
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
+  private static final Pattern CITED_TEST = Pattern.compile("]\\((\\S+\\.java) \"(\\w+)\"\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
   static List<Path> pages() throws IOException {
@@ -45,6 +47,19 @@ class PagesTest {
     }
     assertThat(broken).isEmpty();
     assertThat(links).isGreaterThan(100);
+  }
+
+  /** A claim about security links to its test, and the link's title is the method. */
+  @Test
+  void everyTestThatTheSecurityPageCitesExists() throws IOException {
+    Path page = ROOT.resolve("docs/security.md");
+    List<MatchResult> cited = CITED_TEST.matcher(text(page)).results().toList();
+    assertThat(cited).isNotEmpty();
+    for (MatchResult test : cited) {
+      assertThat(page.resolveSibling(test.group(1)))
+          .content()
+          .contains("void " + test.group(2) + "(");
+    }
   }
 
   private static boolean leads(Path page, String file, String heading) throws IOException {

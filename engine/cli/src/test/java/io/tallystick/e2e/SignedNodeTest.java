@@ -196,6 +196,20 @@ class SignedNodeTest {
   }
 
   @Test
+  void aPayeeCanNeitherPostNorVoidAHold() throws Exception {
+    String hold =
+        transfer("held", "main", "@bank-b/main").replace("}", ",\"flags\":[\"pending\"]}");
+    assertThat(a.result("/v1/transfers", hold)).isEqualTo("created");
+    String resolve =
+        "{\"id\":\"%1$s\",\"pending_id\":\"@bank-a/held\",\"amount\":\"5\",\"flags\":[\"%1$s\"]}";
+    for (String flag : new String[] {"post_pending_transfer", "void_pending_transfer"}) {
+      assertThat(b.result("/v1/transfers", resolve.formatted(flag))).isEqualTo("account_not_owned");
+    }
+    assertThat(a.result("/v1/transfers", resolve.formatted("void_pending_transfer")))
+        .isEqualTo("created");
+  }
+
+  @Test
   void balancesAreAnsweredOfTheSendersAccountsOnly() throws Exception {
     String asked = "/v1/transfers?balances=true";
     JsonNode own = SignedClient.json(a.post(asked, transfer("bal-1", "main", "@bank-b/main")));

@@ -19,12 +19,16 @@ import io.tallystick.api.format.Json;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Router;
 import io.tallystick.protocol.key.SigningKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,23 +94,40 @@ final class OpenApiTest {
     assertThat(result.getOpenAPI().getPaths()).isNotEmpty();
   }
 
+  private static EdgeContext context() {
+    return EdgeContext.of(
+        new Edge(server.system, null, ApiSettings.development(0), null),
+        server.engine,
+        server.engine);
+  }
+
+  private static Router replica(EdgeContext context) {
+    return Routes.ofReplica(
+        context,
+        server.engine,
+        new BatchStream(context, server.engine),
+        TestMembers.alone(),
+        PublicLog.OFF,
+        new Activity(server.engine, server.registry, InstantSource.system()),
+        server.registry);
+  }
+
+  @Test
+  void the_security_page_lists_exactly_the_paths_that_need_no_signature() throws IOException {
+    String page = Files.readString(Path.of("../../docs/security.md"));
+    String list = page.split("These paths need no signature:", -1)[1].split("\\.\\s", -1)[0];
+    assertThat(Pattern.compile("`([^`]+)`").matcher(list).results().map(path -> path.group(1)))
+        .containsExactlyInAnyOrderElementsOf(
+            replica(context()).routes().stream()
+                .filter(Router.Route::open)
+                .map(Router.Route::template)
+                .toList());
+  }
+
   @Test
   void it_names_every_route_of_the_server_and_no_other() {
-    EdgeContext context =
-        EdgeContext.of(
-            new Edge(server.system, null, ApiSettings.development(0), null),
-            server.engine,
-            server.engine);
-    Router router =
-        Routes.ofReplica(
-            context,
-            server.engine,
-            new BatchStream(context, server.engine),
-            TestMembers.alone(),
-            PublicLog.OFF,
-            new Activity(server.engine, server.registry, InstantSource.system()),
-            server.registry);
-    Set<String> served = routes(router);
+    EdgeContext context = context();
+    Set<String> served = routes(replica(context));
     Set<String> documented = new TreeSet<>();
     document
         .get("paths")

@@ -96,7 +96,7 @@ public final class WholeFile {
   }
 
   /** Forces the file to disk on close. A failure is thrown to the writer. */
-  private static final class Forced extends FilterOutputStream {
+  static final class Forced extends FilterOutputStream {
     private final FileChannel channel;
 
     Forced(FileChannel channel) {

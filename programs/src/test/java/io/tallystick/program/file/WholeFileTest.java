@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -53,14 +55,21 @@ class WholeFileTest {
   /** Writes to /dev/full fail as on a full disk. */
   @Test
   void aFullDiskIsToldByTheStream() throws IOException {
-    WholeFile file = new WholeFile(folder.resolve("day.csv"));
-    Files.createSymbolicLink(folder.resolve(".day.csv.unfinished"), Path.of("/dev/full"));
-    OutputStream out = file.open();
+    OutputStream out =
+        new WholeFile.Forced(FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE));
     out.write(1);
 
     assertThatIOException().isThrownBy(out::close).withMessageContaining("No space left");
-    file.drop();
-    assertThat(names(folder)).isEmpty();
+  }
+
+  @Test
+  void aLinkUnderTheUnfinishedNameIsReplacedAndNotFollowed() throws IOException {
+    Path other = Files.writeString(folder.resolve("other"), "other");
+    Files.createSymbolicLink(folder.resolve(".day.csv.unfinished"), other);
+    WholeFile.write(folder.resolve("day.csv"), out -> out.write("day".getBytes(UTF_8)));
+
+    assertThat(other).hasContent("other");
+    assertThat(names(folder)).containsExactlyInAnyOrder("other", "day.csv");
   }
 
   private static List<String> names(Path folder) throws IOException {
