@@ -10,6 +10,8 @@ import io.tallystick.cluster.forward.ForwardMessage.Forward;
 import io.tallystick.cluster.forward.ForwardMessage.Refusal;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
 import io.tallystick.participant.Submitter;
+import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.AccountRequest;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -224,12 +226,24 @@ class ForwardCodecTest {
     assertThat(came.address()).isEqualTo(ADDRESS);
   }
 
+  /** Without the flag, a leader of an earlier release would answer {@code reserved_flag}. */
+  @Test
+  void aRestrictedAccountIsMarkedWithAFlagThatEarlierReleasesRefuse() {
+    byte[] account = new byte[Body.RECORD_BYTES];
+    Body body = new Body(BodyKind.ACCOUNTS, 1, account, List.of(), false);
+    int flagsAt = 24 + 4 + ADDRESS.length() + 8 + 4 + 1;
+    assertThat(bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, body))[flagsAt]).isZero();
+
+    AccountRequest.flags(account, 0, AccountFlags.RESTRICTED);
+    assertThat(bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, body))[flagsAt]).isEqualTo((byte) 4);
+  }
+
   @Test
   void aBodyWithAFlagOrKindThatIsNotKnownIsNotTakenWithoutIt() {
     byte[] good = bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, Samples.transfers(1)));
     int kindAt = 24 + 4 + ADDRESS.length() + 8 + 4;
     byte[] flagged = good.clone();
-    flagged[kindAt + 1] = 4;
+    flagged[kindAt + 1] = 8;
     byte[] otherKind = good.clone();
     otherKind[kindAt] = 99;
     for (byte[] bytes : List.of(flagged, otherKind)) {
