@@ -26,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The key files of logs and witnesses. */
@@ -100,6 +101,28 @@ final class LogKeysTest {
         .isEqualTo(SignatureType.COSIGNATURE_ML_DSA_44);
     assertThatThrownBy(() -> files.key(folder.resolve("b.key"), "w", ed25519))
         .hasMessageContaining("omit --algorithm");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Ed25519, 1, omit --algorithm",
+    "ml-dsa-44, 1, host and port",
+    "rsa, 2, neither ed25519"
+  })
+  void theAlgorithmIsCheckedBeforeAWitnessListens(String algorithm, int exitCode, String message)
+      throws IOException {
+    Path key = folder.resolve("w.key");
+    NoteKey own = new WitnessFiles(folder).key(key, "w", Optional.empty());
+    CliRun run =
+        CliRun.of(
+            "witness",
+            "--log-key=" + own.verifier(),
+            "--key=" + key,
+            "--state=" + folder,
+            "--listen=nowhere",
+            "--algorithm=" + algorithm);
+    assertThat(run.exitCode()).isEqualTo(exitCode);
+    assertThat(run.err()).contains(message);
   }
 
   /** Release b8628f67 stored the text without signatures, in a file named by base64. */

@@ -25,8 +25,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code witness}. */
 @Command(
@@ -48,20 +50,15 @@ final class WitnessCommand implements Callable<Integer> {
   private static final int TOO_LARGE = 413;
   private static final int METHOD_NOT_ALLOWED = 405;
 
-  /** The values of {@code --algorithm}. */
-  enum Algorithm {
-    ED25519(SignatureType.COSIGNATURE_ED25519),
-    ML_DSA_44(SignatureType.COSIGNATURE_ML_DSA_44);
-
-    private final SignatureType type;
-
-    Algorithm(SignatureType type) {
-      this.type = type;
-    }
-
+  /** Reads the value of {@code --algorithm}. */
+  static final class Algorithm implements ITypeConverter<SignatureType> {
     @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    public SignatureType convert(String name) {
+      return switch (name.toLowerCase(Locale.ROOT)) {
+        case "ed25519" -> SignatureType.COSIGNATURE_ED25519;
+        case "ml-dsa-44" -> SignatureType.COSIGNATURE_ML_DSA_44;
+        default -> throw new TypeConversionException(name + " is neither ed25519 nor ml-dsa-44");
+      };
     }
   }
 
@@ -89,11 +86,12 @@ final class WitnessCommand implements Callable<Integer> {
 
   @Option(
       names = "--algorithm",
+      converter = Algorithm.class,
       paramLabel = "NAME",
       description =
           "For a new key: ml-dsa-44 (default), which resists quantum computers, or ed25519, which"
               + " browsers can verify.")
-  Algorithm algorithm;
+  SignatureType algorithm;
 
   @Option(
       names = "--listen",
@@ -118,7 +116,7 @@ final class WitnessCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     WitnessFiles files = new WitnessFiles(folder);
-    NoteKey own = files.key(key, name, Optional.ofNullable(algorithm).map(chosen -> chosen.type));
+    NoteKey own = files.key(key, name, Optional.ofNullable(algorithm));
     Witness witness =
         new Witness(
             logKeys.stream().map(VerifierKey::parse).toList(),
