@@ -1,160 +1,335 @@
 package io.tallystick.nostro;
 
+import static io.tallystick.nostro.TestBank.camt053;
+import static io.tallystick.nostro.TestBank.detail;
+import static io.tallystick.nostro.TestBank.entry;
+import static io.tallystick.nostro.TestBank.notice;
+import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.EntryBook;
-import io.tallystick.nostro.ledger.EntryBook.Booked;
-import io.tallystick.nostro.ledger.EntryBook.Report;
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OpenItems.Item;
-import io.tallystick.nostro.ledger.StatementBook;
-import io.tallystick.nostro.message.BankEntry;
-import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.message.ReportKind;
-import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.message.StatementBalances.Balance;
-import io.tallystick.nostro.reconcile.Reconciler;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.reconcile.Reconciliation;
-import io.tallystick.nostro.reconcile.Reconciliation.Line;
-import io.tallystick.nostro.table.Instruction;
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Money that no rule assigns to a member, and pay-ins that the bank reverses. */
+/** Every open item can be ended, by two people, and the reconciliation shows it at once. */
 final class OpenItemsTest {
-  private static final LocalDate DAY =
-      LocalDate.ofInstant(Instant.ofEpochSecond(0, PlainLedger.BEGIN_NS), ZoneOffset.UTC);
-  private static final Nostro NOSTRO =
-      new Nostro(
-          "EUR1", "EUR", Use.SETTLEMENT, "DEUTDEFF", "1", "TALYDEFF", "", ZoneOffset.UTC, DAY, 0);
-  private static final Counterparty NORTH = new Counterparty("", "NORTATWW", "Bank of the North");
-  private static final Counterparty STRANGER = new Counterparty("", "", "A stranger");
+  private TestBank bank;
 
-  private final PlainLedger ledger = new PlainLedger();
-  private final PlainMoney money = new PlainMoney(ledger, List.of("NORTH", "SOUTH"), "EUR");
-  private final EntryBook book =
-      new EntryBook(
-          ledger,
-          money,
-          new BankTables(
-              List.of(NOSTRO),
-              List.of(new Instruction("NORTH", "EUR", "NORTATWW", "", "AT1")),
-              List.of("NORTH", "SOUTH")),
-          NOSTRO);
-  private final OpenItems items = new OpenItems(ledger, money);
-  private int entries;
-
-  private Purpose book(
-      Side side, long amount, boolean isReversal, String reference, Counterparty party) {
-    entries++;
-    BankEntry entry =
-        new BankEntry(
-            side,
-            amount,
-            true,
-            isReversal,
-            Optional.of(DAY),
-            Optional.of(DAY),
-            reference,
-            "",
-            List.of(),
-            party,
-            "",
-            List.of());
-    List<Booked> booked =
-        book.book(entry, new Report(ReportKind.STATEMENT, "statement " + entries, DAY));
-    return booked.get(0).note().purpose();
-  }
-
-  private long has(String member) {
-    return ledger.net(PlainMoney.settlement(member, "EUR"));
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    bank = new TestBank(folder);
   }
 
   @Test
-  void creditOfNobodyIsAssignedByTwoPeople() {
-    assertThat(book(Side.CREDIT, 77_00, false, "", STRANGER)).isEqualTo(Purpose.OPEN);
-    assertThat(ledger.net("plain-suspense:EUR")).isEqualTo(77_00);
-    Item item = items.list(NOSTRO).get(0);
+  void anItemShowsPayerAndTextUntilTwoPeopleAssignIt() throws IOException {
+    bank.load(
+        TestBank.mt940(
+            "1",
+            "100,",
+            "177,",
+            ":61:DAYC77,NTRFNONREF",
+            ":86:/CNTP/DE02120300000000202051//BAKERY///REMI/USTD//INVOICE 12/"));
+    OpenItem item = bank.item(77_00);
+    assertThat(List.of(item.party().name(), item.party().account(), item.text()))
+        .containsExactly("BAKERY", "DE02120300000000202051", "INVOICE 12");
 
-    assertThat(items.assign(NOSTRO, item, "SOUTH", "anna")).isEqualTo(PaymentOutcome.WAITING);
-    assertThat(has("SOUTH")).isZero();
-    ledger.approveAll();
+    PaymentOutcome request = bank.decisions().assign(item.name(), "south");
+    assertThat(bank.has("SOUTH")).isZero();
+    bank.approve(request);
 
-    assertThat(has("SOUTH")).isEqualTo(77_00);
-    assertThat(ledger.net("plain-suspense:EUR")).isZero();
-    assertThat(items.list(NOSTRO)).isEmpty();
+    bank.assertReconciled(0, 77_00);
   }
 
   @Test
-  void creditLikeATypedPayInWaitsToBeMatched() {
-    money.type("NORTH", 50_00, "EUR", "in-1");
+  void chargesAndInterestGoToTheNetworkOrAMember() throws IOException {
+    bank.load(statement("0", 100, 144, "0 C50 NORTH", "0 D3 -", "0 C1 -", "0 D4 -"));
 
-    assertThat(book(Side.CREDIT, 50_00, false, "B1", NORTH)).isEqualTo(Purpose.PERHAPS_TYPED);
-    assertThat(has("NORTH")).isEqualTo(50_00);
-    items.match(
-        NOSTRO,
-        items.list(NOSTRO).get(0),
-        money.typedPayIns(NOSTRO, 0, Long.MAX_VALUE).get(0),
-        "anna");
-    ledger.approveAll();
+    bank.approve(bank.decisions().assign(bank.item(-3_00).name(), "NETWORK"));
+    bank.approve(bank.decisions().assign(bank.item(1_00).name(), "NETWORK"));
+    bank.approve(bank.decisions().assign(bank.item(-4_00).name(), "NORTH"));
 
-    assertThat(has("NORTH")).isEqualTo(50_00);
-    assertThat(items.list(NOSTRO)).isEmpty();
-    // The manually entered pay-in is explained, so the next credit of the same amount is a
-    // different payment.
-    assertThat(book(Side.CREDIT, 50_00, false, "B2", NORTH)).isEqualTo(Purpose.PAY_IN);
-    assertThat(has("NORTH")).isEqualTo(100_00);
+    bank.assertReconciled(46_00, 0);
+    assertThat(bank.ledger.net("plain-network:EUR1")).isEqualTo(-2_00);
   }
 
   @Test
-  void reversalTakesAPayInBackAndLaterPayInsFillTheDebtFirst() {
-    book(Side.CREDIT, 100_00, false, "B1", NORTH);
-    ledger.submit(money.payOut("NORTH", 70_00, "EUR", "out-1")).join();
+  void aMistypedCommandUsesNothingUpAndOnlyOneDecisionTakesEffect() throws IOException {
+    bank.load(statement("0", 100, 150, "0 C50 -"));
+    String item = bank.item(50_00).name();
+    assertThatThrownBy(() -> bank.decisions().assign(item, "WEST"))
+        .hasMessageContaining("not in the table");
+    assertThatThrownBy(() -> bank.decisions().match(item, List.of("in-1")))
+        .hasMessageContaining("names no item");
+    assertThatThrownBy(() -> bank.decisions().dismiss(item, false)).hasMessageContaining("assign");
 
-    assertThat(book(Side.DEBIT, 100_00, true, "B1", NORTH)).isEqualTo(Purpose.PAY_IN_TAKEN_BACK);
-    assertThat(has("NORTH")).isZero();
-    assertThat(ledger.net("plain-owes:NORTH:EUR")).isEqualTo(-70_00);
+    bank.decisions().assign(item, "NORTH");
+    bank.decisions().assign(item, "NORTH");
+    bank.decisions().assign(item, "SOUTH");
 
-    book(Side.CREDIT, 50_00, false, "B3", NORTH);
-    assertThat(has("NORTH")).isZero();
-    assertThat(ledger.net("plain-owes:NORTH:EUR")).isEqualTo(-20_00);
-
-    book(Side.CREDIT, 60_00, false, "B4", NORTH);
-    assertThat(has("NORTH")).isEqualTo(40_00);
-    assertThat(ledger.net("plain-owes:NORTH:EUR")).isZero();
+    assertThat(bank.ledger.approveAll()).containsExactly("created", "linked_event_failed");
+    bank.assertReconciled(50_00, 0);
   }
 
   @Test
-  void itemsThatStayOpenForMonthsAreStillExplained() {
-    StatementBook statements = new StatementBook(ledger, money.program(), NOSTRO);
-    book(Side.CREDIT, 77_00, false, "", STRANGER);
-    statements.record("1", new Balance(0, "EUR", DAY), new Balance(77_00, "EUR", DAY));
-    ledger.pass(Duration.ofDays(100));
-    LocalDate later = DAY.plusDays(100);
-    statements.record("2", new Balance(77_00, "EUR", later), new Balance(77_00, "EUR", later));
+  void aDecisionThatFailedForLackOfMoneyCanBeRepeated() throws IOException {
+    bank.load(statement("0", 100, 140, "0 C50 NORTH", "0 D10 -"));
+    bank.decisions().assign(bank.item(-10_00).name(), "NORTH");
+    bank.ledger.hold("set:NORTH:EUR", 50_00);
+    assertThat(bank.ledger.approveAll()).containsExactly("linked_event_failed");
+    bank.ledger.hold("set:NORTH:EUR", -50_00);
 
-    Reconciliation result =
-        new Reconciler(new BankLedger(ledger, money, NOSTRO, List.of("NORTH", "SOUTH"))).latest();
-    assertThat(result.day()).isEqualTo(later);
-    assertThat(result.onlyBank()).singleElement().extracting(Line::amount).isEqualTo(77_00L);
-    assertThat(result.unexplained()).isZero();
+    bank.approve(bank.decisions().assign(bank.item(-10_00).name(), "NORTH"));
+
+    bank.assertReconciled(40_00, 0);
   }
 
   @Test
-  void chargesAreOpenItems() {
-    assertThat(book(Side.DEBIT, 1_50, false, "", Counterparty.UNKNOWN)).isEqualTo(Purpose.OPEN);
-    assertThat(ledger.net("plain-suspense:EUR")).isEqualTo(-1_50);
+  void aWrongPayInOrAssignmentIsTakenBack() throws IOException {
+    bank.load(statement("0", 100, 150, "0 C50 NORTH"));
+    String entry = bank.reconcile().matched().get(0).name();
+
+    bank.approve(bank.decisions().takeBack(entry));
+    bank.approve(bank.decisions().assign(entry, "NORTH"));
+    bank.approve(bank.decisions().takeBack(entry));
+    bank.approve(bank.decisions().assign(entry, "SOUTH"));
+
+    bank.assertReconciled(0, 50_00);
+  }
+
+  @Test
+  void twoItemsCancelOutAndCanBeSeparatedAgain() throws IOException {
+    bank.load(statement("0", 100, 100, "0 C50 -", "0 D50 -"));
+    String credit = bank.item(50_00).name();
+
+    bank.approve(bank.decisions().match(credit, List.of(bank.item(-50_00).name())));
+    bank.assertReconciled(0, 0);
+
+    bank.approve(bank.decisions().takeBack(credit));
+    assertThat(bank.items()).extracting(OpenItem::amount).containsExactly(50_00L, -50_00L);
+  }
+
+  @Test
+  void aCreditLikeATypedPayInWaitsToBeMatched() throws IOException {
+    bank.money.type("NORTH", 50_00, "EUR", "in-1");
+    assertThat(bank.load(statement("0", 100, 150, "0 C50 NORTH B1")).entries())
+        .containsOnlyKeys(Purpose.PERHAPS_TYPED);
+
+    bank.approve(bank.decisions().match(bank.item(50_00).name(), List.of("in-1")));
+    bank.assertReconciled(50_00, 0);
+
+    bank.load(statement("1", 150, 200, "1 C50 NORTH B2"));
+    bank.assertReconciled(100_00, 0);
+    bank.load(statement("2", 200, 150, "2 RC50 - B1"));
+    bank.assertReconciled(50_00, 0);
+  }
+
+  @Test
+  void aTypedPayInThatNeverArrivesIsTakenBack() throws IOException {
+    bank.money.type("NORTH", 50_00, "EUR", "in-1");
+    bank.load(statement("0", 100, 100));
+    assertThat(bank.reconcile().isEven()).isFalse();
+
+    bank.approve(bank.decisions().takeBack("in-1"));
+
+    bank.assertReconciled(0, 0);
+  }
+
+  @Test
+  void whatAMemberHasSpentOfAReversedPayInIsRepaidFirst() throws IOException {
+    bank.load(statement("0", 100, 200, "0 C100 NORTH B1"));
+    bank.ledger.submit(bank.money.payOut("NORTH", 70_00, "EUR", "out-1")).join();
+
+    assertThat(bank.load(statement("1", 200, 100, "1 RC100 NORTH B1")).debts()).hasSize(1);
+    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("plain-owes:NORTH:EUR")))
+        .containsExactly(0L, -70_00L);
+
+    bank.load(statement("2", 100, 210, "2 C50 NORTH B3", "2 C60 NORTH B4"));
+    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("plain-owes:NORTH:EUR")))
+        .containsExactly(40_00L, 0L);
+  }
+
+  @Test
+  void aReversalTakesItsCreditBackWhereverThatWent() throws IOException {
+    bank.load(statement("0", 100, 160, "0 C10 NORTH B1", "0 C20 - B2", "0 C30 - B3"));
+    bank.approve(bank.decisions().assign(bank.item(20_00).name(), "SOUTH"));
+    bank.decisions().assign(bank.item(30_00).name(), "SOUTH");
+
+    bank.load(statement("1", 160, 100, "1 RC10 - B1", "1 RC20 - B2", "1 RC30 - B3"));
+
+    assertThat(bank.ledger.approveAll()).containsExactly("linked_event_failed");
+    bank.assertReconciled(0, 0);
+  }
+
+  @Test
+  void aReversalFindsACreditThatIsLoadedAfterIt() throws IOException {
+    bank.load(statement("1", 110, 100, "1 RC10 - B1"));
+    bank.load(statement("0", 100, 110, "0 C10 NORTH B1"));
+    bank.assertReconciled(0, 0);
+  }
+
+  @Test
+  void aReversalWhoseReferenceFitsTwoPayersIsAnAlarm() throws IOException {
+    bank.load(statement("0", 100, 120, "0 C10 NORTH RUN", "0 C10 SOUTH RUN"));
+
+    assertThat(bank.load(statement("1", 120, 110, "1 RC10 - RUN")).alarms())
+        .singleElement()
+        .asString()
+        .contains("reversal");
+
+    bank.approve(bank.decisions().assign(bank.item(-10_00).name(), "SOUTH"));
+    bank.assertReconciled(10_00, 0);
+  }
+
+  @Test
+  void aNoticeThatItsStatementLacksIsTakenBack() throws IOException {
+    bank.load(notice("910", "N-1", "50,", ":52A:NORTATWW"));
+    assertThat(bank.load(statement("0", 100, 100)).alarms()).hasSize(1);
+
+    bank.approve(bank.decisions().dismiss(bank.item(ItemKind.UNCONFIRMED).name(), false));
+    bank.load(notice("910", "N-1", "50,", ":52A:NORTATWW"));
+
+    bank.assertReconciled(0, 0);
+  }
+
+  @Test
+  void aDismissalFailsIfAStatementConfirmsTheNoticeFirst() throws IOException {
+    bank.load(notice("910", "N-1", "50,", ":52A:NORTATWW"));
+    bank.load(statement("0", 100, 100));
+    bank.decisions().dismiss(bank.item(ItemKind.UNCONFIRMED).name(), false);
+
+    bank.load(statement("1", 100, 150, "1 C50 NORTH N-1"));
+
+    assertThat(bank.ledger.approveAll()).containsExactly("linked_event_failed");
+    bank.assertReconciled(50_00, 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"match, 5000", "accept, 5000", "later statement, 10000"})
+  void aLineThatMayBeALateNoticeWaits(String end, long north) throws IOException {
+    bank.load(notice("910", "N-1", "50,", ":52A:NORTATWW"));
+    int opening = end.equals("later statement") ? 150 : 100;
+    bank.load(statement("1", opening, opening + 50, "1 C50 NORTH B-7"));
+    assertThat(bank.has("NORTH")).isEqualTo(50_00);
+    String line = bank.item(ItemKind.HELD_LINE).name();
+    String notice = bank.item(ItemKind.UNCONFIRMED).name();
+
+    switch (end) {
+      case "match" -> bank.approve(bank.decisions().match(notice, List.of(line)));
+      case "accept" -> {
+        bank.approve(bank.decisions().accept(line));
+        bank.approve(bank.decisions().dismiss(notice, false));
+      }
+      default -> bank.load(statement("0", 100, 150, "0 C50 NORTH N-1"));
+    }
+
+    bank.assertReconciled(north, 0);
+  }
+
+  @Test
+  void aTotalIsMatchedWithTheNoticesOfItsParts() throws IOException {
+    bank.load(
+        notice("910", "N-1", "30,", ":52A:NORTATWW")
+            + notice("910", "N-2", "20,", ":52A:SOUTATWW"));
+    bank.load(statement("0", 100, 150, "0 C50 -"));
+
+    bank.approve(
+        bank.decisions()
+            .match(
+                bank.item(50_00).name(),
+                List.of(bank.item(30_00).name(), bank.item(20_00).name())));
+
+    bank.assertReconciled(30_00, 20_00);
+  }
+
+  @Test
+  void aGapThatWasBookedIsNotCreditedAgainByItsStatement() throws IOException {
+    bank.load(statement("1", 150, 150));
+    bank.approve(bank.decisions().assign(bank.item(ItemKind.GAP).name(), "NORTH"));
+    bank.assertReconciled(50_00, 0);
+
+    bank.load(statement("0", 100, 150, "0 C50 NORTH"));
+    assertThat(bank.has("NORTH")).isEqualTo(50_00);
+
+    bank.approve(
+        bank.decisions().match(bank.item(50_00).name(), List.of(bank.item(-50_00).name())));
+    bank.assertReconciled(50_00, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aConflictingStatementIsDismissedOrReplacesTheFirst(boolean isAccepted) throws IOException {
+    String corrected = statement("0", 100, 160, "0 C10 NORTH", "0 C20 NORTH", "0 C30 SOUTH");
+    bank.load(statement("0", 100, 160, "0 C10 NORTH", "0 C50 NORTH"));
+    assertThat(bank.load(corrected).alarms()).singleElement().asString().contains("contradicts");
+    assertThat(bank.reconcile().isEven()).isFalse();
+    String conflict = bank.item(ItemKind.CONFLICT).name();
+
+    if (isAccepted) {
+      bank.approve(bank.decisions().accept(conflict));
+      bank.load(corrected);
+      bank.load(corrected);
+      bank.approve(bank.decisions().dismiss(bank.item(ItemKind.UNCONFIRMED).name(), false));
+      bank.assertReconciled(30_00, 30_00);
+    } else {
+      bank.approve(bank.decisions().dismiss(conflict, false));
+      bank.assertReconciled(60_00, 0);
+    }
+  }
+
+  @Test
+  void moneyThatMovedWithoutTheBankIsADifference() throws IOException {
+    bank.load(statement("0", 100, 150, "0 C50 NORTH"));
+    bank.ledger.submit(bank.money.payOut("NORTH", 20_00, "EUR", "no order")).join();
+    assertThat(bank.reconcile().unexplained()).isEqualTo(20_00);
+
+    bank.approve(bank.decisions().assign(bank.item(ItemKind.DIFFERENCE).name(), "NORTH"));
+
+    bank.assertReconciled(50_00, 0);
+  }
+
+  @Test
+  void aCreditThatTheLedgerRefusesGoesIntoSuspenseAndTheRestIsBooked() throws IOException {
+    // An account that takes no credit stands for a closed one.
+    bank.ledger.open(
+        List.of(
+            new AccountDraft("set:SOUTH:EUR", "EUR", 1, Set.of("credits_must_not_exceed_debits"))));
+
+    bank.load(
+        camt053(
+            "100",
+            "150",
+            entry("50", "CRDT", "", detail("20", "SOUTH", ""), detail("30", "NORTH", ""))));
+
+    assertThat(bank.has("NORTH")).isEqualTo(30_00);
+    assertThat(bank.item(20_00).what()).contains("refused");
+    assertThat(bank.reconcile().unexplained()).isZero();
+  }
+
+  @Test
+  void itemsThatStayOpenForMonthsAreStillExplained() throws IOException {
+    bank.load(statement("0", 100, 177, "0 C77 -"));
+    bank.ledger.pass(Duration.ofDays(100));
+    bank.load(statement("100", 177, 177));
+
+    assertThat(bank.reconcile().onlyBank())
+        .singleElement()
+        .extracting(Reconciliation.Line::amount)
+        .isEqualTo(77_00L);
+    assertThat(bank.reconcile().unexplained()).isZero();
   }
 }

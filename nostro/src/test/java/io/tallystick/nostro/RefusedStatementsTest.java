@@ -8,10 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OpenItems.Item;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,12 +64,8 @@ final class RefusedStatementsTest {
     bank.money.type("NORTH", 5_00, "EUR", "in-1");
 
     assertThat(bank.has("NORTH")).isEqualTo(5_00);
-    OpenItems items = new OpenItems(bank.ledger, bank.money);
-    Item item = items.list(NOSTRO).get(0);
-    items.match(NOSTRO, item, items.named(NOSTRO, item, "in-1"), "anna");
-    bank.ledger.approveAll();
-    assertThat(bank.reconcile().isEven()).isFalse();
-
+    bank.approve(bank.decisions().match(bank.item(5_00).name(), List.of("in-1")));
+    assertThat(bank.reconcile().isEven()).isTrue();
     // The typed pay-in is explained, so the next equal credit is other money.
     bank.load(mt940("2", "105,", "110,", ":61:DAYC5,NTRFNONREF", ":86:NORTH/2"));
     assertThat(bank.has("NORTH")).isEqualTo(10_00);

@@ -1,9 +1,15 @@
 package io.tallystick.nostro;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.ItemDecisions;
+import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.LoadedFile;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.table.Instruction;
@@ -11,6 +17,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.protocol.Id;
@@ -103,6 +110,69 @@ final class TestBank {
 
   Reconciliation reconcile() {
     return new Reconciler(new BankLedger(ledger, money, NOSTRO, MEMBERS)).latest();
+  }
+
+  List<OpenItem> items() {
+    return new OpenItems(ledger, money, tables, NOSTRO).list();
+  }
+
+  List<ItemKind> kinds() {
+    return items().stream().map(OpenItem::kind).toList();
+  }
+
+  /** The first open item of an amount. */
+  OpenItem item(long amount) {
+    return items().stream().filter(item -> item.amount() == amount).findFirst().orElseThrow();
+  }
+
+  OpenItem item(ItemKind kind) {
+    return items().stream().filter(item -> item.kind() == kind).findFirst().orElseThrow();
+  }
+
+  ItemDecisions decisions() {
+    return new ItemDecisions(new OpenItems(ledger, money, tables, NOSTRO), "anna");
+  }
+
+  /** The second person approves a decision. */
+  void approve(PaymentOutcome request) {
+    assertThat(request).isEqualTo(PaymentOutcome.WAITING);
+    assertThat(ledger.approveAll()).containsExactly("created");
+    assertThat(kinds()).doesNotContain(ItemKind.DIFFERENCE);
+  }
+
+  /** Nothing is open, and the members have these amounts. */
+  void assertReconciled(long north, long south) {
+    assertThat(items()).isEmpty();
+    assertThat(List.of(has("NORTH"), has("SOUTH"), suspense())).containsExactly(north, south, 0L);
+    Reconciliation result = reconcile();
+    assertThat(result.isEven()).as(result.toString()).isTrue();
+    assertThat(NOSTRO.openingBalance() + ledger.net("plain-bank:EUR1")).isEqualTo(result.closing());
+  }
+
+  /**
+   * An MT940 in short.
+   *
+   * @param days of both balances, counted from {@link #DAY}, such as {@code 0-2}
+   * @param lines such as {@code 1 C50 NORTH B-1}: day, mark and euros, payer or {@code -}, and
+   *     optionally the bank's reference
+   */
+  static String statement(String days, int opening, int closing, String... lines) {
+    String[] ends = days.split("-", -1);
+    StringBuilder text = new StringBuilder(":20:S\n:25:123\n:28C:00000/001\n");
+    text.append(":60F:C%sEUR%d,\n".formatted(swift(ends[0]), opening));
+    for (String line : lines) {
+      String[] words = line.split(" ", -1);
+      String day = swift(words[0]);
+      String payer = words[2].equals("-") ? "NONREF" : words[2] + "/funding";
+      String reference = words.length > 3 ? "//" + words[3] : "";
+      text.append(
+          ":61:%s%s%s,NTRF%s%s\n".formatted(day, day.substring(2), words[1], payer, reference));
+    }
+    return text + ":62F:C%sEUR%d,\n-\n".formatted(swift(ends[ends.length - 1]), closing);
+  }
+
+  private static String swift(String daysLater) {
+    return swift(DAY.plusDays(Integer.parseInt(daysLater)));
   }
 
   static String swift(LocalDate day) {

@@ -97,8 +97,7 @@ class CollateralDrawTest {
       run(0, "bank", "match", entry.group(1), "draw-1");
       ledger.approveAll();
     }
-    // The result for that day does not change.
-    assertThat(run(1, "bank", "reconcile", "EUR", day(3))).isEqualTo(open);
+    assertThat(run(0, "bank", "reconcile", "EUR", day(3))).doesNotContain("only the");
 
     loadStatements(4);
     assertThat(run(0, "bank", "reconcile", "EUR", day(4)))

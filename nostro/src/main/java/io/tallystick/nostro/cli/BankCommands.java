@@ -25,7 +25,11 @@ public final class BankCommands {
         .addSubcommand(new OrderEndCommands.Withdraw(context, program))
         .addSubcommand(new OrderEndCommands.Reject(context, program))
         .addSubcommand(new OrderEndCommands.Confirm(context, program))
+        .addSubcommand(new ItemsCommand(context, program))
         .addSubcommand(new OpenItemCommands.Assign(context, program))
+        .addSubcommand(new OpenItemCommands.Dismiss(context, program))
+        .addSubcommand(new OpenItemCommands.Accept(context, program))
+        .addSubcommand(new OpenItemCommands.TakeBack(context, program))
         .addSubcommand(new OpenItemCommands.Match(context, program));
   }
 }

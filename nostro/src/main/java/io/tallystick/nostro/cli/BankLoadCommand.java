@@ -3,10 +3,12 @@ package io.tallystick.nostro.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.ledger.Debts.Debt;
 import io.tallystick.nostro.load.BankFileLoading;
+import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -30,6 +33,8 @@ import picocli.CommandLine.Parameters;
       "Pay-ins of members are booked at once. The same file again has no effect."
     })
 public final class BankLoadCommand extends LedgerCommand {
+  private static final int ALARMS_MAX = 5;
+
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files as the bank sent them.")
   List<Path> files;
 
@@ -50,8 +55,22 @@ public final class BankLoadCommand extends LedgerCommand {
             currency -> program.scale(ledger, currency),
             context.clock());
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
+    Optional<TallystickException> refusal = Optional.empty();
     for (Path file : files) {
-      LoadedFile loaded = loading.load(file);
+      LoadedFile loaded;
+      try {
+        loaded = loading.load(file);
+      } catch (TallystickException e) {
+        if (files.size() == 1 || !BankFolder.isRefusal(e)) {
+          throw e;
+        }
+        // The other files are loaded first.
+        context
+            .err()
+            .println(TerminalText.of(file.getFileName() + " is refused: " + e.getMessage()));
+        refusal = refusal.or(() -> Optional.of(e));
+        continue;
+      }
       if (connection.isJson()) {
         all.add(json(file.getFileName().toString(), loaded));
       } else {
@@ -60,6 +79,10 @@ public final class BankLoadCommand extends LedgerCommand {
     }
     if (connection.isJson()) {
       print(all);
+    }
+    if (refusal.isPresent()) {
+      context.out().flush();
+      throw refusal.get();
     }
     return DONE;
   }
@@ -85,6 +108,7 @@ public final class BankLoadCommand extends LedgerCommand {
                     .put("member", debt.member())
                     .put("currency", debt.currency())
                     .put("amount", Long.toString(debt.amount())));
+    loaded.alarms().forEach(json.putArray("alarms")::add);
     ObjectNode entries = json.putObject("entries");
     loaded
         .entries()
@@ -113,7 +137,16 @@ public final class BankLoadCommand extends LedgerCommand {
             + " of another program: load the file with the one that sent them");
     String debts =
         loaded.debts().stream().map(BankLoadCommand::alarm).collect(Collectors.joining());
-    return String.join(", ", parts) + debts;
+    String alarms =
+        loaded.alarms().stream()
+            .limit(ALARMS_MAX)
+            .map(alarm -> "; alarm: " + alarm)
+            .collect(Collectors.joining());
+    int more = loaded.alarms().size() - ALARMS_MAX;
+    return String.join(", ", parts)
+        + debts
+        + alarms
+        + (more > 0 ? "; " + more + " more alarms: see bank items" : "");
   }
 
   private static void add(List<String> parts, int count, String what) {

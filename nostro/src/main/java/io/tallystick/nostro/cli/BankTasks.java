@@ -36,7 +36,7 @@ public final class BankTasks {
         page.task(
             count(backlog.openItems(), "open item") + " in nostro account " + nostro.name(),
             "The bank has booked money that no member or payment order explains.",
-            command(money) + "reconcile " + nostro.currency());
+            command(money) + "items " + nostro.currency());
       }
     }
     for (Debt debt : debts) {

@@ -1,29 +1,33 @@
 package io.tallystick.nostro.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.ItemDecisions;
 import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OpenItems.Item;
-import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
-import java.util.Locale;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that end open items. A second person approves each. */
 final class OpenItemCommands {
+  private static final String APPROVAL = "A second person approves it.";
+
   private OpenItemCommands() {}
 
   /** A command about one open item. */
   private abstract static class About extends LedgerCommand {
-    @Parameters(index = "0", paramLabel = "ENTRY", description = "As bank reconcile names it.")
+    @Parameters(
+        index = "0",
+        paramLabel = "ENTRY",
+        description = "Its name in bank items or bank reconcile.")
     String entry;
 
     private final BankProgram program;
@@ -35,34 +39,37 @@ final class OpenItemCommands {
 
     @Override
     protected final int run(Ledger ledger) {
-      BankTables tables = program.tables(ledger);
-      MemberMoney money = program.money(ledger);
-      OpenItems items = new OpenItems(ledger, money);
-      for (Nostro nostro : tables.nostros()) {
-        for (Item item : items.list(nostro)) {
-          if (item.name().equals(entry.toLowerCase(Locale.ROOT))) {
-            PaymentOutcome outcome = end(items, money, tables, nostro, item);
-            String amount = Money.format(Math.abs(item.amount()), nostro.currency());
-            print(sentence(outcome, amount + ' ' + nostro.currency()));
-            return DONE;
-          }
-        }
-      }
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "open_item_not_found",
-          "no open item is named " + entry + ": bank reconcile lists them");
+      OpenItems items =
+          OpenItems.holding(ledger, program.money(ledger), program.tables(ledger), entry);
+      String currency = items.nostro().currency();
+      Optional<OpenItem> item = items.find(entry);
+      String what =
+          item.map(one -> Money.format(Math.abs(one.amount()), currency) + ' ' + currency)
+              .orElse(entry);
+      print(sentence(decide(new ItemDecisions(items, who())), what));
+      item.flatMap(this::hint).ifPresent(this::print);
+      return DONE;
     }
 
-    abstract PaymentOutcome end(
-        OpenItems items, MemberMoney money, BankTables tables, Nostro nostro, Item item);
+    abstract PaymentOutcome decide(ItemDecisions decisions);
+
+    /** What is left to do afterwards. */
+    Optional<String> hint(OpenItem item) {
+      return Optional.empty();
+    }
   }
 
   @Command(
       name = "assign",
-      description = "Credit a member with money in suspense. A second person approves it.")
+      description = {
+        "Book an open credit or debit to a member, or to NETWORK (charges, interest).",
+        APPROVAL
+      })
   static final class Assign extends About {
-    @Parameters(index = "1", paramLabel = "MEMBER", description = "The member's short name.")
+    @Parameters(
+        index = "1",
+        paramLabel = "MEMBER",
+        description = "The member's short name, or NETWORK.")
     String member;
 
     Assign(ProgramContext context, BankProgram program) {
@@ -70,39 +77,99 @@ final class OpenItemCommands {
     }
 
     @Override
-    PaymentOutcome end(
-        OpenItems items, MemberMoney money, BankTables tables, Nostro nostro, Item item) {
-      String name = member.toUpperCase(Locale.ROOT);
-      if (!tables.members().contains(name)) {
-        // A transfer to an account that does not exist would use up its id.
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND, "member_unknown", name + " is not in the table members");
-      }
-      return items.assign(nostro, item, name, who());
+    PaymentOutcome decide(ItemDecisions decisions) {
+      return decisions.assign(entry, member);
     }
   }
 
   @Command(
       name = "match",
       description = {
-        "State that an entry is the money of a typed pay-in or of a draw of collateral.",
-        "A second person approves it."
+        "Match an open item with others that cancel it out or report the same payment, with a typed"
+            + " pay-in, a draw of collateral, or an order. The difference to an order is booked to"
+            + " the network as charges.",
+        APPROVAL
       })
   static final class Match extends About {
     @Parameters(
-        index = "1",
+        index = "1..*",
+        arity = "1..*",
         paramLabel = "REFERENCE",
-        description = "The reference as bank reconcile shows it.")
-    String reference;
+        description = "Other items, or the reference of a pay-in, a draw or an order.")
+    List<String> references;
 
     Match(ProgramContext context, BankProgram program) {
       super(context, program);
     }
 
     @Override
-    PaymentOutcome end(
-        OpenItems items, MemberMoney money, BankTables tables, Nostro nostro, Item item) {
-      return items.match(nostro, item, items.named(nostro, item, reference), who());
+    PaymentOutcome decide(ItemDecisions decisions) {
+      return decisions.match(entry, references);
+    }
+  }
+
+  @Command(
+      name = "dismiss",
+      description = {
+        "Discard a notice, a duplicate or a statement that is wrong, and take back what it credited.",
+        APPROVAL
+      })
+  static final class Dismiss extends About {
+    @Option(
+        names = "--corrected",
+        description = "The member's account was corrected manually: leave it unchanged.")
+    boolean isCorrected;
+
+    Dismiss(ProgramContext context, BankProgram program) {
+      super(context, program);
+    }
+
+    @Override
+    PaymentOutcome decide(ItemDecisions decisions) {
+      return decisions.dismiss(entry, isCorrected);
+    }
+  }
+
+  @Command(
+      name = "accept",
+      description = {
+        "Book a possible duplicate as a payment of its own, or let a conflicting statement replace"
+            + " the one that it contradicts.",
+        APPROVAL
+      })
+  static final class Accept extends About {
+    Accept(ProgramContext context, BankProgram program) {
+      super(context, program);
+    }
+
+    @Override
+    PaymentOutcome decide(ItemDecisions decisions) {
+      return decisions.accept(entry);
+    }
+
+    @Override
+    Optional<String> hint(OpenItem item) {
+      return item.kind() == ItemKind.CONFLICT
+          ? Optional.of("Then load the statement's file again to book it.")
+          : Optional.empty();
+    }
+  }
+
+  @Command(
+      name = "take-back",
+      description = {
+        "Make a pay-in, an assigned or a matched entry an open item again, or cancel a typed pay-in"
+            + " by its reference. What a member has spent of it becomes a debt.",
+        APPROVAL
+      })
+  static final class TakeBack extends About {
+    TakeBack(ProgramContext context, BankProgram program) {
+      super(context, program);
+    }
+
+    @Override
+    PaymentOutcome decide(ItemDecisions decisions) {
+      return decisions.takeBack(entry);
     }
   }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "reconcile",
     description = {
       "Compare nostro accounts with members' money on a day for which a statement is loaded.",
-      "Ends with 1 unless everything matches."
+      "The exit code is 1 unless everything matches."
     })
 final class ReconcileCommand extends LedgerCommand {
   @Parameters(index = "0", paramLabel = "CURRENCY", description = "Such as EUR.")
@@ -106,8 +106,12 @@ final class ReconcileCommand extends LedgerCommand {
     if (result.unexplained() != 0) {
       table.row("NOT EXPLAINED", "", Money.format(result.unexplained(), code));
     }
+    rows(table, "not booked", result.inDoubt(), code);
     table.print(context.out());
-    print(result.isEven() ? "Everything matches." : "Open items: bank assign, bank match.");
+    print(
+        result.isEven()
+            ? "Everything matches."
+            : "Open items: bank items lists them, bank orders lists orders.");
   }
 
   private static void rows(TextTable table, String title, List<Line> lines, String code) {
@@ -132,6 +136,7 @@ final class ReconcileCommand extends LedgerCommand {
     lines(json.putArray("matched"), result.matched());
     lines(json.putArray("only_bank"), result.onlyBank());
     lines(json.putArray("only_ledger"), result.onlyLedger());
+    lines(json.putArray("in_doubt"), result.inDoubt());
     return json;
   }
 

@@ -35,6 +35,12 @@ final class BankAccounts {
     return program + "-owes:" + member + ':' + currency;
   }
 
+  /** What the network has earned or paid through an account, unless it is a member. */
+  AccountDraft network(Nostro nostro) {
+    return new AccountDraft(
+        program + "-network:" + nostro.name(), nostro.currency(), CODE, Set.of("history"));
+  }
+
   List<AccountDraft> of(Nostro nostro) {
     return List.of(
         new AccountDraft(bank(nostro), nostro.currency(), CODE, Set.of("history")),

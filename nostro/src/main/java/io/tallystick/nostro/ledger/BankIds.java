@@ -1,7 +1,5 @@
 package io.tallystick.nostro.ledger;
 
-import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
 
@@ -21,15 +19,6 @@ final class BankIds {
     return ids.digest(text);
   }
 
-  /** A bank's reference of a payment, recorded when the payment is booked. */
-  Id reference(Nostro nostro, Side side, long amount, String reference) {
-    return of("ref/" + key(nostro, side, amount) + '/' + reference);
-  }
-
-  private static String key(Nostro nostro, Side side, long amount) {
-    return nostro.name() + '/' + side + '/' + amount;
-  }
-
   Id entry(String entry) {
     return of("entry/" + entry);
   }
@@ -39,14 +28,14 @@ final class BankIds {
     return of("part/" + batch + '/' + number);
   }
 
-  /** Pairs a notice with a statement's entry. */
-  Id explained(String entry) {
-    return of("explained/" + entry);
+  /** The number-th move of a payment, from 1. */
+  Id moved(String entry, int number) {
+    return of("assign/" + entry + (number == 1 ? "" : "|" + number));
   }
 
-  /** Ends an open item. */
-  Id assigned(String entry) {
-    return of("assign/" + entry);
+  /** The number-th part of a stored page, from 0. */
+  Id pagePart(String page, int number) {
+    return of("page/" + page + '/' + number);
   }
 
   Id order(String payOut, Id digest) {
@@ -66,14 +55,5 @@ final class BankIds {
   /** The return of an order's money, which happens at most once. */
   Id back(String payOut) {
     return of("back/" + payOut);
-  }
-
-  /** Marks a recorded statement, since banks resend it, also in other formats. */
-  Id recorded(Nostro nostro, String statement) {
-    return of("recorded/" + nostro.name() + '/' + statement);
-  }
-
-  Id statement(Nostro nostro, int number) {
-    return of("statement/" + nostro.name() + '/' + number);
   }
 }

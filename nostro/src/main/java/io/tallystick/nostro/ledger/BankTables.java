@@ -60,7 +60,8 @@ public record BankTables(
                         + ": without BIC and account no bank could pay it"));
   }
 
-  PayerRule payers(String currency) {
+  /** Finds the members that pay in a currency. */
+  public PayerRule payers(String currency) {
     return new PayerRule(
         instructions.stream().filter(one -> one.currency().equals(currency)).toList(), members);
   }

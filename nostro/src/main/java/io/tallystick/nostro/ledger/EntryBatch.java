@@ -1,114 +1,141 @@
 package io.tallystick.nostro.ledger;
 
 import io.tallystick.client.RowResult;
-import io.tallystick.nostro.ledger.EntryBook.Booked;
-import io.tallystick.nostro.ledger.EntryBook.Draft;
-import io.tallystick.nostro.ledger.EntryBook.Report;
-import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.ledger.EntryNote.Purpose;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Books the entries of a statement many at a time: with a request for each, a hundred thousand
- * entries would take hours. Entries whose meaning depends on the ledger, such as returns, are
- * booked alone after all before them. Used by one thread.
+ * Collects the rows of a load and submits many entries as one chain: with a request for each, a
+ * hundred thousand would take hours. The register anticipates each row, so that the next decision
+ * sees it. If the ledger refuses a chain, the register and this batch must be discarded.
  */
-public final class EntryBatch {
-  /** With the longest notes these stay below the server's limit of a body. */
-  private static final int ENTRIES_MAX = 250;
+final class EntryBatch {
+  /** With the longest notes, these rows and those of one more entry stay below a body's limit. */
+  static final int ROWS_MAX = 950;
 
-  private static final int REPETITIONS_MAX = 1_000;
+  static final long NO_ENTRY = -1;
 
   private final Ledger ledger;
-  private final EntryBook book;
-  private final Results results;
-  private final List<Draft> drafts = new ArrayList<>();
-  private final List<Posting> repetitions = new ArrayList<>();
+  private final Register register;
+  private final EntryRows records;
+  private final String nostro;
+  private final Consumer<Purpose> results;
+  private final List<Posting> rows = new ArrayList<>();
 
-  /** Receives what became of each entry. */
-  public interface Results {
-    void booked(EntryNote note);
+  /** For each row, the number of its entry within the load. */
+  private final List<Long> owners = new ArrayList<>();
 
-    /** An earlier report had the entry already. */
-    void reportedBefore();
+  private final List<Purpose> purposes = new ArrayList<>();
+  private final List<Runnable> afterFlush = new ArrayList<>();
+  private int keys;
+
+  /** The ledger has refused a chain, so the books must be read again. */
+  static final class Refused extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The entry whose row was refused; {@link #NO_ENTRY} if another program took the turn. */
+    final long entry;
+
+    final String result;
+
+    Refused(long entry, String result) {
+      super(result, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+      this.entry = entry;
+      this.result = result;
+    }
   }
 
-  /** A batch for one nostro account. */
-  public EntryBatch(Ledger ledger, EntryBook book, Results results) {
+  /** A batch that passes the purposes of new entries to {@code results} once they are settled. */
+  EntryBatch(
+      Ledger ledger,
+      Register register,
+      EntryRows records,
+      String nostro,
+      Consumer<Purpose> results) {
     this.ledger = ledger;
-    this.book = book;
+    this.register = register;
+    this.records = records;
+    this.nostro = nostro;
     this.results = results;
   }
 
-  /** Adds an entry; it is booked by the next {@link #flush} at the latest. */
-  public void add(BankEntry entry, Report report) {
-    Optional<List<Posting>> repetition = book.repetition(entry, report);
-    if (repetition.isPresent()) {
-      repetitions.addAll(repetition.get());
-      results.reportedBefore();
-      if (repetitions.size() >= REPETITIONS_MAX) {
-        flushRepetitions();
-      }
-      return;
+  /** A key for ids that no settled chain has used. Valid for rows added before the next flush. */
+  String nextKey() {
+    begin();
+    keys++;
+    return nostro + "/#" + register.turns() + '.' + keys;
+  }
+
+  private void begin() {
+    if (rows.isEmpty()) {
+      Posting turn = records.turn(register.turns() + 1);
+      rows.add(turn);
+      owners.add(NO_ENTRY);
+      register.anticipate(turn);
     }
-    if (drafts.isEmpty()) {
-      book.readAgain();
-    }
-    if (book.isIndependent(entry, report.kind())) {
-      drafts.add(book.draft(entry, report));
-      if (drafts.size() == ENTRIES_MAX) {
-        flush();
-      }
-    } else {
+  }
+
+  /** Adds a row that records something on the nostro account. */
+  void record(Posting row, long entry) {
+    add(List.of(row), entry);
+    register.anticipate(row);
+  }
+
+  /** Adds rows that move money for an entry. */
+  void add(List<Posting> money, long entry) {
+    begin();
+    rows.addAll(money);
+    money.forEach(row -> owners.add(entry));
+  }
+
+  void count(Purpose purpose) {
+    purposes.add(purpose);
+  }
+
+  /** Runs an action after each request. */
+  void afterFlush(Runnable action) {
+    afterFlush.add(action);
+  }
+
+  /** Called between two entries, since the rows of one entry settle together. */
+  void flushIfFull() {
+    if (rows.size() >= ROWS_MAX) {
       flush();
-      alone(entry, report);
     }
   }
 
-  private void alone(BankEntry entry, Report report) {
-    for (Booked booked : book.book(entry, report)) {
-      if (booked.isRepeated()) {
-        results.reportedBefore();
-      } else {
-        results.booked(booked.note());
-      }
-    }
-  }
-
-  private void flushRepetitions() {
-    if (!repetitions.isEmpty()) {
-      ledger.submit(repetitions).join().forEach(EntryBook::requireRecorded);
-      repetitions.clear();
-    }
-  }
-
-  /** Books what was added. */
-  public void flush() {
-    flushRepetitions();
-    if (drafts.isEmpty()) {
+  void flush() {
+    if (rows.isEmpty()) {
       return;
     }
-    List<Posting> rows = new ArrayList<>();
-    drafts.forEach(draft -> rows.addAll(Ops.chain(draft.chain())));
-    List<RowResult> settled = ledger.submit(rows).join();
-    int row = 0;
-    for (Draft draft : drafts) {
-      RowResult first = settled.get(row);
-      RowResult entry = settled.get(row + draft.references());
-      row += draft.chain().size();
-      if (first.isCreated()) {
-        results.booked(book.booked(draft).note());
-      } else if (entry.result().equals(RowResult.EXISTS)) {
-        // The same statement again.
-        results.reportedBefore();
-      } else {
-        alone(draft.entry(), draft.report());
-      }
+    List<RowResult> settled = ledger.submit(Ops.chain(rows)).join();
+    if (!settled.get(0).isCreated()) {
+      throw refusal(settled);
     }
-    drafts.clear();
+    purposes.forEach(results);
+    rows.clear();
+    owners.clear();
+    purposes.clear();
+    keys = 0;
+    afterFlush.forEach(Runnable::run);
+  }
+
+  private Refused refusal(List<RowResult> settled) {
+    int at = 0;
+    while (at < settled.size() - 1
+        && settled.get(at).result().equals(RowResult.LINKED_EVENT_FAILED)) {
+      at++;
+    }
+    if (settled.get(at).isBurnt()) {
+      // Skips the turn, from which the used-up id derives. It is as good if another program takes
+      // it.
+      ledger.submit(List.of(rows.get(0))).join();
+    }
+    return new Refused(owners.get(at), settled.get(at).result());
   }
 }

@@ -1,98 +1,163 @@
 package io.tallystick.nostro.ledger;
 
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.message.BankEntry;
-import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.table.Nostro;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Decides what a bank's entry is: a member's pay-in or its reversal, the execution or return of a
- * payment order, or an open item.
+ * Decides where the money of a new payment goes: to an order, against the payment that it reverses,
+ * to the member that paid it, or into suspense.
  */
 final class EntryClassifier {
-  private final BankTables tables;
+  private final MemberMoney money;
   private final Nostro nostro;
-  private final BookedEntries booked;
   private final OrderBook orders;
   private final TypedPayIns typed;
+  private final ReversalRule reversals;
 
-  /** An entry's purpose, and the member or pay-out it belongs to. */
-  record Decision(Purpose purpose, String subject) {
-    private static final Decision OPEN = new Decision(Purpose.OPEN, "");
-    private static final Decision BATCH = new Decision(Purpose.BATCH, "");
+  /**
+   * Where a payment goes.
+   *
+   * @param order what it means for the order that it names
+   * @param opposite the payment with which it cancels out
+   */
+  record Decision(
+      Purpose purpose,
+      Placement placement,
+      Optional<OrderBook.OrderEntry> order,
+      Optional<BankPayment> opposite) {
+    static final Decision BATCH = of(Purpose.BATCH, Placement.of(Place.BATCH, ""));
+
+    static Decision of(Purpose purpose, Placement placement) {
+      return new Decision(purpose, placement, Optional.empty(), Optional.empty());
+    }
+
+    static Decision open(String remark, boolean isAlarm) {
+      return of(Purpose.OPEN, new Placement(Place.SUSPENSE, "", remark, isAlarm));
+    }
   }
 
   EntryClassifier(
-      BankTables tables, Nostro nostro, BookedEntries booked, OrderBook orders, TypedPayIns typed) {
-    this.tables = tables;
+      MemberMoney money,
+      Nostro nostro,
+      OrderBook orders,
+      TypedPayIns typed,
+      ReversalRule reversals) {
+    this.money = money;
     this.nostro = nostro;
-    this.booked = booked;
     this.orders = orders;
     this.typed = typed;
-  }
-
-  Decision decide(BankEntry entry) {
-    if (!entry.details().isEmpty()) {
-      return Decision.BATCH;
-    }
-    return order(entry)
-        .orElseGet(() -> entry.side() == Side.CREDIT ? credit(entry) : reversal(entry));
+    this.reversals = reversals;
   }
 
   /**
-   * An entry that references an order is its execution or return, never a pay-in. If the bank's
-   * return message was processed before, the member's money does not move again.
+   * Whether the decision depends on orders or balances, so that earlier entries must be settled.
    */
-  private Optional<Decision> order(BankEntry entry) {
-    Purpose placed = entry.side() == Side.DEBIT ? Purpose.ORDER_EXECUTED : Purpose.ORDER_RETURNED;
-    return orders
-        .entry(nostro, entry, entry.isReversal() || entry.isReturn(), "")
-        .map(order -> order.isPlaced() ? new Decision(placed, order.payOut()) : Decision.OPEN);
+  boolean readsLedger(BankEntry entry) {
+    return entry.isReversal() || orders.concerns(nostro, entry);
   }
 
-  private Decision credit(BankEntry entry) {
-    Optional<String> member =
-        entry.isReversal() ? Optional.empty() : tables.payers(nostro.currency()).payer(entry);
+  Decision decide(BankEntry entry, Report report, String key) {
+    if (entry.amount() == 0) {
+      return Decision.open("", false);
+    }
+    Optional<OrderBook.OrderEntry> order =
+        orders.entry(nostro, entry, entry.isReversal() || entry.isReturn(), key);
+    if (order.isPresent()) {
+      return order(order.get(), report);
+    }
+    if (entry.isReversal()) {
+      return reversal(report, key);
+    }
+    Optional<BankPayment> reversal = reversals.reversalOf(report);
+    if (reversal.isPresent()) {
+      return offset(Purpose.REVERSAL, key, "reversed by the bank", reversal.get());
+    }
+    if (report.amount() < 0) {
+      return Decision.open("", false);
+    }
+    return entry.isReturn()
+        ? Decision.open("return of an unknown payment", false)
+        : payIn(report.payer().member(), report.amount());
+  }
+
+  /** The member whose pay-in an entry is if it is a payment of its own; empty for none. */
+  String payer(BankEntry entry, Report report) {
+    boolean isPlain =
+        report.amount() > 0
+            && entry.details().isEmpty()
+            && !entry.isReturn()
+            && !readsLedger(entry);
+    return isPlain ? report.payer().member() : "";
+  }
+
+  /** A credit of a member, or of nobody if the member is empty. */
+  Decision payIn(String member, long amount) {
     if (member.isEmpty()) {
-      return Decision.OPEN;
+      return Decision.open("", false);
     }
-    boolean isTyped = typed.has(member.get(), entry.amount());
-    return new Decision(isTyped ? Purpose.PERHAPS_TYPED : Purpose.PAY_IN, member.get());
+    if (!money.has(member, nostro.currency())) {
+      return Decision.open("credit for " + member + ", which has no " + nostro.currency(), false);
+    }
+    return typed.has(member, amount)
+        ? Decision.of(Purpose.PERHAPS_TYPED, Placement.of(Place.SUSPENSE, member))
+        : Decision.of(Purpose.PAY_IN, Placement.of(Place.PAID_IN, member));
   }
 
-  private Decision reversal(BankEntry entry) {
-    return (entry.isReversal() ? creditTakenBack(entry) : Optional.<String>empty())
-        .map(member -> new Decision(Purpose.PAY_IN_TAKEN_BACK, member))
-        .orElse(Decision.OPEN);
+  private static Decision order(OrderBook.OrderEntry order, Report report) {
+    Purpose placed = report.amount() < 0 ? Purpose.ORDER_EXECUTED : Purpose.ORDER_RETURNED;
+    return new Decision(
+        order.isPlaced() ? placed : Purpose.OPEN,
+        order.isPlaced()
+            ? Placement.of(Place.ORDER, order.payOut())
+            : new Placement(Place.SUSPENSE, "", order.remark(), order.isAlarm()),
+        Optional.of(order),
+        Optional.empty());
   }
 
-  /**
-   * The member whose pay-in is reversed: the reversal names the credit's reference, or the member
-   * has paid in this amount.
-   */
-  private Optional<String> creditTakenBack(BankEntry reversal) {
-    List<EntryNote> payIns =
-        booked.withAmount(Side.CREDIT, reversal.amount()).stream()
-            .map(credit -> EntryNote.read(credit.note()))
-            .filter(credit -> credit.purpose() == Purpose.PAY_IN)
-            .toList();
-    List<String> named = new ArrayList<>(reversal.uniqueReferences());
-    named.addAll(reversal.references());
-    Optional<String> byReference =
-        payIns.stream()
-            .filter(
-                credit -> named.contains(credit.bankReference()) || named.contains(credit.uetr()))
-            .map(EntryNote::subject)
-            .findFirst();
-    return byReference.or(
-        () ->
-            tables
-                .payers(nostro.currency())
-                .payer(reversal)
-                .filter(
-                    member -> payIns.stream().anyMatch(credit -> credit.subject().equals(member))));
+  private Decision reversal(Report report, String key) {
+    Optional<BankPayment> reversed =
+        reversals
+            .reversedBy(report)
+            .filter(one -> ReversalRule.holders(one).stream().noneMatch(EntryClassifier::isDraw));
+    if (reversed.isEmpty()) {
+      return Decision.open("reversal of an unknown entry", /* isAlarm= */ true);
+    }
+    String member =
+        ReversalRule.holders(reversed.get()).stream()
+            .map(EntryClassifier::member)
+            .filter(one -> !one.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return member.isEmpty() || report.amount() > 0
+        ? offset(Purpose.REVERSAL, key, "reversal", reversed.get())
+        : offset(Purpose.PAY_IN_TAKEN_BACK, key, "pay-in reversed: " + member, reversed.get());
+  }
+
+  private static boolean isDraw(BankPayment payment) {
+    return payment.place() == Place.TYPED && member(payment).isEmpty();
+  }
+
+  /** The member that has a payment's money; empty for none. */
+  static String member(BankPayment payment) {
+    if (payment.place() == Place.TYPED) {
+      return TypedPayIns.member(payment.placement());
+    }
+    return payment.place().isOfMember() ? payment.placement().subject() : "";
+  }
+
+  private static Decision offset(Purpose purpose, String key, String remark, BankPayment opposite) {
+    return new Decision(
+        purpose,
+        new Placement(Place.OFFSET, key, remark, false),
+        Optional.empty(),
+        Optional.of(opposite));
   }
 }

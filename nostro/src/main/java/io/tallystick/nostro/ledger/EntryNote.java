@@ -1,115 +1,173 @@
 package io.tallystick.nostro.ledger;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.Checks;
+import io.tallystick.nostro.match.Payer;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.ReferenceSet;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.program.file.IsoText;
-import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.util.Optional;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
- * The note of a bank's entry: everything but its amount.
+ * The note of a transfer that records a report of a payment.
  *
- * @param key identifies the entry: its first reference, or statement and position
- * @param purpose how it was booked
- * @param subject the member, or the pay-out of an order; empty for open items
- * @param reported day of the statement, or on which the notice was read
- * @param counterparty as the bank names it
- * @param text free text
+ * @param key identifies the payment
+ * @param reported closing day of the statement, or the day on which the notice was read
+ * @param statement the number of the statement that has it as a line, or that follows the gap which
+ *     it books; 0 for none
+ * @param batch key of the batch whose detail it is; empty for none
  */
 public record EntryNote(
     String key,
-    Purpose purpose,
-    String subject,
+    Placement placement,
+    Report report,
     LocalDate reported,
-    Optional<LocalDate> valueDate,
-    String bankReference,
-    String uetr,
-    Counterparty counterparty,
-    String text) {
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int REFERENCE_MAX = 70;
-  private static final int NAME_MAX = 70;
+    int statement,
+    String batch,
+    Wording wording) {
+  private static final int FIELD_MAX = 70;
   private static final int TEXT_MAX = 140;
 
-  /** How an entry was booked. */
+  /** How a new entry was booked, as {@code bank load} counts it. */
   public enum Purpose {
     PAY_IN,
-
     /** Equals a pay-in entered by an operator, who must decide whether it is the same payment. */
     PERHAPS_TYPED,
     ORDER_EXECUTED,
     ORDER_RETURNED,
     PAY_IN_TAKEN_BACK,
-
     /** Several payments, each booked as an entry of its own. */
     BATCH,
-    OPEN
+    OPEN,
+    /** Cancels out with an entry that was not a member's credit. */
+    REVERSAL,
+    /** Possibly booked under another report, so it moves no money yet. */
+    HELD
   }
 
-  static EntryNote of(
-      String key, Purpose purpose, String subject, LocalDate reported, BankEntry entry) {
-    Counterparty party = entry.counterparty();
-    return new EntryNote(
-        key,
-        purpose,
-        subject,
-        reported,
-        entry.valueDate(),
-        IsoText.of(entry.bankReference(), REFERENCE_MAX),
-        IsoText.of(entry.uetr(), REFERENCE_MAX),
-        new Counterparty(
-            IsoText.of(party.account(), REFERENCE_MAX),
-            IsoText.of(party.bic(), REFERENCE_MAX),
-            IsoText.of(party.name(), NAME_MAX)),
-        IsoText.of(entry.text().replaceAll("\\p{Cntrl}+", " "), TEXT_MAX));
+  /** What people read of an entry. */
+  public record Wording(String bankReference, Counterparty party, String text) {
+    static final Wording NONE = new Wording("", Counterparty.UNKNOWN, "");
+
+    static Wording of(BankEntry entry) {
+      return new Wording(entry.bankReference(), entry.counterparty(), entry.text());
+    }
   }
 
+  /** Text that a note can hold: one line, cut off after so many characters. */
+  static String line(String text, int charactersMax) {
+    StringBuilder line = new StringBuilder();
+    IsoText.of(text, charactersMax)
+        .codePoints()
+        .forEach(one -> line.appendCodePoint(Character.isISOControl(one) ? ' ' : one));
+    return line.toString();
+  }
+
+  /** Shortens the wording as far as the limit of a note requires, whatever its script. */
   String write() {
-    ObjectNode note = JSON.createObjectNode();
-    note.put("entry", key).put("purpose", purpose.name());
-    put(note, "subject", subject);
-    put(note, "reported", reported.toString());
-    put(note, "value_date", valueDate.map(LocalDate::toString).orElse(""));
-    put(note, "bank_reference", bankReference);
-    put(note, "uetr", uetr);
-    put(note, "name", counterparty.name());
-    put(note, "bic", counterparty.bic());
-    put(note, "account", counterparty.account());
-    put(note, "text", text);
+    for (int divisor = 1; ; divisor *= 2) {
+      String note = write(divisor);
+      if (Notes.fits(note)) {
+        return note;
+      }
+      Checks.that(divisor <= TEXT_MAX, "a note without wording fits");
+    }
+  }
+
+  private String write(int divisor) {
+    ObjectNode note = Notes.object().put("entry", key).put("amount", report.amount());
+    Notes.put(note, placement, divisor);
+    note.put("source", report.source().name()).put("reported", reported.toString());
+    Notes.put(note, "booking_date", date(report.bookingDay()));
+    Notes.put(note, "value_date", date(report.valueDay()));
+    Notes.put(note, "batch", batch);
+    Notes.put(note, "member", report.payer().member());
+    if (statement != 0) {
+      note.put("statement", statement);
+    }
+    if (report.isReversal()) {
+      note.put("reversal", true);
+    }
+    note.put("hashes", hashes());
+    int fieldMax = FIELD_MAX / divisor;
+    Notes.put(note, "bank_reference", line(wording.bankReference(), fieldMax));
+    Notes.put(note, "name", line(wording.party().name(), fieldMax));
+    Notes.put(note, "bic", line(wording.party().bic(), fieldMax));
+    Notes.put(note, "account", line(wording.party().account(), fieldMax));
+    Notes.put(note, "agent", line(wording.party().agent(), fieldMax));
+    Notes.put(note, "text", line(wording.text(), TEXT_MAX / divisor));
     return note.toString();
   }
 
-  private static void put(ObjectNode note, String field, String text) {
-    if (!text.isEmpty()) {
-      note.put(field, text);
-    }
+  /**
+   * Fingerprint, payer's account and bank, the bank's reference, the UETR, then other references.
+   */
+  private String hashes() {
+    ReferenceSet references = report.references();
+    Payer payer = report.payer();
+    return LongStream.concat(
+            LongStream.of(
+                report.fingerprint(),
+                payer.account(),
+                payer.bank(),
+                references.bank(),
+                references.uetr()),
+            references.all().filter(one -> one != references.bank() && one != references.uetr()))
+        .mapToObj(Long::toHexString)
+        .collect(Collectors.joining(" "));
   }
 
-  static EntryNote read(String text) {
-    try {
-      JsonNode note = JSON.readTree(text);
-      String valueDate = note.path("value_date").asText();
-      return new EntryNote(
-          note.required("entry").textValue(),
-          Purpose.valueOf(note.required("purpose").textValue()),
-          note.path("subject").asText(),
-          LocalDate.parse(note.required("reported").textValue()),
-          valueDate.isEmpty() ? Optional.empty() : Optional.of(LocalDate.parse(valueDate)),
-          note.path("bank_reference").asText(),
-          note.path("uetr").asText(),
-          new Counterparty(
-              note.path("account").asText(), note.path("bic").asText(), note.path("name").asText()),
-          note.path("text").asText());
-    } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "entry_unreadable", "this note is of no bank entry: " + text, e);
-    }
+  private static String date(int day) {
+    return day == Report.UNDATED ? "" : LocalDate.ofEpochDay(day).toString();
+  }
+
+  /** Reads what {@link #write} has written; {@code payers} may replace a payer by an equal one. */
+  static EntryNote read(JsonNode note, UnaryOperator<Payer> payers) {
+    long[] hashes =
+        Arrays.stream(note.path("hashes").asText().split(" ", -1))
+            .mapToLong(hash -> Long.parseUnsignedLong(hash, 16))
+            .toArray();
+    Wording wording = wording(note);
+    Report report =
+        new Report(
+            Source.valueOf(note.path("source").asText()),
+            note.path("amount").asLong(),
+            Report.day(Notes.date(note, "booking_date")),
+            Report.day(Notes.date(note, "value_date")),
+            new ReferenceSet(hashes[3], hashes[4], Arrays.stream(hashes).skip(5)),
+            payers.apply(
+                new Payer(
+                    hashes[1], hashes[2], wording.party().name(), note.path("member").asText())),
+            note.path("reversal").asBoolean(),
+            hashes[0]);
+    return new EntryNote(
+        note.path("entry").asText(),
+        Notes.placement(note),
+        report,
+        Notes.date(note, "reported").orElseThrow(),
+        note.path("statement").asInt(),
+        note.path("batch").asText(),
+        wording);
+  }
+
+  /** The wording in the note of an entry, of any release. */
+  static Wording wording(JsonNode note) {
+    return new Wording(
+        note.path("bank_reference").asText(),
+        new Counterparty(
+            note.path("account").asText(),
+            note.path("bic").asText(),
+            note.path("name").asText(),
+            note.path("agent").asText()),
+        note.path("text").asText());
   }
 }

@@ -1,184 +1,198 @@
 package io.tallystick.nostro.ledger;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
-import io.tallystick.client.UserData;
 import io.tallystick.nostro.ledger.MemberMoney.Typed;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.protocol.Id;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
 
-/** Entries whose money is in suspense until two people attribute it. */
+/**
+ * The open items of one nostro account. Every call reads what is new in the ledger. Not
+ * thread-safe.
+ */
 public final class OpenItems {
-  /** Digits of an item's short name. */
-  private static final int NAME_LENGTH = 12;
+  /** Beyond this many items, one pass over the account's history is cheaper than a request each. */
+  private static final int LOOK_UPS_MAX = 200;
 
   private final Ledger ledger;
   private final MemberMoney money;
-  private final BankIds ids;
-  private final BankAccounts accounts;
+  private final BankTables tables;
+  private final Nostro nostro;
+  private final BankLedger bank;
 
-  /**
-   * An open item.
-   *
-   * @param name used in commands
-   * @param amount minor units, negative for a debit
-   */
-  public record Item(String name, EntryNote note, long amount, Settled entry) {}
-
-  static String name(Id entry) {
-    return KeyedIds.hex(entry).substring(0, NAME_LENGTH);
-  }
-
-  public OpenItems(Ledger ledger, MemberMoney money) {
+  public OpenItems(Ledger ledger, MemberMoney money, BankTables tables, Nostro nostro) {
     this.ledger = ledger;
     this.money = money;
-    this.ids = new BankIds(money.program());
-    this.accounts = new BankAccounts(money.program());
-  }
-
-  /** Open items of a nostro account, oldest first. */
-  public List<Item> list(Nostro nostro) {
-    return list(nostro, Long.MAX_VALUE);
-  }
-
-  /** Items that were open at a past moment, oldest first. */
-  List<Item> list(Nostro nostro, long atNs) {
-    OpenKeys open = new OpenKeys(accounts.world(nostro));
-    ledger.transfersOf(accounts.suspense(nostro.currency()), 0, atNs, open::take);
-    String bank = accounts.bank(nostro);
-    return open.keys().stream()
-        .map(key -> item(ledger.find(ids.entry(key)).orElseThrow(), bank))
-        .toList();
-  }
-
-  private Item item(Settled entry, String bank) {
-    EntryNote note = EntryNote.read(entry.note());
-    long amount = entry.movement().amount();
-    boolean isCredit = entry.movement().credit().equals(bank);
-    return new Item(name(ids.entry(note.key())), note, isCredit ? amount : -amount, entry);
-  }
-
-  /** Assigns a credit to a member. Requires approval by a second person. */
-  public PaymentOutcome assign(Nostro nostro, Item item, String member, String who) {
-    if (item.amount() <= 0) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "entry_is_debit",
-          "only money that came in is assigned to a member; charges are paid by the network");
-    }
-    Movement movement =
-        new Movement(
-            accounts.suspense(nostro.currency()),
-            money.account(member, nostro),
-            item.amount(),
-            nostro.currency());
-    List<Posting> rows = new ArrayList<>();
-    rows.add(end(item, movement, "assigned to " + member + " by " + who));
-    rows.addAll(money.beside(true, item.amount(), nostro, "bank " + item.note().key()));
-    return submit(item, rows);
+    this.tables = tables;
+    this.nostro = nostro;
+    this.bank = new BankLedger(ledger, money, nostro, tables.members());
   }
 
   /**
-   * Pay-ins and draws that were matched with entries of this account in a stretch of time, by their
-   * ids in the ledger. A draw has an entry in two accounts.
+   * The account that has an open item, a payment or a typed pay-in of this name.
+   *
+   * @throws TallystickException {@code open_item_not_found}
    */
-  Set<Id> matched(Nostro nostro, long fromNs, long toNs) {
-    Set<Id> matched = new HashSet<>();
-    decisions(nostro, fromNs, toNs, row -> matched.add(row.data().data128()));
-    return matched;
+  public static OpenItems holding(
+      Ledger ledger, MemberMoney money, BankTables tables, String name) {
+    for (Nostro nostro : tables.nostros()) {
+      OpenItems items = new OpenItems(ledger, money, tables, nostro);
+      Standing standing = items.bank.standing();
+      if (finding(standing, name).isPresent()
+          || items.payment(standing, name).isPresent()
+          || standing.typed().stream().anyMatch(typed -> isCalled(typed, name))) {
+        return items;
+      }
+    }
+    throw notFound(name);
   }
 
-  /** Transfers between suspense and this account's counterpart in a stretch of time. */
-  void decisions(Nostro nostro, long fromNs, long toNs, Consumer<Settled> each) {
-    String world = accounts.world(nostro);
+  static TallystickException notFound(String name) {
+    return TallystickException.of(
+        ErrorKind.NOT_FOUND,
+        "open_item_not_found",
+        "no open item is named " + name + ": bank items lists them");
+  }
+
+  /**
+   * Whether operators mean a typed pay-in or draw by its reference, or by {@code MEMBER/REFERENCE}.
+   */
+  static boolean isCalled(Typed typed, String name) {
+    return typed.reference().equals(name) || name.equals(typed.member() + '/' + typed.reference());
+  }
+
+  public Nostro nostro() {
+    return nostro;
+  }
+
+  public BankLedger bank() {
+    return bank;
+  }
+
+  Ledger ledger() {
+    return ledger;
+  }
+
+  MemberMoney money() {
+    return money;
+  }
+
+  BankTables tables() {
+    return tables;
+  }
+
+  /** Faults of statements first, then payments in the order of booking. */
+  public List<OpenItem> list() {
+    List<Finding> findings = bank.standing().findings();
+    if (findings.size() <= LOOK_UPS_MAX) {
+      return findings.stream().map(this::worded).toList();
+    }
+    Map<String, OpenItem> items = new LinkedHashMap<>();
+    findings.forEach(finding -> items.put(finding.key(), finding.item()));
     ledger.transfersOf(
-        accounts.suspense(nostro.currency()),
-        fromNs,
-        toNs,
+        new BankAccounts(money.program()).bank(nostro),
+        0,
+        Long.MAX_VALUE,
         row -> {
-          if (row.movement().debit().equals(world) || row.movement().credit().equals(world)) {
-            each.accept(row);
+          if (row.code() == Codes.BANK_ENTRY) {
+            JsonNode note = Notes.read(row.note());
+            items.computeIfPresent(note.path("entry").asText(), (key, item) -> worded(item, note));
           }
         });
+    return List.copyOf(items.values());
   }
 
-  /** The given pay-ins and draws without a matching entry by then. */
-  List<Typed> unmatched(Nostro nostro, List<Typed> typed, long atNs) {
-    Set<Id> matched = matched(nostro, 0, atNs);
-    return typed.stream().filter(one -> !matched.contains(one.id().number())).toList();
+  public Optional<OpenItem> find(String name) {
+    return finding(bank.standing(), name).map(this::worded);
+  }
+
+  static Optional<Finding> finding(Standing standing, String name) {
+    return standing.findings().stream()
+        .filter(one -> one.item().name().equalsIgnoreCase(name))
+        .findFirst();
+  }
+
+  /** A payment by its name, open or not. */
+  Optional<BankPayment> payment(Standing standing, String name) {
+    return standing.books().payments().stream()
+        .filter(one -> bank.name(one).equalsIgnoreCase(name))
+        .findFirst();
+  }
+
+  private OpenItem worded(Finding finding) {
+    return finding
+        .payment()
+        .flatMap(payment -> ledger.find(new BankIds(money.program()).entry(payment.key())))
+        .map(row -> worded(finding.item(), Notes.read(row.note())))
+        .orElse(finding.item());
+  }
+
+  private static OpenItem worded(OpenItem item, JsonNode note) {
+    EntryNote.Wording wording = EntryNote.wording(note);
+    return item.with(wording.party(), wording.text());
   }
 
   /**
-   * The pay-in or draw with the reference that an operator gave.
+   * Rows that take an item's money out of suspense for good. They fail if the item has ended or
+   * moved since.
    *
-   * @throws TallystickException {@code pay_in_not_found}
+   * @throws TallystickException {@code open_item_not_found} unless its money is in suspense
    */
-  public Typed named(Nostro nostro, Item item, String reference) {
-    List<Typed> all = new ArrayList<>(money.typedPayIns(nostro, 0, Long.MAX_VALUE));
-    all.addAll(money.draws(nostro, 0, Long.MAX_VALUE));
-    return unmatched(nostro, all, Long.MAX_VALUE).stream()
-        .filter(one -> one.reference().equals(reference) && one.amount() == item.amount())
-        .findFirst()
-        .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "pay_in_not_found",
-                    "no unmatched pay-in or draw of this amount has the reference " + reference));
+  public List<Posting> ending(String name, String why) {
+    BankPayment payment =
+        finding(bank.standing(), name)
+            .filter(one -> one.item().kind() == ItemKind.UNIDENTIFIED)
+            .flatMap(Finding::payment)
+            .orElseThrow(() -> notFound(name));
+    ItemRows rows = new ItemRows(this, payment.key() + "/closed/" + payment.moves(), why);
+    rows.move(payment, new Placement(Place.CLOSED, "", why, false));
+    return rows.all();
   }
 
-  /** States that an entry is the money of a pay-in or draw that an operator entered. */
-  public PaymentOutcome match(Nostro nostro, Item item, Typed typed, String who) {
-    Movement movement =
+  /**
+   * Rows that put money into suspense without an entry of the bank.
+   *
+   * @param key unique within the program
+   * @param amount minor units, negative for a debit
+   */
+  public static List<Posting> opening(
+      MemberMoney money,
+      Nostro nostro,
+      String key,
+      long amount,
+      Counterparty party,
+      String text,
+      LocalDate day) {
+    BankAccounts accounts = new BankAccounts(money.program());
+    Movement in =
         new Movement(
-            accounts.suspense(nostro.currency()),
             accounts.world(nostro),
-            Math.abs(item.amount()),
+            accounts.suspense(nostro.currency()),
+            Math.abs(amount),
             nostro.currency());
-    return submit(
-        item,
-        List.of(
-            end(
-                    item,
-                    item.amount() > 0 ? movement : movement.back(),
-                    "matched with the " + typed.kind() + ' ' + typed.reference() + " by " + who)
-                .with(new UserData(typed.id().number(), 0, 0))));
-  }
-
-  private Posting end(Item item, Movement movement, String note) {
-    return Posting.of(ids.assigned(item.note().key()), Codes.BANK_ASSIGNED, movement)
-        .with(new EndNote(item.note().key(), note).write());
-  }
-
-  private PaymentOutcome submit(Item item, List<Posting> rows) {
-    List<Posting> chain = new ArrayList<>(rows);
-    chain.add(
+    Placement open = new Placement(Place.SUSPENSE, "", text, false);
+    return List.of(
+        new EntryRows(money.program(), nostro)
+            .internal(key, amount, open, day, new EntryNote.Wording("", party, text)),
         Posting.of(
-            ids.of("control/assign/" + item.note().key()), Codes.BANK_ASSIGNED, money.approval()));
-    RowResult result = ledger.submit(Ops.chain(chain)).join().get(0);
-    if (result.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (!result.isSettled()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          result.result(),
-          "the ledger refused to assign the entry " + item.name());
-    }
-    return result.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+            new BankIds(money.program()).of("money/" + key),
+            Codes.BANK_MONEY,
+            amount < 0 ? in.back() : in));
   }
 }

@@ -1,125 +1,113 @@
 package io.tallystick.nostro.ledger;
 
-import io.tallystick.base.Checks;
-import io.tallystick.client.RowResult;
-import io.tallystick.nostro.message.StatementBalances.Balance;
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.NumberedTransfers;
-import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.protocol.Id;
-import java.time.LocalDate;
-import java.util.ArrayList;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.LineRule;
+import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.Statement;
+import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.match.StatementLine;
+import io.tallystick.nostro.match.StatementPlan;
+import io.tallystick.nostro.match.StatementRule;
+import io.tallystick.nostro.match.Verdict;
 import java.util.Comparator;
-import java.util.LinkedList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
 
-/** Statement balances of one nostro account, as transfers of 0 numbered from 1. */
-public final class StatementBook {
-  private final Ledger ledger;
-  private final BankIds ids;
-  private final BankAccounts accounts;
-  private final Nostro nostro;
-  private final NumberedTransfers statements;
+/** Books statements of one nostro account, or records why one is not booked. */
+final class StatementBook {
+  private final NostroBooks books;
+  private final EntryBatch batch;
+  private final EntryBook entries;
+  private final EntryRows records;
+
+  StatementBook(NostroBooks books, EntryBatch batch, EntryBook entries, EntryRows records) {
+    this.books = books;
+    this.batch = batch;
+    this.entries = entries;
+    this.records = records;
+  }
 
   /**
-   * A statement whose entries are booked.
+   * Books what is new in a statement.
    *
-   * @param opening minor units
-   * @param closing minor units
-   * @param bookedNs when its last entry was booked in the ledger
+   * @param source reads the entry of a line
    */
-  public record Statement(
-      String name, LocalDate opened, long opening, LocalDate closed, long closing, long bookedNs) {}
-
-  public StatementBook(Ledger ledger, String program, Nostro nostro) {
-    this.ledger = ledger;
-    this.ids = new BankIds(program);
-    this.accounts = new BankAccounts(program);
-    this.nostro = nostro;
-    this.statements = new NumberedTransfers(ledger, number -> ids.statement(nostro, number));
-  }
-
-  /** Records a statement unless it is already recorded. */
-  public void record(String name, Balance opening, Balance closing) {
-    String note =
-        opening.date()
-            + " "
-            + opening.amount()
-            + ' '
-            + closing.date()
-            + ' '
-            + closing.amount()
-            + ' '
-            + name;
-    // Banks date the opening balance by this day or the one before, even of the same statement.
-    Posting recorded =
-        row(
-            ids.recorded(nostro, name + ' ' + closing.date() + ' ' + closing.amount()),
-            Codes.BANK_REFERENCE);
-    // Opens the account, since its first statement may have no entries.
-    ledger.open(accounts.of(nostro));
-    int number = statements.last().number();
-    RowResult result;
-    do {
-      number++;
-      Posting statement = row(ids.statement(nostro, number), Codes.BANK_STATEMENT).with(note);
-      result = ledger.submit(Ops.chain(List.of(recorded, statement))).join().get(0);
-      // Another program may have taken the number in the meantime.
-    } while (result.result().equals(RowResult.LINKED_EVENT_FAILED));
-    Checks.that(result.isSettled(), "a statement is recorded, or was before");
-  }
-
-  private Posting row(Id id, int code) {
-    return Posting.of(
-        id,
-        code,
-        new Movement(accounts.world(nostro), accounts.bank(nostro), 0, nostro.currency()));
-  }
-
-  /** All statements by the day on which they close. */
-  public List<Statement> all() {
-    List<Statement> all = new ArrayList<>();
-    for (int number = 1; number <= statements.last().number(); number++) {
-      all.add(read(statements.find(number).orElseThrow()));
+  StatementPlan.Kind book(
+      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
+    StatementPlan plan = new StatementRule(books, head, lines).decide();
+    if (plan.kind() == StatementPlan.Kind.CONFLICT) {
+      dispute(conflict(head, plan.others()));
+    } else if (plan.kind() == StatementPlan.Kind.BOOK) {
+      book(head, plan, new LineRule(books, lines, plan), source);
+      entries.releaseLines();
     }
-    all.sort(Comparator.comparing(Statement::closed).thenComparing(Statement::bookedNs));
-    return connected(all);
+    batch.flush();
+    return plan.kind();
   }
 
-  /** Several statements of a day may arrive in any order: each opens where another has closed. */
-  private List<Statement> connected(List<Statement> byDay) {
-    List<Statement> connected = new ArrayList<>(byDay.size());
-    List<Statement> rest = new LinkedList<>(byDay);
-    long balance = nostro.openingBalance();
-    while (!rest.isEmpty()) {
-      LocalDate day = rest.get(0).closed();
-      long before = balance;
-      Statement next =
-          rest.stream()
-              .takeWhile(one -> one.closed().equals(day))
-              .filter(one -> one.opening() == before)
-              .findFirst()
-              .orElse(rest.get(0));
-      rest.remove(next);
-      connected.add(next);
-      balance = next.closing();
+  private void book(
+      StatementHead head,
+      StatementPlan plan,
+      LineRule verdicts,
+      IntFunction<ReportedEntry> source) {
+    entries.caution(
+        fillsBookedGap(head) ? "operators have booked the gap that its statement fills" : "");
+    int number = plan.resumed().map(Statement::number).orElse(books.nextStatement());
+    Set<BankPayment> done = new HashSet<>(plan.resumed().map(Statement::lines).orElse(List.of()));
+    if (plan.resumed().isEmpty()) {
+      batch.record(records.statement(head, plan.others(), batch.nextKey()), EntryBatch.NO_ENTRY);
     }
-    return connected;
+    for (int at = 0; at < head.count(); at++) {
+      int line = at;
+      Verdict verdict = verdicts.line(line);
+      IntFunction<Verdict> details = detail -> verdicts.detail(line, detail);
+      Optional<BankPayment> booked = verdict.payment().filter(done::contains);
+      if (booked.isEmpty()) {
+        entries.book(source.apply(line), verdict, new EntryBook.Position(number, ""), details);
+      } else if (booked.get().unsplit() != 0) {
+        entries.split(booked.get(), source.apply(line), details);
+      }
+      batch.flushIfFull();
+    }
+    entries.caution("");
   }
 
-  private static Statement read(Settled settled) {
-    String[] words = settled.note().split(" ", 5);
-    return new Statement(
-        words[4],
-        LocalDate.parse(words[0]),
-        Long.parseLong(words[1]),
-        LocalDate.parse(words[2]),
-        Long.parseLong(words[3]),
-        settled.timestampNs());
+  /** Members may have the money of such a statement already. */
+  private boolean fillsBookedGap(StatementHead head) {
+    return books.statements().stream().anyMatch(one -> !one.gapBookings().isEmpty())
+        && books.chain().isInBookedGap(head);
+  }
+
+  private Dispute conflict(StatementHead head, List<Statement> rivals) {
+    Optional<Statement> last =
+        rivals.stream().max(Comparator.comparing(one -> one.head().closed()));
+    return new Dispute(
+        books.disputeKey(head),
+        ItemKind.CONFLICT,
+        head.closed(),
+        head.closing() - last.map(Statement::closing).orElse(head.opening()),
+        head.name()
+            + " is not booked: it "
+            + last.map(one -> "contradicts " + one.head().name() + " of " + one.head().closed())
+                .orElse("may repeat earlier entries of its day"),
+        rivals.stream().map(Statement::number).sorted().toList());
+  }
+
+  /** Opens a dispute, unless it is open with the same rivals. */
+  void dispute(Dispute dispute) {
+    boolean isOpen =
+        books.endOf(dispute.key()).isEmpty()
+            && books
+                .dispute(dispute.key())
+                .filter(one -> one.rivals().equals(dispute.rivals()))
+                .isPresent();
+    if (!isOpen) {
+      batch.record(records.dispute(dispute, batch.nextKey()), EntryBatch.NO_ENTRY);
+    }
   }
 }

@@ -1,40 +1,50 @@
 package io.tallystick.nostro.ledger;
 
 import io.tallystick.nostro.ledger.MemberMoney.Typed;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.protocol.Id;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Recent pay-ins entered by operators and not yet matched with a bank's entry. Each is read only
  * once, so that the cost of a statement does not grow with their number.
  */
 final class TypedPayIns {
-  /** Maximum number of days between a typed pay-in and the bank's report. */
-  static final int DAYS = 5;
-
-  static final long DAY_NS = 86_400_000_000_000L;
+  /** Maximum time between a typed pay-in and the bank's report. */
+  static final long LAG_NS = Duration.ofDays(5).toNanos();
 
   private final Ledger ledger;
   private final MemberMoney money;
   private final Nostro nostro;
-  private final OpenItems items;
-  private final Set<Id> matched = new HashSet<>();
+  private final Register register;
   private final List<Typed> known = new ArrayList<>();
   private final List<PayInRequest> requests = new ArrayList<>();
   private long readToNs;
   private boolean isRead;
 
-  TypedPayIns(Ledger ledger, MemberMoney money, Nostro nostro) {
+  TypedPayIns(Ledger ledger, MemberMoney money, Nostro nostro, Register register) {
     this.ledger = ledger;
     this.money = money;
     this.nostro = nostro;
-    this.items = new OpenItems(ledger, money);
-    this.readToNs = ledger.newestNs() - DAYS * DAY_NS;
+    this.register = register;
+    this.readToNs = register.readToNs() - LAG_NS;
+  }
+
+  /** The place of an entry that is a typed pay-in of a member, or a draw if the member is empty. */
+  static Placement placement(String id, String member) {
+    return Placement.of(Place.TYPED, id + ' ' + member);
+  }
+
+  static String id(Placement typed) {
+    return typed.subject().substring(0, typed.subject().indexOf(' '));
+  }
+
+  static String member(Placement typed) {
+    return typed.subject().substring(typed.subject().indexOf(' ') + 1);
   }
 
   /** Reads those that were typed since, before the next answer. */
@@ -48,19 +58,21 @@ final class TypedPayIns {
     isRead = true;
     if (nowNs > readToNs) {
       known.addAll(money.typedPayIns(nostro, readToNs + 1, nowNs));
-      items.decisions(
-          nostro,
+      BankAccounts accounts = new BankAccounts(money.program());
+      ledger.transfersOf(
+          accounts.suspense(nostro.currency()),
           readToNs + 1,
           nowNs,
           row -> {
-            matched.add(row.data().data128());
-            PayInRequest.read(row).ifPresent(requests::add);
+            if (row.movement().debit().equals(accounts.world(nostro))) {
+              PayInRequest.read(row).ifPresent(requests::add);
+            }
           });
       readToNs = nowNs;
     }
     return known.stream()
             .filter(typed -> typed.member().equals(member) && typed.amount() == amount)
-            .anyMatch(typed -> !matched.contains(typed.id().number()))
+            .anyMatch(typed -> !register.isMatched(typed))
         || requests.stream()
             .filter(request -> request.member().equals(member) && request.amount() == amount)
             .anyMatch(this::isWaiting);

@@ -2,19 +2,23 @@ package io.tallystick.nostro.load;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.file.IsoText;
 import io.tallystick.program.file.WholeFile;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.inbox.QuietFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Set;
 
 /**
@@ -24,7 +28,9 @@ import java.util.Set;
 public final class BankFolder {
   private static final String REASON = ".reason.txt";
 
-  /** Failures that a retry of the same file would repeat. */
+  /** Leaves room for the suffix within the 255 bytes of a file's name. */
+  private static final int NAME_MAX = 200;
+
   private static final Set<ErrorKind> REFUSALS =
       EnumSet.of(ErrorKind.INVALID, ErrorKind.UNPROCESSABLE, ErrorKind.TOO_LARGE);
 
@@ -67,17 +73,57 @@ public final class BankFolder {
     for (Path file : files) {
       String name = file.getFileName().toString();
       try {
-        results.loaded(name, loading.load(file));
+        results.loaded(name, load(file));
         move(file, "done");
       } catch (TallystickException e) {
-        if (!REFUSALS.contains(e.kind())) {
+        if (!isRefusal(e)) {
           throw e;
         }
-        results.refused(name, e);
-        byte[] reason = (e.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
-        WholeFile.write(folder.resolve("refused").resolve(name + REASON), out -> out.write(reason));
-        move(file, "refused");
+        refuse(file, e);
+      } catch (NoSuchFileException ignored) {
+        // Another copy of the server has moved it.
       }
+    }
+  }
+
+  /** Whether a retry of the same file would repeat a failure. */
+  public static boolean isRefusal(TallystickException failure) {
+    return REFUSALS.contains(failure.kind());
+  }
+
+  /** A file that fails for a reason of its own must not keep the files after it from loading. */
+  private LoadedFile load(Path file) throws NoSuchFileException {
+    try {
+      return loading.load(file);
+    } catch (NoSuchFileException e) {
+      throw e;
+    } catch (IOException
+        | ArithmeticException
+        | DateTimeException
+        | IllegalArgumentException
+        | IndexOutOfBoundsException
+        | NoSuchElementException
+        | NullPointerException e) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "file_not_loaded",
+          file.getFileName()
+              + " could not be loaded ("
+              + e
+              + "). Loading it again books nothing twice",
+          e);
+    }
+  }
+
+  private void refuse(Path file, TallystickException reason) throws IOException {
+    String name = file.getFileName().toString();
+    results.refused(name, reason);
+    byte[] text = (reason.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
+    WholeFile.write(
+        folder.resolve("refused").resolve(IsoText.of(name, NAME_MAX) + REASON),
+        out -> out.write(text));
+    if (Files.exists(file)) {
+      move(file, "refused");
     }
   }
 

@@ -1,19 +1,18 @@
 package io.tallystick.nostro.load;
 
 import io.tallystick.nostro.ledger.Debts.Debt;
-import io.tallystick.nostro.ledger.EntryBatch;
-import io.tallystick.nostro.ledger.EntryNote;
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderBook;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Counts the content of a bank's file while it is loaded. Not thread-safe. */
-public final class LoadedFile implements EntryBatch.Results {
+public final class LoadedFile {
   private final Map<Purpose, Integer> entries = new EnumMap<>(Purpose.class);
+  private final List<String> alarms = new ArrayList<>();
   private int repeated;
   private int statements;
   private int answers;
@@ -21,14 +20,21 @@ public final class LoadedFile implements EntryBatch.Results {
   private int early;
   private List<Debt> debts = List.of();
 
-  @Override
-  public void booked(EntryNote note) {
-    entries.merge(note.purpose(), 1, Integer::sum);
+  void booked(Purpose purpose) {
+    entries.merge(purpose, 1, Integer::sum);
   }
 
-  @Override
-  public void reportedBefore() {
-    repeated++;
+  int bookedCount() {
+    return entries.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /** A count below 0 arises where a report also books what an earlier one left open. */
+  void addRepeated(int count) {
+    repeated += Math.max(0, count);
+  }
+
+  void addAlarm(String alarm) {
+    alarms.add(alarm);
   }
 
   void addEarly() {
@@ -43,8 +49,11 @@ public final class LoadedFile implements EntryBatch.Results {
     statements++;
   }
 
-  void addAnswer(Optional<Placed> order) {
-    if (order.isPresent()) {
+  void addAnswer(OrderBook.OrderAnswer answer) {
+    if (!answer.alarm().isEmpty()) {
+      alarms.add(answer.alarm());
+    }
+    if (answer.order().isPresent()) {
       answers++;
     } else {
       foreignAnswers++;
@@ -69,6 +78,14 @@ public final class LoadedFile implements EntryBatch.Results {
   /** Members' debts; empty unless this file reverses a pay-in. */
   public List<Debt> debts() {
     return debts;
+  }
+
+  /**
+   * Sentences about the file's answers to orders, and about every alarm that is open on its
+   * accounts.
+   */
+  public List<String> alarms() {
+    return Collections.unmodifiableList(alarms);
   }
 
   public int statements() {

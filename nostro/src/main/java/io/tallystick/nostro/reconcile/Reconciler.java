@@ -3,21 +3,29 @@ package io.tallystick.nostro.reconcile;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankLedger.Booking;
-import io.tallystick.nostro.ledger.EntryNote.Purpose;
 import io.tallystick.nostro.ledger.MemberMoney.Typed;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.StatementBook.Statement;
-import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.Standing;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.Findings;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Statement;
+import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Reconciles one nostro account on the day of a statement. The ledger is read as of the booking of
- * the last entry up to that day, which excludes later payments.
+ * Reconciles one nostro account on the day of a statement. Decisions and statements that came later
+ * count at once; payments and orders of later days do not.
  */
 public final class Reconciler {
   /** Code of the refusal where no statement covers the day. */
@@ -29,57 +37,135 @@ public final class Reconciler {
     this.bank = bank;
   }
 
+  public Reconciler(OpenItems items) {
+    this(items.bank());
+  }
+
   /** Compares both books on a day for which the bank has sent a statement. */
   public Reconciliation on(LocalDate day) {
-    List<Statement> statements = bank.statements();
-    List<Statement> ofDay = statements.stream().filter(one -> one.closed().equals(day)).toList();
-    if (ofDay.isEmpty()) {
-      throw missing(" closes on " + day);
-    }
-    Statement last = ofDay.get(ofDay.size() - 1);
-    // A missing statement may have arrived after that of this day.
-    long atNs =
-        statements.stream()
-            .filter(one -> !one.closed().isAfter(day))
-            .mapToLong(Statement::bookedNs)
-            .max()
-            .orElseThrow();
-    List<Booking> entries = bank.entries(atNs);
-    List<Line> matched = new ArrayList<>();
-    List<Line> onlyBank = new ArrayList<>(gaps(statements, day));
-    List<Line> onlyLedger = new ArrayList<>();
-    for (Booking entry : entries) {
-      Optional<LocalDate> stated = bank.statementDay(entry, atNs);
-      boolean isStated = stated.isPresent() && !stated.get().isAfter(day);
-      boolean isOpen = isOpen(entry, atNs);
-      if (isStated && isOpen) {
-        onlyBank.add(line(entry));
-      } else if (!isStated && !isOpen) {
-        onlyLedger.add(new Line("", "not on a statement yet: " + text(entry), entry.amount()));
-      } else if (isStated && stated.get().equals(day)) {
-        matched.add(line(entry));
-      }
-    }
-    onlyLedger.addAll(unreported(entries, atNs));
-    return new Reconciliation(
-        bank.nostro().name(),
-        bank.nostro().currency(),
-        day,
-        ofDay.get(0).opening(),
-        last.closing(),
-        Math.addExact(bank.nostro().openingBalance(), bank.membersMoneySinceFirstDay(atNs)),
-        matched,
-        onlyBank,
-        onlyLedger);
+    return on(bank.standing(), day, /* isLatest= */ false);
   }
 
   /** Compares both books on the day of the latest statement. */
   public Reconciliation latest() {
-    List<Statement> statements = bank.statements();
-    if (statements.isEmpty()) {
-      throw missing(" is loaded");
+    Standing standing = bank.standing();
+    LocalDate day =
+        standing.books().statements().stream()
+            .map(one -> one.head().closed())
+            .max(Comparator.naturalOrder())
+            .orElseThrow(() -> missing(" is loaded"));
+    return on(standing, day, /* isLatest= */ true);
+  }
+
+  private Reconciliation on(Standing standing, LocalDate day, boolean isLatest) {
+    List<Statement> ofDay = statements(standing, day);
+    List<Line> onlyBank = new ArrayList<>();
+    List<Line> onlyLedger = new ArrayList<>();
+    List<Line> inDoubt = new ArrayList<>();
+    for (Finding finding : standing.findings()) {
+      OpenItem item = finding.item();
+      Line line = new Line(item.name(), item.what(), item.amount());
+      boolean isDue = isLatest || !item.day().isAfter(day);
+      switch (item.kind()) {
+        case UNIDENTIFIED, HELD_LINE ->
+            addIf(isStatedBy(finding.payment().orElseThrow(), day), onlyBank, line);
+        case GAP -> addIf(isDue, onlyBank, line);
+        case UNCONFIRMED ->
+            addIf(
+                isDue,
+                finding.payment().orElseThrow().place().isAttributed() ? onlyLedger : inDoubt,
+                line);
+        case CONFLICT, INCOMPLETE -> addIf(isDue, inDoubt, line);
+        // These have lines of their own, or wait for the next statement.
+        case ORDER, DIFFERENCE, HELD_NOTICE -> {}
+      }
     }
-    return on(statements.get(statements.size() - 1).closed());
+    onlyLedger.addAll(unreported(standing, day));
+    long closing = ofDay.get(ofDay.size() - 1).closing();
+    return new Reconciliation(
+        bank.nostro().name(),
+        bank.nostro().currency(),
+        day,
+        ofDay.get(0).head().opening(),
+        closing,
+        closing
+            - Reconciliation.sum(onlyBank)
+            + Reconciliation.sum(onlyLedger)
+            - standing.difference(),
+        matched(standing, day),
+        onlyBank,
+        onlyLedger,
+        inDoubt);
+  }
+
+  /** The statements that close on a day, in the bank's order. */
+  private List<Statement> statements(Standing standing, LocalDate day) {
+    Predicate<Statement> closes = one -> one.head().closed().equals(day);
+    List<Statement> chained =
+        standing.chain().links().stream()
+            .map(StatementChain.Link::statement)
+            .filter(closes)
+            .toList();
+    List<Statement> found =
+        chained.isEmpty()
+            ? standing.books().statements().stream().filter(closes).toList()
+            : chained;
+    if (found.isEmpty()) {
+      throw missing(" closes on " + day);
+    }
+    return found;
+  }
+
+  private static void addIf(boolean condition, List<Line> lines, Line line) {
+    if (condition) {
+      lines.add(line);
+    }
+  }
+
+  private static boolean isStatedBy(BankPayment payment, LocalDate day) {
+    return payment.statedOn().filter(stated -> !stated.isAfter(day)).isPresent();
+  }
+
+  private List<Line> matched(Standing standing, LocalDate day) {
+    return standing.books().payments().stream()
+        .filter(one -> one.place().isAttributed() && one.statedOn().equals(Optional.of(day)))
+        .map(one -> new Line(bank.name(one), Findings.describe(one), one.amount()))
+        .toList();
+  }
+
+  /** What the ledger had when the day's statement was loaded, and the bank still has not booked. */
+  private List<Line> unreported(Standing standing, LocalDate day) {
+    long atNs =
+        standing.books().statements().stream()
+            .filter(one -> !one.head().closed().isAfter(day))
+            .mapToLong(Statement::recordedNs)
+            .max()
+            .orElseThrow();
+    Set<String> earlier =
+        standing.orders().isEmpty()
+            ? Set.of()
+            : bank.inFlight(atNs).stream()
+                .map(OrderBook.InFlight::payOut)
+                .collect(Collectors.toSet());
+    List<Line> lines = new ArrayList<>();
+    for (OrderBook.InFlight order : standing.orders()) {
+      Line line =
+          new Line(
+              order.isOpenItem() ? order.name() : "",
+              order.what() + ": " + order.payOut(),
+              order.amount());
+      addIf(order.isOpenItem() || earlier.contains(order.payOut()), lines, line);
+    }
+    for (Typed typed : standing.typed()) {
+      String what =
+          typed.kind().equals(Typed.DRAW)
+              ? "collateral drawn, not transferred by the bank"
+              : "typed pay-in, not reported";
+      Line line =
+          new Line("", what + ": " + typed.member() + ' ' + typed.reference(), typed.amount());
+      addIf(typed.timestampNs() <= atNs, lines, line);
+    }
+    return lines;
   }
 
   private TallystickException missing(String what) {
@@ -87,81 +173,5 @@ public final class Reconciler {
         ErrorKind.NOT_FOUND,
         STATEMENT_MISSING,
         "no statement of " + bank.nostro().name() + what + ": load it with bank load FILE");
-  }
-
-  private boolean isOpen(Booking entry, long atNs) {
-    Purpose purpose = entry.note().purpose();
-    return (purpose == Purpose.OPEN || purpose == Purpose.PERHAPS_TYPED)
-        && !bank.isAssigned(entry, atNs);
-  }
-
-  /** Gaps between statements: one opens with another balance than the previous closing balance. */
-  private List<Line> gaps(List<Statement> statements, LocalDate day) {
-    List<Line> gaps = new ArrayList<>();
-    long before = bank.nostro().openingBalance();
-    for (Statement statement : statements) {
-      if (statement.closed().isAfter(day)) {
-        break;
-      }
-      if (statement.opening() != before) {
-        String what = "gap before " + statement.name() + ": a statement is missing";
-        gaps.add(new Line("", what, statement.opening() - before));
-      }
-      before = statement.closing();
-    }
-    return gaps;
-  }
-
-  /** Payments of the ledger that the bank has not booked. */
-  private List<Line> unreported(List<Booking> entries, long atNs) {
-    List<Line> lines = new ArrayList<>();
-    for (Placed order : bank.orders(atNs)) {
-      boolean isDebited = names(entries, Purpose.ORDER_EXECUTED, order.payOut());
-      boolean isCredited = names(entries, Purpose.ORDER_RETURNED, order.payOut());
-      OrderState state = bank.stateAt(order, atNs);
-      if (!isDebited && !state.isMoneyBack()) {
-        lines.add(line("order not executed", order, -order.order().amount()));
-      } else if (isDebited && !isCredited && state.isMoneyBack()) {
-        lines.add(line("return not booked by the bank", order, order.order().amount()));
-      }
-    }
-    bank.typedPayIns(atNs).forEach(payIn -> lines.add(line("typed pay-in, not reported", payIn)));
-    bank.draws(atNs)
-        .forEach(draw -> lines.add(line("collateral drawn, not transferred by the bank", draw)));
-    return lines;
-  }
-
-  private static boolean names(List<Booking> entries, Purpose purpose, String payOut) {
-    return entries.stream()
-        .map(Booking::note)
-        .anyMatch(note -> note.purpose() == purpose && note.subject().equals(payOut));
-  }
-
-  private static Line line(String what, Typed typed) {
-    return new Line("", what + ": " + typed.member() + ' ' + typed.reference(), typed.amount());
-  }
-
-  private static Line line(String what, Placed order, long amount) {
-    return new Line("", what + ": " + order.payOut(), amount);
-  }
-
-  private static Line line(Booking entry) {
-    return new Line(entry.name(), text(entry), entry.amount());
-  }
-
-  private static String text(Booking entry) {
-    String party = entry.note().counterparty().name();
-    String subject = entry.note().subject();
-    String purpose =
-        switch (entry.note().purpose()) {
-          case PAY_IN -> "pay-in of " + subject;
-          case PERHAPS_TYPED -> "perhaps the typed pay-in of " + subject;
-          case ORDER_EXECUTED -> "order executed: " + subject;
-          case ORDER_RETURNED -> "order returned: " + subject;
-          case PAY_IN_TAKEN_BACK -> "pay-in reversed: " + subject;
-          case BATCH -> "batch";
-          case OPEN -> entry.amount() > 0 ? "credit of no member" : "debit without an order";
-        };
-    return party.isEmpty() ? purpose : purpose + ", " + party;
   }
 }

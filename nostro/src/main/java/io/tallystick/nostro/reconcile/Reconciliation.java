@@ -17,6 +17,7 @@ import java.util.List;
  * @param matched entries of the day in both books
  * @param onlyBank entries not yet attributed to a member, and gaps between statements
  * @param onlyLedger orders that the bank has not executed, pay-ins that it has not reported
+ * @param inDoubt open items that neither balance includes, such as a conflicting statement
  */
 public record Reconciliation(
     String nostro,
@@ -27,11 +28,13 @@ public record Reconciliation(
     long ours,
     List<Line> matched,
     List<Line> onlyBank,
-    List<Line> onlyLedger) {
+    List<Line> onlyLedger,
+    List<Line> inDoubt) {
   public Reconciliation {
     matched = List.copyOf(matched);
     onlyBank = List.copyOf(onlyBank);
     onlyLedger = List.copyOf(onlyLedger);
+    inDoubt = List.copyOf(inDoubt);
   }
 
   /**
@@ -49,10 +52,10 @@ public record Reconciliation(
 
   /** Whether both books agree and no items are open. */
   public boolean isEven() {
-    return onlyBank.isEmpty() && onlyLedger.isEmpty() && unexplained() == 0;
+    return onlyBank.isEmpty() && onlyLedger.isEmpty() && inDoubt.isEmpty() && unexplained() == 0;
   }
 
-  private static long sum(List<Line> lines) {
+  static long sum(List<Line> lines) {
     return lines.stream().mapToLong(Line::amount).sum();
   }
 }

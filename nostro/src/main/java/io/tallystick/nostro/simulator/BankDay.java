@@ -9,8 +9,7 @@ import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.StatementBook;
-import io.tallystick.nostro.ledger.StatementBook.Statement;
+import io.tallystick.nostro.ledger.Standing;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.message.Counterparty;
@@ -80,13 +79,12 @@ public final class BankDay {
     }
   }
 
-  private List<Statement> statements(Nostro nostro) {
-    return new StatementBook(ledger, program.money(ledger).program(), nostro).all();
+  private Standing standing(Nostro nostro) {
+    return new BankLedger(ledger, program.money(ledger), nostro, tables.members()).standing();
   }
 
   private long balance(Nostro nostro) {
-    List<Statement> before = statements(nostro);
-    return before.isEmpty() ? nostro.openingBalance() : before.get(before.size() - 1).closing();
+    return standing(nostro).chain().closing();
   }
 
   private Nostro nostro(String currency) {
@@ -151,7 +149,7 @@ public final class BankDay {
     for (Map.Entry<Nostro, SimulatedBank> one : banks.entrySet()) {
       Nostro nostro = one.getKey();
       Path file = next();
-      int number = statements(nostro).size() + 1;
+      int number = standing(nostro).books().statements().size() + 1;
       CamtFile.statement(file, one.getValue(), number, day, scale(nostro));
       loading.load(file);
       results.add(new Reconciler(new BankLedger(ledger, money, nostro, tables.members())).on(day));

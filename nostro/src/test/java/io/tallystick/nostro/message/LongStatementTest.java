@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Year;
+import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +24,7 @@ class LongStatementTest {
   /** Reads the named file and prints the total of its entries. */
   public static final class Reader {
     public static void main(String[] arguments) throws IOException {
-      StatementSum sum = new StatementSum();
+      LongSummaryStatistics entries = new LongSummaryStatistics();
       new BankFile(Path.of(arguments[0]), currency -> 2, Year.of(2026))
           .read(
               new BankMessages() {
@@ -32,17 +33,17 @@ class LongStatementTest {
 
                 @Override
                 public void entry(BankEntry entry) {
-                  sum.add(entry);
+                  entries.accept(entry.side().signed(entry.amount()));
                 }
 
                 @Override
                 public void end(StatementBalances balances) {
-                  sum.endPage(balances);
+                  StatementSum.check("statement", balances, entries.getSum(), Long::toString);
+                  Balance closing = balances.closing().orElseThrow();
+                  System.out.print(
+                      entries.getCount() + " " + closing.amount() + ' ' + closing.currency());
                 }
               });
-      sum.check("statement", Long::toString);
-      Balance closing = sum.closing();
-      System.out.print(sum.count() + " " + closing.amount() + ' ' + closing.currency());
     }
   }
 

@@ -93,8 +93,26 @@ public final class Codes {
 
   public static final int BANK_STATEMENT = 905;
 
-  /** Money in suspense is assigned to its member. */
+  /** Two people end an open item. */
   public static final int BANK_ASSIGNED = 906;
+
+  /** Orders the loads of a nostro account; moves no money. */
+  public static final int BANK_TURN = 907;
+
+  /** A further report of a payment; moves no money. */
+  public static final int BANK_REPEAT = 908;
+
+  /** A payment is booked elsewhere than before. */
+  public static final int BANK_MOVE = 909;
+
+  /** A payment's money enters or leaves suspense, a member's account or the network's. */
+  public static final int BANK_MONEY = 910;
+
+  /** A statement, a dispute about one, or a decision; moves no money. */
+  public static final int BANK_RECORD = 911;
+
+  /** A part of a statement's page that waits for the other pages; moves no money. */
+  public static final int BANK_PAGE = 912;
 
   /** A later step of a payment order; moves no money. */
   public static final int BANK_ORDER_STEP = 913;

@@ -1,0 +1,98 @@
+package io.tallystick.nostro.ledger;
+
+import io.tallystick.base.Checks;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The transfers that take a payment's money from one place to another. */
+final class MoneyRows {
+  private final MemberMoney money;
+  private final Nostro nostro;
+  private final Debts debts;
+  private final BankIds ids;
+  private final BankAccounts accounts;
+
+  MoneyRows(MemberMoney money, Debts debts, Nostro nostro) {
+    this.money = money;
+    this.nostro = nostro;
+    this.debts = debts;
+    this.ids = new BankIds(money.program());
+    this.accounts = new BankAccounts(money.program());
+  }
+
+  /** The money of a payment that had no place before. */
+  List<Posting> place(long amount, Placement to, String key, String text) {
+    return move(amount, Placement.of(Place.HELD, ""), to, key, text);
+  }
+
+  /**
+   * A member that lacks what it must give is left with a debt, and one that receives money repays
+   * its debt first. Orders move their own money.
+   *
+   * @param amount of the payment, negative for a debit
+   * @param key from which the ids derive; a refusal may use them up
+   */
+  List<Posting> move(long amount, Placement from, Placement to, String key, String text) {
+    Checks.that(
+        !from.place().isOfMember() || !to.place().isOfMember(), "money passes through suspense");
+    String reference = "bank " + key;
+    List<Posting> rows = new ArrayList<>();
+    if (from.place() == Place.PAID_IN) {
+      rows.addAll(debts.cover(from.subject(), nostro, amount, key));
+      rows.addAll(money.takeBack(from.subject(), amount, nostro, reference, text));
+    }
+    if (from.place() == Place.ASSIGNED || to.place() == Place.ASSIGNED) {
+      boolean isTo = to.place() == Place.ASSIGNED;
+      rows.addAll(
+          assigned(
+              (isTo ? to : from).subject(),
+              isTo ? amount : -amount,
+              leg(amount, from, to, key, text),
+              key));
+    } else if (!account(from).equals(account(to))) {
+      rows.add(leg(amount, from, to, key, text));
+    }
+    if (to.place() == Place.PAID_IN) {
+      rows.addAll(money.payIn(to.subject(), amount, nostro, reference, text));
+      rows.addAll(debts.repayment(to.subject(), nostro, amount, key));
+    }
+    return rows;
+  }
+
+  private List<Posting> assigned(String member, long change, Posting leg, String key) {
+    long amount = Math.abs(change);
+    List<Posting> rows = new ArrayList<>();
+    if (change < 0) {
+      rows.addAll(debts.cover(member, nostro, amount, key));
+    }
+    rows.add(leg);
+    rows.addAll(money.beside(change > 0, amount, nostro, "bank " + key));
+    if (change > 0) {
+      rows.addAll(debts.repayment(member, nostro, amount, key));
+    }
+    return rows;
+  }
+
+  private Posting leg(long amount, Placement from, Placement to, String key, String text) {
+    Movement forward =
+        new Movement(account(from), account(to), Math.abs(amount), nostro.currency());
+    return Posting.of(
+            ids.of("money/" + key), Codes.BANK_MONEY, amount < 0 ? forward.back() : forward)
+        .with(text);
+  }
+
+  private String account(Placement placement) {
+    return switch (placement.place()) {
+      case SUSPENSE -> accounts.suspense(nostro.currency());
+      case ASSIGNED -> money.account(placement.subject(), nostro);
+      case NETWORK -> accounts.network(nostro).name();
+      default -> accounts.world(nostro);
+    };
+  }
+}

@@ -1,0 +1,209 @@
+package io.tallystick.nostro.load;
+
+import io.tallystick.nostro.ledger.NostroLoad;
+import io.tallystick.nostro.ledger.ReportedEntry;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.Hashes;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.PayerRule;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.match.StatementLine;
+import io.tallystick.nostro.match.StatementPlan;
+import io.tallystick.nostro.match.StatementSum;
+import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.StatementBalances.Balance;
+import io.tallystick.nostro.table.Nostro;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Loads the statements and notices that one file has for one nostro account. */
+final class AccountLoading {
+  private final NostroLoad load;
+  private final Nostro nostro;
+  private final PayerRule members;
+  private final LocalDate today;
+  private final LoadedFile result;
+  private Pagination pages;
+  private LongFunction<String> amounts;
+
+  /** Entries of the file that were numbered so far. */
+  private int position;
+
+  AccountLoading(
+      NostroLoad load, Nostro nostro, PayerRule members, LocalDate today, LoadedFile result) {
+    this.load = load;
+    this.nostro = nostro;
+    this.members = members;
+    this.today = today;
+    this.result = result;
+  }
+
+  Nostro nostro() {
+    return nostro;
+  }
+
+  /**
+   * Refuses the file unless each statement adds up.
+   *
+   * @param amountTexts formats minor units
+   */
+  void check(List<Page> statements, LongFunction<String> amountTexts) {
+    amounts = amountTexts;
+    Map<String, Page> kept = new LinkedHashMap<>();
+    if (statements.stream().anyMatch(Page::isPaged)) {
+      load.waitingPages().forEach((key, text) -> kept.put(key, Page.read(nostro, text)));
+    }
+    pages = new Pagination(statements, kept);
+    for (Pagination.Joined joined : pages.statements()) {
+      Page statement = joined.statement();
+      StatementSum.check(statement.name(), statement.balances(), statement.sum(), amounts);
+    }
+  }
+
+  /** Books the notices, then the statements that were checked, in the order of their days. */
+  void book(List<Page> notices) {
+    if (!notices.isEmpty()) {
+      notices(notices);
+    }
+    List<Pagination.Joined> statements = new ArrayList<>(pages.statements());
+    statements.sort(
+        Comparator.comparing(one -> one.statement().balances().closing().orElseThrow().date()));
+    for (Pagination.Joined joined : statements) {
+      statement(joined.statement());
+      if (!joined.pages().isEmpty()) {
+        load.used(joined.pages());
+      }
+    }
+    pages.waiting().forEach(this::keep);
+    for (OpenItem alarm : load.alarms()) {
+      result.addAlarm(
+          nostro.name()
+              + ' '
+              + alarm.name()
+              + ' '
+              + amounts.apply(alarm.amount())
+              + ": "
+              + alarm.what());
+    }
+  }
+
+  private void keep(String key, Page page) {
+    if (load.hasUsed(key)) {
+      result.addRepeated(page.entries().size());
+      return;
+    }
+    String what =
+        "page " + page.head().page() + " of " + page.name() + " waits for its other pages";
+    LocalDate day = page.balances().closing().map(Balance::date).orElse(today);
+    load.keep(new Dispute(key, ItemKind.INCOMPLETE, day, page.sum(), what, List.of()), page.text());
+  }
+
+  /** A line with its entry, and the entry's position in the file. */
+  private record Numbered(StatementLine line, byte[] entry, int position) {}
+
+  private void statement(Page page) {
+    Balance opening = page.balances().opening().orElseThrow();
+    Balance closing = page.balances().closing().orElseThrow();
+    LocalDate day = closing.date();
+    List<Numbered> lines = new ArrayList<>();
+    long early = 0;
+    int payments = 0;
+    for (byte[] packed : page.entries()) {
+      BankEntry entry = PackedEntry.unpack(packed);
+      // The value date may lie before the booking, and says nothing about the balance.
+      if (day.isBefore(nostro.from()) || entry.bookingDate().orElse(day).isBefore(nostro.from())) {
+        early += entry.side().signed(entry.amount());
+        result.addEarly();
+      } else {
+        ReportedEntry line = ReportedEntry.of(position, entry, Source.STATEMENT, 0, day, members);
+        lines.add(
+            new Numbered(new StatementLine(line.report(), line.details()), packed, position++));
+        payments += 1 + line.details().size();
+      }
+    }
+    if (day.isBefore(nostro.from())) {
+      return;
+    }
+    if (lines.stream().allMatch(one -> one.line().report().bookingDay() != Report.UNDATED)) {
+      lines.sort(Comparator.comparingInt(one -> one.line().report().bookingDay()));
+    }
+    List<StatementLine> reports = lines.stream().map(Numbered::line).toList();
+    int before = result.bookedCount();
+    StatementPlan.Kind kind =
+        load.statement(
+            StatementHead.of(
+                page.name(),
+                new Balance(opening.amount() + early, opening.currency(), opening.date()),
+                closing,
+                reports),
+            reports,
+            at ->
+                ReportedEntry.of(
+                    lines.get(at).position(),
+                    PackedEntry.unpack(lines.get(at).entry()),
+                    Source.STATEMENT,
+                    0,
+                    day,
+                    members));
+    if (kind != StatementPlan.Kind.CONFLICT) {
+      result.addStatement();
+      result.addRepeated(payments - (result.bookedCount() - before));
+    }
+  }
+
+  private void notices(List<Page> notices) {
+    Set<Long> all = new HashSet<>();
+    List<Supplier<Stream<ReportedEntry>>> messages = new ArrayList<>();
+    int payments = 0;
+    for (Page notice : notices) {
+      int first = position;
+      position += notice.entries().size();
+      messages.add(() -> entries(notice, first).filter(one -> !isEarly(one.entry())));
+      for (byte[] packed : notice.entries()) {
+        BankEntry entry = PackedEntry.unpack(packed);
+        if (isEarly(entry)) {
+          result.addEarly();
+        } else {
+          all.add(entry.side().signed(entry.amount()));
+          entry.details().forEach(detail -> all.add(detail.side().signed(detail.amount())));
+          payments += 1 + entry.details().size();
+        }
+      }
+    }
+    int before = result.bookedCount();
+    load.notices(all, messages);
+    result.addRepeated(payments - (result.bookedCount() - before));
+  }
+
+  private boolean isEarly(BankEntry notice) {
+    return notice.bookingDate().or(notice::valueDate).orElse(today).isBefore(nostro.from());
+  }
+
+  private Stream<ReportedEntry> entries(Page notice, int first) {
+    Source source = notice.head().isIso() ? Source.ISO_NOTICE : Source.MT_NOTICE;
+    long message = Hashes.of(Hashes.of(notice.head().id()), notice.head().page());
+    return IntStream.range(0, notice.entries().size())
+        .mapToObj(
+            at ->
+                ReportedEntry.of(
+                    first + at,
+                    PackedEntry.unpack(notice.entries().get(at)),
+                    source,
+                    Hashes.of(message, at) | 1,
+                    today,
+                    members));
+  }
+}

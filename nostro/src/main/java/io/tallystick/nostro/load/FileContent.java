@@ -1,0 +1,84 @@
+package io.tallystick.nostro.load;
+
+import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.BankMessages;
+import io.tallystick.nostro.message.OrderReturn;
+import io.tallystick.nostro.message.OrderStatus;
+import io.tallystick.nostro.message.ReportHead;
+import io.tallystick.nostro.message.ReportKind;
+import io.tallystick.nostro.message.StatementBalances;
+import io.tallystick.nostro.table.Nostro;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * All messages of a file, read before any is booked. Refuses accounts that the table does not name.
+ */
+final class FileContent implements BankMessages {
+  private final BankTables tables;
+  private final Map<Nostro, List<Page>> statements = new LinkedHashMap<>();
+  private final Map<Nostro, List<Page>> notices = new LinkedHashMap<>();
+  private final List<Function<OrderBook, OrderBook.OrderAnswer>> answers = new ArrayList<>();
+  private ReportHead head;
+  private Nostro nostro;
+  private final List<byte[]> entries = new ArrayList<>();
+  private long sum;
+
+  FileContent(BankTables tables) {
+    this.tables = tables;
+  }
+
+  Map<Nostro, List<Page>> statements() {
+    return statements;
+  }
+
+  Map<Nostro, List<Page>> notices() {
+    return notices;
+  }
+
+  /** Each records one answer to an order. */
+  List<Function<OrderBook, OrderBook.OrderAnswer>> answers() {
+    return answers;
+  }
+
+  @Override
+  public void begin(ReportHead report) {
+    head = report;
+    nostro = tables.ofAccount(report.account(), report.currency());
+    entries.clear();
+    sum = 0;
+  }
+
+  @Override
+  public void entry(BankEntry entry) {
+    if (entry.isBooked()) {
+      sum = Page.add(sum, entry.side().signed(entry.amount()));
+      entries.add(PackedEntry.pack(entry));
+    }
+  }
+
+  @Override
+  public void end(StatementBalances balances) {
+    Stream.concat(balances.opening().stream(), balances.closing().stream())
+        .forEach(balance -> Page.add(0, balance.amount()));
+    (head.kind() == ReportKind.STATEMENT ? statements : notices)
+        .computeIfAbsent(nostro, one -> new ArrayList<>())
+        .add(new Page(nostro, head, balances, List.copyOf(entries), sum));
+  }
+
+  @Override
+  public void status(OrderStatus status) {
+    answers.add(orders -> orders.answer(status));
+  }
+
+  @Override
+  public void returned(OrderReturn money) {
+    answers.add(orders -> orders.answer(money));
+  }
+}

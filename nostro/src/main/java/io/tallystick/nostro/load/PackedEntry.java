@@ -1,0 +1,145 @@
+package io.tallystick.nostro.load;
+
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.message.Side;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A bank's entry as bytes, a quarter of its size as objects. A file is checked whole before any of
+ * it is booked, and pages wait in the ledger in this form, so the layout never changes.
+ */
+final class PackedEntry {
+  /** {@link DataOutputStream#writeUTF} takes 65,535 bytes, and a character at most three. */
+  private static final int TEXT_MAX = 20_000;
+
+  private PackedEntry() {}
+
+  static byte[] pack(BankEntry entry) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+    try {
+      write(new DataOutputStream(bytes), entry, new ArrayList<>());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  static BankEntry unpack(byte[] bytes) {
+    try {
+      return read(new DataInputStream(new ByteArrayInputStream(bytes)), new ArrayList<>());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void write(DataOutputStream out, BankEntry entry, List<String> seen)
+      throws IOException {
+    out.writeBoolean(entry.side() == Side.CREDIT);
+    out.writeLong(entry.amount());
+    out.writeBoolean(entry.isReversal());
+    out.writeInt(Report.day(entry.bookingDate()));
+    out.writeInt(Report.day(entry.valueDate()));
+    Counterparty party = entry.counterparty();
+    write(
+        out,
+        List.of(
+            entry.bankReference(),
+            entry.uetr(),
+            party.account(),
+            party.bic(),
+            party.name(),
+            party.agent(),
+            entry.text(),
+            entry.endToEndId()),
+        seen);
+    write(out, entry.references(), seen);
+    write(out, entry.identifiers(), seen);
+    write(out, entry.returnReason().stream().toList(), seen);
+    out.writeInt(entry.details().size());
+    for (BankEntry detail : entry.details()) {
+      write(out, detail, new ArrayList<>());
+    }
+  }
+
+  /**
+   * An entry repeats its texts in several fields; a repeat is the position of the first, from 1.
+   */
+  private static void write(DataOutputStream out, List<String> texts, List<String> seen)
+      throws IOException {
+    out.writeInt(texts.size());
+    for (String text : texts) {
+      int known = seen.indexOf(text);
+      out.writeByte(known + 1);
+      if (known < 0) {
+        out.writeUTF(text.substring(0, Math.min(text.length(), TEXT_MAX)));
+        remember(text, seen);
+      }
+    }
+  }
+
+  private static void remember(String text, List<String> seen) {
+    if (seen.size() < Byte.MAX_VALUE) {
+      seen.add(text);
+    }
+  }
+
+  private static BankEntry read(DataInputStream in, List<String> seen) throws IOException {
+    Side side = in.readBoolean() ? Side.CREDIT : Side.DEBIT;
+    long amount = in.readLong();
+    boolean isReversal = in.readBoolean();
+    Optional<LocalDate> bookingDate = date(in.readInt());
+    Optional<LocalDate> valueDate = date(in.readInt());
+    List<String> fields = texts(in, seen);
+    List<String> references = texts(in, seen);
+    List<String> identifiers = texts(in, seen);
+    Optional<String> returnReason = texts(in, seen).stream().findFirst();
+    List<BankEntry> details = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      details.add(read(in, new ArrayList<>()));
+    }
+    return new BankEntry(
+        side,
+        amount,
+        /* isBooked= */ true,
+        isReversal,
+        bookingDate,
+        valueDate,
+        fields.get(0),
+        fields.get(1),
+        references,
+        new Counterparty(fields.get(2), fields.get(3), fields.get(4), fields.get(5)),
+        fields.get(6),
+        details,
+        identifiers,
+        fields.get(7),
+        returnReason);
+  }
+
+  private static List<String> texts(DataInputStream in, List<String> seen) throws IOException {
+    List<String> texts = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      int known = in.readByte();
+      String text = known == 0 ? in.readUTF() : seen.get(known - 1);
+      if (known == 0) {
+        remember(text, seen);
+      }
+      texts.add(text);
+    }
+    return texts;
+  }
+
+  private static Optional<LocalDate> date(int day) {
+    return day == Report.UNDATED ? Optional.empty() : Optional.of(LocalDate.ofEpochDay(day));
+  }
+}

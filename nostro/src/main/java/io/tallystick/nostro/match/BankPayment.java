@@ -1,0 +1,220 @@
+package io.tallystick.nostro.match;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** One movement on a nostro account, with all its reports and the place of its money. */
+public final class BankPayment {
+  private final String key;
+  private final long bookedNs;
+  private final int reportedDay;
+  private List<Report> reports;
+  private Placement placement;
+  private int moves;
+  private int confirmations;
+  private List<Statement> statements = List.of();
+  private BankPayment batch;
+  private List<BankPayment> parts = List.of();
+
+  /**
+   * A payment after its first report.
+   *
+   * @param reported closing day of that statement, or the day on which that notice was read
+   */
+  public BankPayment(
+      String key, Report report, Placement placement, LocalDate reported, long bookedNs) {
+    this.key = key;
+    this.reports = List.of(report);
+    this.placement = placement;
+    this.reportedDay = Report.day(Optional.of(reported));
+    this.bookedNs = bookedNs;
+  }
+
+  /** Identifies the payment in ids and notes. */
+  public String key() {
+    return key;
+  }
+
+  public Report first() {
+    return reports.get(0);
+  }
+
+  List<Report> reports() {
+    return reports;
+  }
+
+  /** Minor units, negative for a debit. */
+  public long amount() {
+    return first().amount();
+  }
+
+  public long bookedNs() {
+    return bookedNs;
+  }
+
+  /** The day on which it was first reported. */
+  public LocalDate reported() {
+    return LocalDate.ofEpochDay(reportedDay);
+  }
+
+  /** The day on which the bank says it booked it. */
+  public LocalDate day() {
+    return first().day() == Report.UNDATED ? reported() : LocalDate.ofEpochDay(first().day());
+  }
+
+  public Placement placement() {
+    return placement;
+  }
+
+  public Place place() {
+    return placement.place();
+  }
+
+  /** The number of its latest move; 0 if its money is where it was first booked. */
+  public int moves() {
+    return moves;
+  }
+
+  /** How often it changed between being on a statement and not. */
+  public int confirmations() {
+    return confirmations;
+  }
+
+  public void move(Placement to, int number) {
+    placement = to;
+    moves = number;
+  }
+
+  /** Adds a further report. Statements repeat a line unchanged, so one of them is enough. */
+  public void add(Report report) {
+    if (report.source() != Source.STATEMENT || !has(Source.STATEMENT) || addsReference(report)) {
+      reports = Stream.concat(reports.stream(), Stream.of(report)).toList();
+    }
+  }
+
+  private boolean addsReference(Report report) {
+    return report
+        .references()
+        .all()
+        .anyMatch(one -> !any(known -> known.references().all().anyMatch(own -> own == one)));
+  }
+
+  void stateIn(Statement statement) {
+    confirmations += statements.isEmpty() ? 1 : 0;
+    statements =
+        statements.isEmpty()
+            ? statement.alone()
+            : Stream.concat(statements.stream(), Stream.of(statement)).toList();
+  }
+
+  void removeFrom(Statement statement) {
+    statements = statements.stream().filter(one -> one != statement).toList();
+  }
+
+  /** The statements that have it as a line of their own. */
+  List<Statement> statements() {
+    return statements;
+  }
+
+  /** Adds a detail of this batch, or a notice that reported a part of this line. */
+  public void addPart(BankPayment part) {
+    if (parts.isEmpty()) {
+      parts = new ArrayList<>();
+    }
+    parts.add(part);
+    if (part.batch == null || !part.batch.isStated()) {
+      part.batch = this;
+    }
+  }
+
+  public List<BankPayment> parts() {
+    return Collections.unmodifiableList(parts);
+  }
+
+  /** What the parts of a batch lack because its load was interrupted; 0 for other payments. */
+  public long unsplit() {
+    return place() == Place.BATCH
+        ? amount() - parts.stream().mapToLong(BankPayment::amount).sum()
+        : 0;
+  }
+
+  /** Whether a statement has it, alone or within a batch. */
+  public boolean isStated() {
+    return statedOn().isPresent();
+  }
+
+  /** The closing day of the earliest statement that has it. */
+  public Optional<LocalDate> statedOn() {
+    if (first().source() == Source.GAP || first().source() == Source.INTERNAL) {
+      return Optional.of(reported());
+    }
+    if (statements.isEmpty()) {
+      return batch == null ? Optional.empty() : batch.statedOn();
+    }
+    return statements.stream().map(one -> one.head().closed()).min(Comparator.naturalOrder());
+  }
+
+  /** Whether a statement had it, and a corrected or reloaded one does not. */
+  public boolean isDropped() {
+    return !isStated() && (confirmations > 0 || (batch != null && batch.isDropped()));
+  }
+
+  /** Whether a statement's line may still confirm it. */
+  public boolean awaitsStatement() {
+    return place() != Place.VOID
+        && !isStated()
+        && !isDropped()
+        && parts.stream().noneMatch(BankPayment::isStated);
+  }
+
+  boolean has(Source source) {
+    return any(report -> report.source() == source);
+  }
+
+  boolean hasNotice() {
+    return any(report -> report.source().isNotice());
+  }
+
+  boolean any(Predicate<Report> test) {
+    for (Report report : reports) {
+      if (test.test(report)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether nothing rules out that the report is of this payment, apart from its date. */
+  boolean admits(Report report) {
+    return !any(report::contradicts);
+  }
+
+  /** Whether the report may be of this payment even if no reference says so. */
+  boolean resembles(Report report) {
+    return admits(report) && !any(own -> own.payer().isNamedOtherwise(report.payer()));
+  }
+
+  boolean sharesDay(Report report) {
+    return any(report::sharesDay);
+  }
+
+  /** Whether the report quotes one of its references. */
+  public boolean sharesReference(Report report) {
+    return any(own -> own.references().sharesAny(report.references()));
+  }
+
+  boolean sharesBankReference(Report report) {
+    return any(own -> own.references().sharesBankReference(report.references()));
+  }
+
+  boolean differsInBankReference(Report report) {
+    return !sharesBankReference(report)
+        && any(own -> own.references().differsInBankReference(report.references()));
+  }
+}

@@ -1,0 +1,168 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.nostro.message.Counterparty;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Derives the open items from the books of a nostro account. */
+public final class Findings {
+  private final NostroBooks books;
+  private final String nostro;
+  private final UnaryOperator<String> names;
+  private final Predicate<BankPayment> isOverdue;
+
+  /**
+   * The open items of these books.
+   *
+   * @param nostro short name, which begins every key
+   * @param names turns a key into a name for commands
+   */
+  public Findings(NostroBooks books, String nostro, UnaryOperator<String> names) {
+    this.books = books;
+    this.nostro = nostro;
+    this.names = names;
+    this.isOverdue = books.overdue();
+  }
+
+  /** Faults of statements first, then payments in the order of booking. */
+  public List<Finding> all(StatementChain chain) {
+    List<Finding> all = new ArrayList<>();
+    chain.links().stream().filter(link -> link.open() != 0).map(this::gap).forEach(all::add);
+    for (Statement statement : books.statements()) {
+      String key = nostro + "/load/" + statement.number();
+      if (!chain.outermost(statement).isComplete() && books.endOf(key).isEmpty()) {
+        StatementHead head = statement.head();
+        String what = "the load of " + head.name() + " was interrupted: load it again";
+        all.add(
+            fault(
+                key,
+                ItemKind.INCOMPLETE,
+                head.closed(),
+                head.closing() - statement.closing(),
+                what,
+                0));
+      }
+    }
+    for (Dispute dispute : books.openDisputes()) {
+      String what =
+          books.endOf(dispute.key()).isPresent()
+              ? "accepted, load its file again: " + dispute.what()
+              : dispute.what();
+      all.add(fault(dispute.key(), dispute.kind(), dispute.day(), dispute.amount(), what, 0));
+    }
+    books
+        .payments()
+        .forEach(payment -> kind(payment).ifPresent(kind -> all.add(of(payment, kind))));
+    return all;
+  }
+
+  private Finding gap(StatementChain.Link link) {
+    Statement statement = link.statement();
+    StatementHead head = statement.head();
+    String what;
+    if (link.booked() != 0) {
+      what = "the amount booked for a gap before " + head.name() + " differs from the gap";
+    } else if (head.isUnverified() && !statement.addsUp()) {
+      what = "the entries booked for " + head.name() + " miss its closing balance: load it again";
+    } else {
+      what = "gap before " + head.name() + ": a statement is missing";
+    }
+    String key = nostro + "/gap/" + statement.number() + '/' + statement.gapBookings().size();
+    return fault(key, ItemKind.GAP, head.closed(), link.open(), what, statement.number());
+  }
+
+  private Finding fault(
+      String key, ItemKind kind, LocalDate day, long amount, String what, int statement) {
+    OpenItem item =
+        new OpenItem(
+            names.apply(key),
+            kind,
+            day,
+            amount,
+            Counterparty.UNKNOWN,
+            "",
+            what,
+            "",
+            /* isAlarm= */ true);
+    return new Finding(item, key, Optional.empty(), statement);
+  }
+
+  private Optional<ItemKind> kind(BankPayment payment) {
+    Place place = payment.place();
+    if (place == Place.BATCH || payment.amount() == 0) {
+      return Optional.empty();
+    }
+    if (!place.isBooked()) {
+      if (payment.isStated()) {
+        return Optional.of(ItemKind.HELD_LINE);
+      }
+      // A held notice was a repeat if its day's statement has no line left for it.
+      boolean isWaiting = place == Place.HELD && !isOverdue.test(payment);
+      return isWaiting ? Optional.of(ItemKind.HELD_NOTICE) : Optional.empty();
+    }
+    if (isOverdue.test(payment)) {
+      return Optional.of(ItemKind.UNCONFIRMED);
+    }
+    return place == Place.SUSPENSE ? Optional.of(ItemKind.UNIDENTIFIED) : Optional.empty();
+  }
+
+  private Finding of(BankPayment payment, ItemKind kind) {
+    Placement placement = payment.placement();
+    boolean isOfMember = placement.place().isOpen() || placement.place().isOfMember();
+    boolean isUnconfirmed = kind == ItemKind.UNCONFIRMED;
+    String why =
+        payment.isDropped()
+            ? "booked twice, or dropped by the bank: "
+            : "not on its day's statement: ";
+    OpenItem item =
+        new OpenItem(
+            names.apply(payment.key()),
+            kind,
+            payment.day(),
+            payment.amount(),
+            Counterparty.UNKNOWN,
+            "",
+            (isUnconfirmed ? why : "") + describe(payment),
+            isOfMember ? placement.subject() : "",
+            isUnconfirmed || placement.isAlarm());
+    return new Finding(item, payment.key(), Optional.of(payment), 0);
+  }
+
+  /** What a payment is, with its payer's name. */
+  public static String describe(BankPayment payment) {
+    Placement placement = payment.placement();
+    String what =
+        placement.remark().isEmpty()
+            ? describe(placement, payment.amount() > 0)
+            : placement.remark();
+    String party = payment.first().payer().name();
+    return party.isEmpty() ? what : what + ", " + party;
+  }
+
+  /** What a payment in this place is. */
+  public static String describe(Placement placement, boolean isCredit) {
+    String subject = placement.subject();
+    return switch (placement.place()) {
+      case PAID_IN -> "pay-in of " + subject;
+      case ASSIGNED -> "assigned to " + subject;
+      case NETWORK -> "assigned to the network";
+      case ORDER -> (isCredit ? "order returned: " : "order executed: ") + subject;
+      case OFFSET -> "matched with another entry";
+      case TYPED -> "matched with a typed pay-in or draw";
+      case CLOSED -> "closed by operators";
+      case BATCH -> "batch";
+      case VOID -> "dismissed, but a statement has it";
+      case HELD -> "possible duplicate of another report";
+      case SUSPENSE -> {
+        if (!subject.isEmpty()) {
+          yield "possible duplicate of a typed pay-in of " + subject;
+        }
+        yield isCredit ? "unidentified credit" : "debit without an order";
+      }
+    };
+  }
+}

@@ -1,0 +1,33 @@
+package io.tallystick.nostro.match;
+
+/** Why an item is open, and the commands that end it. */
+public enum ItemKind {
+  /** Money in suspense. */
+  UNIDENTIFIED("assign, match or return"),
+  /** A statement's line whose money may be booked already. */
+  HELD_LINE("match, accept or assign"),
+  /** A notice that may repeat another report. */
+  HELD_NOTICE("dismiss or accept"),
+  /** A booked payment that the statement of its day lacks. */
+  UNCONFIRMED("match or dismiss"),
+  /** The booked lines do not lead to a statement's closing balance. */
+  GAP("load, or else assign"),
+  /** A statement that contradicts another. */
+  CONFLICT("dismiss or accept"),
+  /** A statement that lacks pages, or whose load was interrupted. */
+  INCOMPLETE("load, or else dismiss"),
+  /** A payment order whose fate is in doubt. */
+  ORDER("reject or confirm"),
+  /** Members' money differs from the bank's balance by more than all other items. */
+  DIFFERENCE("assign");
+
+  private final String commands;
+
+  ItemKind(String commands) {
+    this.commands = commands;
+  }
+
+  public String commands() {
+    return commands;
+  }
+}

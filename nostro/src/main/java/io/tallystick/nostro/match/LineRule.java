@@ -1,0 +1,164 @@
+package io.tallystick.nostro.match;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Pairs the new lines of a statement with the notices that they confirm. */
+public final class LineRule {
+  private final List<BankPayment> booked;
+  private final List<BankPayment> held;
+  private final Set<BankPayment> taken = new HashSet<>();
+  private final Verdict[] verdicts;
+  private final Map<Integer, List<Verdict>> details = new HashMap<>();
+
+  /**
+   * Decides about each line of a statement.
+   *
+   * @param overlap what other statements have of these lines
+   */
+  public LineRule(NostroBooks books, List<StatementLine> lines, StatementPlan overlap) {
+    List<BankPayment> notices = books.awaitingStatement();
+    this.booked = notices.stream().filter(one -> one.place() != Place.HELD).toList();
+    this.held = notices.stream().filter(one -> one.place() == Place.HELD).toList();
+    this.verdicts = overlap.lines().toArray(Verdict[]::new);
+    int[] fresh =
+        IntStream.range(0, lines.size()).filter(at -> verdicts[at].payment().isEmpty()).toArray();
+    Pairing whole =
+        new Pairing(Arrays.stream(fresh).mapToObj(at -> lines.get(at).report()).toList(), taken);
+    BitSet ambiguous = confirm(whole);
+    for (int at = 0; at < fresh.length; at++) {
+      int line = fresh[at];
+      whole.partner(at).ifPresent(notice -> verdicts[line] = Verdict.repeats(notice));
+    }
+    pairDetails(lines);
+    ambiguous.or(doubt(whole));
+    ambiguous.stream()
+        .map(at -> fresh[at])
+        .filter(line -> verdicts[line].kind() == Verdict.Kind.NEW)
+        .forEach(line -> verdicts[line] = Verdict.DOUBTFUL);
+  }
+
+  public Verdict line(int line) {
+    return verdicts[line];
+  }
+
+  /** The verdict on a detail of a batch that is not split yet. */
+  public Verdict detail(int line, int detail) {
+    return details.get(line).get(detail);
+  }
+
+  /** Whether an unconfirmed notice may be the same payment as a line. */
+  public static boolean mayConfirm(BankPayment notice, Report line) {
+    return notice.resembles(line)
+        && notice.any(one -> one.sharesDay(line) || one.isShortlyBefore(line));
+  }
+
+  private void pairDetails(List<StatementLine> lines) {
+    List<Report> reports = new ArrayList<>();
+    Map<Integer, Integer> firsts = new LinkedHashMap<>();
+    for (int line = 0; line < lines.size(); line++) {
+      boolean isToSplit =
+          verdicts[line]
+              .payment()
+              .map(one -> one.place() == Place.HELD || one.unsplit() != 0)
+              .orElse(true);
+      if (isToSplit && !lines.get(line).details().isEmpty()) {
+        firsts.put(line, reports.size());
+        reports.addAll(lines.get(line).details());
+      }
+    }
+    Pairing parts = new Pairing(reports, taken);
+    BitSet doubtful = confirm(parts);
+    doubtful.or(doubt(parts));
+    IntFunction<Verdict> verdict =
+        at ->
+            doubtful.get(at)
+                ? Verdict.DOUBTFUL
+                : parts.partner(at).map(Verdict::repeats).orElse(Verdict.NEW);
+    firsts.forEach(
+        (line, first) ->
+            details.put(
+                line,
+                IntStream.range(first, first + lines.get(line).details().size())
+                    .mapToObj(verdict)
+                    .toList()));
+  }
+
+  /**
+   * Pairs lines with notices, and returns the lines that fit notices of several payers. Notices
+   * whose money is booked come first: a held one is a further payment only if a line is left for
+   * it.
+   */
+  private BitSet confirm(Pairing lines) {
+    BitSet guessed = confirm(lines, booked);
+    PaymentIndex rest = new PaymentIndex(Report::days);
+    if (!guessed.isEmpty()) {
+      booked.stream().filter(one -> !lines.isTaken(one)).forEach(rest::add);
+    }
+    BitSet ambiguous = new BitSet();
+    guessed.stream().filter(at -> hasRival(lines, at, rest)).forEach(ambiguous::set);
+    confirm(lines, held);
+    ambiguous.stream().forEach(lines::unpair);
+    return ambiguous;
+  }
+
+  private static boolean hasRival(Pairing lines, int at, PaymentIndex rest) {
+    Report line = lines.report(at);
+    Payer chosen = lines.partner(at).orElseThrow().first().payer();
+    return rest.first(
+            line,
+            one -> false,
+            one ->
+                one.resembles(line)
+                    && one.sharesDay(line)
+                    && one.first().payer().differsFrom(chosen))
+        .isPresent();
+  }
+
+  /** Returns the lines that neither a reference of the bank nor the payer has paired. */
+  private static BitSet confirm(Pairing lines, List<BankPayment> notices) {
+    BiPredicate<BankPayment, Report> sameDay =
+        (one, line) -> one.admits(line) && one.sharesDay(line);
+    lines.pass(
+        notices,
+        line -> LongStream.of(line.references().uetr()).filter(one -> one != 0),
+        BankPayment::admits);
+    lines.pass(notices, LineRule::referenceAndPayer, sameDay.and(BankPayment::sharesBankReference));
+    BitSet guessed = new BitSet();
+    lines.pass(notices, PaymentIndex::references, sameDay.and(BankPayment::sharesBankReference));
+    guessed.or(lines.pass(notices, PaymentIndex::references, sameDay));
+    lines.pass(notices, PaymentIndex::payerAndDay, sameDay);
+    lines.pass(
+        notices,
+        PaymentIndex::references,
+        (one, line) -> one.admits(line) && one.any(notice -> notice.isShortlyBefore(line)));
+    guessed.or(lines.pass(notices, Report::days, sameDay.and(BankPayment::resembles)));
+    guessed.or(lines.pass(notices, PaymentIndex::amount, sameDay.and(BankPayment::resembles)));
+    return guessed;
+  }
+
+  private static LongStream referenceAndPayer(Report report) {
+    long payer = report.payer().identity();
+    return payer == 0
+        ? LongStream.empty()
+        : report.references().all().map(one -> Hashes.of(payer, one));
+  }
+
+  /** Lines that may be the late booking of an earlier notice; each notice holds up one line. */
+  private BitSet doubt(Pairing lines) {
+    BitSet doubtful = lines.pass(booked, PaymentIndex::payer, LineRule::mayConfirm);
+    doubtful.or(lines.pass(booked, PaymentIndex::amount, LineRule::mayConfirm));
+    return doubtful;
+  }
+}

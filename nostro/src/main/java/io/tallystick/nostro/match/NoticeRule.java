@@ -1,0 +1,161 @@
+package io.tallystick.nostro.match;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/**
+ * Decides whether a notice reports a new payment. A notice taken for a repeat by mistake is booked
+ * by its statement; one booked by mistake may be paid out. So evidence of a repeat prevails.
+ */
+public final class NoticeRule {
+  /** A reference that more payments of one amount share identifies none of them. */
+  private static final int SHARERS_MAX = 32;
+
+  private final PaymentIndex byFingerprint =
+      new PaymentIndex(report -> LongStream.of(report.fingerprint()).filter(one -> one != 0));
+  private final PaymentIndex byReference = new PaymentIndex(PaymentIndex::references, SHARERS_MAX);
+
+  /** For each format, the payments that may lack a notice in it. */
+  private final Map<Source, PaymentIndex> unnoticed = new EnumMap<>(Source.class);
+
+  /** Payments with a notice that has no reference of the bank, or whose format is unknown. */
+  private final PaymentIndex vague = new PaymentIndex(Report::days);
+
+  private final PaymentIndex byDay = new PaymentIndex(Report::days);
+
+  /** Two entries of one message are two payments. */
+  private final Set<BankPayment> ofMessage = new HashSet<>();
+
+  /** The rule for notices with the given amounts, in minor units. */
+  public NoticeRule(NostroBooks books, Set<Long> amounts) {
+    unnoticed.put(Source.ISO_NOTICE, new PaymentIndex(PaymentIndex::amount));
+    unnoticed.put(Source.MT_NOTICE, new PaymentIndex(PaymentIndex::amount));
+    List<BankPayment> known =
+        new ArrayList<>(
+            books.payments().stream().filter(one -> amounts.contains(one.amount())).toList());
+    // Newest first, since searches are bounded and most notices concern the last days.
+    Collections.reverse(known);
+    known.forEach(payment -> payment.reports().forEach(report -> index(payment, report)));
+  }
+
+  public void beginMessage() {
+    ofMessage.clear();
+  }
+
+  /** Records what an entry of the current message has become. */
+  public void add(BankPayment payment, Report notice) {
+    ofMessage.add(payment);
+    index(payment, notice);
+  }
+
+  /** Records a payment that the current message has reported before its load was interrupted. */
+  public void exclude(BankPayment payment) {
+    ofMessage.add(payment);
+  }
+
+  private void index(BankPayment payment, Report report) {
+    if (report.source() == Source.GAP || report.source() == Source.INTERNAL) {
+      return;
+    }
+    byFingerprint.add(payment, report);
+    byReference.add(payment, report);
+    unnoticed.forEach(
+        (format, index) -> {
+          if (!payment.has(format)) {
+            index.add(payment, report);
+          }
+        });
+    if (report.source().isNotice()) {
+      byDay.add(payment, report);
+      if (report.references().bank() == 0) {
+        vague.add(payment, report);
+      }
+    }
+  }
+
+  /** Whether this very notice is recorded for the payment. */
+  public static boolean isRecorded(BankPayment payment, Report notice) {
+    return payment.any(known -> known.fingerprint() == notice.fingerprint());
+  }
+
+  public Verdict decide(Report notice) {
+    return byFingerprint
+        .first(notice, one -> false, one -> isRecorded(one, notice))
+        .or(() -> repeated(notice))
+        .map(Verdict::repeats)
+        .orElseGet(() -> isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW);
+  }
+
+  private Optional<BankPayment> repeated(Report notice) {
+    return referenced(notice, one -> one.any(it -> it.references().sharesUetr(notice.references())))
+        .or(
+            () ->
+                referenced(notice, one -> one.sharesDay(notice) && one.sharesBankReference(notice)))
+        .or(
+            () ->
+                referenced(notice, one -> one.sharesDay(notice) && isFirstOfItsFormat(one, notice)))
+        .or(() -> lacking(notice, one -> !one.hasNotice() && one.sharesDay(notice)))
+        .or(() -> referenced(notice, one -> !one.hasNotice() && one.any(notice::isShortlyBefore)));
+  }
+
+  private static boolean isFirstOfItsFormat(BankPayment payment, Report notice) {
+    return !payment.has(notice.source()) && !payment.has(Source.NOTICE);
+  }
+
+  private boolean isDoubtful(Report notice) {
+    PaymentIndex sameFormat = notice.references().bank() == 0 ? byDay : vague;
+    return referenced(notice, one -> one.sharesDay(notice) || isQuotedNearby(one, notice))
+        .or(() -> lacking(notice, one -> mayBeItsOtherReport(one, notice)))
+        .or(
+            () ->
+                sameFormat.first(
+                    notice, one -> false, one -> resembles(one, notice) && one.sharesDay(notice)))
+        .isPresent();
+  }
+
+  private static boolean isQuotedNearby(BankPayment payment, Report notice) {
+    return !payment.has(notice.source())
+        && payment.sharesBankReference(notice)
+        && payment.any(one -> one.isShortlyBefore(notice) || notice.isShortlyBefore(one));
+  }
+
+  private static boolean mayBeItsOtherReport(BankPayment payment, Report notice) {
+    if (payment.has(Source.NOTICE)
+        && payment.differsInBankReference(notice)
+        && !payment.isStated()) {
+      // Most banks send all notices in one format.
+      return false;
+    }
+    return payment.sharesDay(notice)
+        || (!payment.hasNotice() && payment.any(notice::isShortlyBefore));
+  }
+
+  private Optional<BankPayment> referenced(Report notice, Predicate<BankPayment> fits) {
+    return byReference.first(
+        notice,
+        one -> false,
+        one -> !ofMessage.contains(one) && one.admits(notice) && fits.test(one));
+  }
+
+  /** A payment that has no notice in this format. */
+  private Optional<BankPayment> lacking(Report notice, Predicate<BankPayment> fits) {
+    return unnoticed
+        .get(notice.source())
+        .first(
+            notice,
+            one -> one.has(notice.source()),
+            one -> fits.test(one) && resembles(one, notice));
+  }
+
+  private boolean resembles(BankPayment payment, Report notice) {
+    return !ofMessage.contains(payment) && payment.resembles(notice);
+  }
+}

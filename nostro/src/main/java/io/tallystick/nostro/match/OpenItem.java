@@ -1,0 +1,32 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.nostro.message.Counterparty;
+import java.time.LocalDate;
+
+/**
+ * Something that keeps a nostro account from being reconciled.
+ *
+ * @param name used in commands
+ * @param amount minor units, negative for a debit
+ * @param party the payer of a credit, the payee of a debit
+ * @param text remittance information
+ * @param what why it is open
+ * @param member to whom it is booked or probably belongs; empty for none
+ * @param isAlarm whether money may be lost or booked twice
+ */
+public record OpenItem(
+    String name,
+    ItemKind kind,
+    LocalDate day,
+    long amount,
+    Counterparty party,
+    String text,
+    String what,
+    String member,
+    boolean isAlarm) {
+
+  /** Returns a copy with the party and text of the bank's entry. */
+  public OpenItem with(Counterparty entryParty, String entryText) {
+    return new OpenItem(name, kind, day, amount, entryParty, entryText, what, member, isAlarm);
+  }
+}

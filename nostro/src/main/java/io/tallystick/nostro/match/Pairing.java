@@ -1,0 +1,123 @@
+package io.tallystick.nostro.match;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Pairs reports with payments one to one, in passes from the strongest evidence to the weakest, so
+ * that a vague report does not take the partner of a precise one.
+ */
+final class Pairing {
+  private final List<Report> reports;
+  private final BankPayment[] partners;
+  private final Set<BankPayment> taken;
+  private int unpaired;
+
+  Pairing(List<Report> reports) {
+    this(reports, new HashSet<>());
+  }
+
+  /** A pairing that leaves the payments in {@code taken} alone, and adds its own to them. */
+  Pairing(List<Report> reports, Set<BankPayment> taken) {
+    this.reports = reports;
+    this.partners = new BankPayment[reports.size()];
+    this.taken = taken;
+    this.unpaired = reports.size();
+  }
+
+  /** Pairs what shares a key and fits. Returns the positions of the reports that it has paired. */
+  BitSet pass(
+      Collection<BankPayment> candidates,
+      Function<Report, LongStream> keys,
+      BiPredicate<BankPayment, Report> fits) {
+    BitSet paired = new BitSet();
+    List<BankPayment> free =
+        unpaired == 0 ? List.of() : candidates.stream().filter(one -> !isTaken(one)).toList();
+    PaymentIndex index = new PaymentIndex(keys);
+    free.forEach(index::add);
+    for (int at = 0; at < partners.length && !free.isEmpty(); at++) {
+      Report report = reports.get(at);
+      if (partners[at] == null) {
+        Optional<BankPayment> partner =
+            index.first(
+                report,
+                this::isTaken,
+                one -> one.amount() == report.amount() && fits.test(one, report));
+        if (partner.isPresent()) {
+          pair(at, partner.get());
+          paired.set(at);
+        }
+      }
+    }
+    return paired;
+  }
+
+  /** Pairs lines with those of another statement that have their amount, day and payer. */
+  Pairing withLines(Collection<BankPayment> lines) {
+    BiPredicate<BankPayment, Report> fits = (one, line) -> one.admits(line) && one.sharesDay(line);
+    pass(lines, line -> LongStream.of(line.references().bank()).filter(one -> one != 0), fits);
+    pass(lines, PaymentIndex::payerAndDay, fits);
+    pass(lines, Report::days, fits);
+    return this;
+  }
+
+  /** Pairs lines with those that an interrupted load of the same statement has booked. */
+  Pairing resuming(Optional<Statement> interrupted) {
+    List<BankPayment> booked = interrupted.map(Statement::lines).orElse(List.of());
+    withLines(booked).pass(booked, PaymentIndex::amount, (one, line) -> true);
+    return this;
+  }
+
+  /** A batch and its parts are the same money, so only one or the other is paired. */
+  boolean isTaken(BankPayment payment) {
+    return taken.contains(payment) || payment.parts().stream().anyMatch(taken::contains);
+  }
+
+  void pair(int at, BankPayment payment) {
+    partners[at] = payment;
+    taken.add(payment);
+    taken.addAll(payment.parts());
+    unpaired--;
+  }
+
+  void unpair(int at) {
+    taken.remove(partners[at]);
+    partners[at].parts().forEach(taken::remove);
+    partners[at] = null;
+    unpaired++;
+  }
+
+  Optional<BankPayment> partner(int at) {
+    return Optional.ofNullable(partners[at]);
+  }
+
+  Report report(int at) {
+    return reports.get(at);
+  }
+
+  int size() {
+    return partners.length;
+  }
+
+  int paired() {
+    return partners.length - unpaired;
+  }
+
+  List<BankPayment> partners() {
+    return Arrays.stream(partners).filter(one -> one != null).toList();
+  }
+
+  boolean anyPair(BiPredicate<BankPayment, Report> test) {
+    return IntStream.range(0, partners.length)
+        .anyMatch(at -> partners[at] != null && test.test(partners[at], reports.get(at)));
+  }
+}

@@ -1,0 +1,83 @@
+package io.tallystick.nostro.match;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * One report of a payment: a statement's line, a notice, or a detail of either. Holds only what
+ * pairing requires, since a statement may have 100,000 lines.
+ *
+ * @param amount minor units, negative for a debit
+ * @param bookingDay days since 1970, or {@link #UNDATED}
+ * @param valueDay likewise
+ * @param fingerprint of a notice's message, position and content; 0 for other reports
+ */
+public record Report(
+    Source source,
+    long amount,
+    int bookingDay,
+    int valueDay,
+    ReferenceSet references,
+    Payer payer,
+    boolean isReversal,
+    long fingerprint) {
+  public static final int UNDATED = Integer.MIN_VALUE;
+
+  /** The most days by which a statement's line follows its notice, over a long weekend. */
+  static final int LAG_DAYS_MAX = 5;
+
+  /** A report of an amount alone. */
+  public static Report of(Source source, long amount, LocalDate day, Payer payer) {
+    return new Report(
+        source,
+        amount,
+        day(Optional.of(day)),
+        UNDATED,
+        new ReferenceSet(0, 0, LongStream.empty()),
+        payer,
+        /* isReversal= */ false,
+        0);
+  }
+
+  /** A date as reports hold it. */
+  public static int day(Optional<LocalDate> date) {
+    return date.map(one -> Math.toIntExact(one.toEpochDay())).orElse(UNDATED);
+  }
+
+  /** The booking day, or else the value day. */
+  public int day() {
+    return bookingDay == UNDATED ? valueDay : bookingDay;
+  }
+
+  /** Whether the dates allow that both report one payment. */
+  boolean sharesDay(Report other) {
+    if (day() == UNDATED || other.day() == UNDATED) {
+      return true;
+    }
+    if (bookingDay != UNDATED && other.bookingDay != UNDATED) {
+      return bookingDay == other.bookingDay;
+    }
+    return days().anyMatch(day -> day == other.bookingDay || day == other.valueDay);
+  }
+
+  /** Whether this is dated at most {@link #LAG_DAYS_MAX} days before the other. */
+  boolean isShortlyBefore(Report other) {
+    long lag = (long) other.day() - day();
+    return lag >= 0 && lag <= LAG_DAYS_MAX;
+  }
+
+  /** Whether these are certainly two payments. */
+  boolean contradicts(Report other) {
+    return amount != other.amount
+        || payer.differsFrom(other.payer)
+        || references.differsInUetr(other.references);
+  }
+
+  /** The dates that are stated. */
+  LongStream days() {
+    return bookingDay == valueDay || valueDay == UNDATED || bookingDay == UNDATED
+        ? LongStream.of(day())
+        : LongStream.of(bookingDay, valueDay);
+  }
+}

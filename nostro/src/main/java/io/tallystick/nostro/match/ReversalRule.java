@@ -1,0 +1,122 @@
+package io.tallystick.nostro.match;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the payment that a reversal takes back, in whichever order the two are reported. */
+public final class ReversalRule {
+  private static final Set<Place> REVERSIBLE =
+      EnumSet.of(Place.SUSPENSE, Place.PAID_IN, Place.ASSIGNED, Place.NETWORK, Place.TYPED);
+
+  /** The total of a batch takes its parts back in one request. */
+  private static final int PARTS_MAX = 200;
+
+  private final NostroBooks books;
+
+  /** Reversals in suspense, which are few. */
+  private final PaymentIndex unplaced = new PaymentIndex(PaymentIndex::references);
+
+  private boolean hasUnplaced;
+
+  /** Built for the first reversal, since most files have none. */
+  private PaymentIndex byReference;
+
+  private PaymentIndex byPayer;
+
+  public ReversalRule(NostroBooks books) {
+    this.books = books;
+    books.payments().forEach(this::add);
+  }
+
+  /** Adds a payment that is new, or has a new report. */
+  public void add(BankPayment payment) {
+    if (payment.place() == Place.SUSPENSE && payment.any(Report::isReversal)) {
+      unplaced.add(payment);
+      hasUnplaced = true;
+    }
+    if (byReference != null) {
+      byReference.add(payment);
+      byPayer.add(payment);
+    }
+  }
+
+  /**
+   * The payment that a reversal takes back: the only one that a reference names, or else the latest
+   * of the payer's if they all went to the same member.
+   */
+  public Optional<BankPayment> reversedBy(Report reversal) {
+    if (byReference == null) {
+      byReference = new PaymentIndex(PaymentIndex::references);
+      byPayer = new PaymentIndex(PaymentIndex::payer);
+      books.payments().forEach(this::add);
+    }
+    List<BankPayment> named = byReference.all(reversal).filter(one -> fits(one, reversal)).toList();
+    List<BankPayment> byBank =
+        named.stream().filter(one -> one.sharesBankReference(reversal)).toList();
+    List<BankPayment> found = byBank.isEmpty() ? named : byBank;
+    if (found.isEmpty()) {
+      found = byPayer.all(reversal).filter(one -> fits(one, reversal)).toList();
+    }
+    // A line and the notice that operators have matched it with are one candidate.
+    List<BankPayment> left =
+        found.stream()
+            .filter(ReversalRule::isReversible)
+            .map(one -> holders(one).size() == 1 ? holders(one).get(0) : one)
+            .distinct()
+            .toList();
+    boolean isClear =
+        left.size() == 1
+            || (left.stream().map(one -> one.placement().subject()).distinct().count() == 1
+                && left.stream()
+                    .noneMatch(
+                        one ->
+                            one.placement().subject().isEmpty() || one.place() == Place.SUSPENSE));
+    boolean isElsewhere =
+        found.stream().anyMatch(one -> one.place() == Place.HELD && one.isStated());
+    return isClear && !isElsewhere ? Optional.of(left.get(left.size() - 1)) : Optional.empty();
+  }
+
+  /** The reversal in suspense that names a payment which is reported only now. */
+  public Optional<BankPayment> reversalOf(Report report) {
+    if (!hasUnplaced || report.isReversal()) {
+      return Optional.empty();
+    }
+    List<BankPayment> found =
+        unplaced
+            .all(report)
+            .filter(one -> one.place() == Place.SUSPENSE && one.amount() == -report.amount())
+            .filter(one -> !one.any(it -> it.payer().differsFrom(report.payer())))
+            .filter(one -> one.first().day() >= report.day())
+            .toList();
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  }
+
+  /** The payments that hold the money of one: itself, or the parts of a batch. */
+  public static List<BankPayment> holders(BankPayment payment) {
+    return payment.place() == Place.BATCH
+        ? payment.parts().stream().flatMap(part -> holders(part).stream()).toList()
+        : List.of(payment);
+  }
+
+  private static boolean isReversible(BankPayment payment) {
+    List<BankPayment> holders = holders(payment);
+    return payment.unsplit() == 0
+        && holders.size() <= PARTS_MAX
+        && holders.stream().allMatch(one -> REVERSIBLE.contains(one.place()));
+  }
+
+  private static boolean fits(BankPayment payment, Report reversal) {
+    return payment.amount() == -reversal.amount()
+        && payment.place() != Place.VOID
+        && !payment.isDropped()
+        && !payment.first().isReversal()
+        && (reversal.bookingDay() == Report.UNDATED
+            || payment.first().bookingDay() <= reversal.bookingDay())
+        && !payment.any(
+            one ->
+                one.payer().differsFrom(reversal.payer())
+                    || one.references().differsInUetr(reversal.references()));
+  }
+}

@@ -1,0 +1,89 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.nostro.message.StatementBalances.Balance;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A statement without its lines. Entries before the account's first day count as part of the
+ * opening balance.
+ *
+ * @param name for messages; decides nothing
+ * @param opened date of the opening balance: the statement's first day, or a day before
+ * @param opening minor units
+ * @param closing minor units
+ * @param count number of lines
+ * @param digest of closing day, balances and the lines' amounts in any order; 0 for a statement
+ *     that was stored without the list of its lines
+ * @param splitDigest the same with each batch replaced by its details
+ */
+public record StatementHead(
+    String name,
+    LocalDate opened,
+    long opening,
+    LocalDate closed,
+    long closing,
+    int count,
+    long digest,
+    long splitDigest) {
+
+  /** The head of a statement with these lines. */
+  public static StatementHead of(
+      String name, Balance opening, Balance closing, List<StatementLine> lines) {
+    long balances =
+        Hashes.of(closing.date().toEpochDay(), Hashes.of(opening.amount(), closing.amount()));
+    return new StatementHead(
+        name,
+        opening.date().isAfter(closing.date()) ? closing.date() : opening.date(),
+        opening.amount(),
+        closing.date(),
+        closing.amount(),
+        lines.size(),
+        digest(balances, lines.stream().map(StatementLine::report)),
+        digest(balances, lines.stream().flatMap(StatementLine::payments)));
+  }
+
+  private static long digest(long balances, Stream<Report> lines) {
+    return Hashes.of(balances, lines.mapToLong(line -> Hashes.of(line.amount(), 0)).sum()) | 1;
+  }
+
+  /**
+   * Whether its lines were booked by their references alone, so that some may be lost or doubled.
+   */
+  public boolean isUnverified() {
+    return digest == 0;
+  }
+
+  boolean hasSameEntries(StatementHead other) {
+    return digest == other.digest || splitDigest == other.splitDigest;
+  }
+
+  boolean hasSameBalances(StatementHead other) {
+    return closed.equals(other.closed) && opening == other.opening && closing == other.closing;
+  }
+
+  /** Whether both may have entries of one day. */
+  boolean mayShareDay(StatementHead other) {
+    return !opened.isAfter(other.closed) && !other.opened.isAfter(closed);
+  }
+
+  /** Whether both certainly cover one day, however their opening balances are dated. */
+  boolean sharesDay(StatementHead other) {
+    return !firstCertainDay().isAfter(other.closed) && !other.firstCertainDay().isAfter(closed);
+  }
+
+  private LocalDate firstCertainDay() {
+    return opened.isBefore(closed) ? opened.plusDays(1) : closed;
+  }
+
+  /** Whether it covers a day from its beginning to its end, and goes on after it. */
+  boolean spans(LocalDate day) {
+    return opened.isBefore(day) && closed.isAfter(day);
+  }
+
+  /** Whether one opens where the other closes, and they differ in a balance. */
+  boolean adjoins(StatementHead other) {
+    return (opening == other.closing || closing == other.opening) && !hasSameBalances(other);
+  }
+}

@@ -1,0 +1,200 @@
+package io.tallystick.nostro.match;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Decides by balances and days whether a statement is a repeat, continues the loaded ones, overlaps
+ * them or contradicts them. Its number and format decide nothing.
+ */
+public final class StatementRule {
+  private final NostroBooks books;
+  private final StatementHead head;
+  private final List<Report> lines;
+  private final Overlap overlap;
+  private final List<Statement> near;
+  private StatementChain chain;
+
+  public StatementRule(NostroBooks books, StatementHead head, List<StatementLine> lines) {
+    this.books = books;
+    this.head = head;
+    this.lines = lines.stream().map(StatementLine::report).toList();
+    this.overlap = new Overlap(head, this.lines);
+    this.near = books.statements().stream().filter(one -> one.head().mayShareDay(head)).toList();
+  }
+
+  public StatementPlan decide() {
+    Optional<Statement> resumed =
+        near.stream()
+            .filter(one -> !one.isComplete() && one.head().digest() == head.digest())
+            .findFirst();
+    if (books.endOf(books.disputeKey(head)).equals(Optional.of(Dispute.End.ACCEPTED))
+        || isAcceptedBefore(resumed)) {
+      return accepted(resumed);
+    }
+    if (books.replacedStatements().stream().anyMatch(one -> one.head().hasSameEntries(head))) {
+      return StatementPlan.REPEAT;
+    }
+    List<Statement> equal =
+        near.stream().filter(one -> one.isComplete() && one.head().hasSameEntries(head)).toList();
+    if (!equal.isEmpty() && resumed.isEmpty()) {
+      return equalTo(equal);
+    }
+    Reload reload = new Reload(head, lines, overlap, near);
+    return reload.applies() ? reload.plan(resumed) : among(resumed);
+  }
+
+  private boolean isAcceptedBefore(Optional<Statement> resumed) {
+    return resumed.isPresent() && books.wasAccepted(books.disputeKey(head));
+  }
+
+  /** Its rivals' lines that it has too stay booked. */
+  private StatementPlan accepted(Optional<Statement> resumed) {
+    List<Statement> rivals =
+        books.dispute(books.disputeKey(head)).orElseThrow().rivals().stream()
+            .map(books::statement)
+            .toList();
+    Pairing pairs = new Pairing(lines).resuming(resumed);
+    rivals.forEach(rival -> pairs.withLines(rival.lines()));
+    if (!rivals.isEmpty()) {
+      near.forEach(other -> pairs.withLines(overlap.with(other)));
+    }
+    return book(pairs, rivals, resumed);
+  }
+
+  /**
+   * Equal entries are a repeat, with one exception: the balance has come back to this statement's
+   * opening balance, and payers or references suggest that the same amounts moved again.
+   */
+  private StatementPlan equalTo(List<Statement> equal) {
+    int end = lines.isEmpty() ? -1 : chain().continuedBy(head);
+    if (end < 0) {
+      return StatementPlan.REPEAT;
+    }
+    boolean isDoubtful = false;
+    for (Statement other : equal) {
+      if (chain().position(other) > end || other.head().digest() != head.digest()) {
+        return StatementPlan.REPEAT;
+      }
+      Pairing pairs = new Pairing(lines);
+      pairs.withLines(other.lines()).pass(other.lines(), PaymentIndex::amount, BankPayment::admits);
+      if (pairs.paired() == lines.size()) {
+        if (head.opening() == head.closing()
+            || !pairs.anyPair(BankPayment::differsInBankReference)) {
+          return StatementPlan.REPEAT;
+        }
+        isDoubtful = true;
+      }
+    }
+    return isDoubtful
+        ? StatementPlan.conflict(List.of())
+        : book(new Pairing(lines), List.of(), Optional.empty());
+  }
+
+  private StatementPlan among(Optional<Statement> resumed) {
+    Set<BankPayment> shared = new LinkedHashSet<>();
+    resumed.ifPresent(own -> shared.addAll(own.lines()));
+    List<Statement> rivals = new ArrayList<>();
+    boolean followsLast = followsLastLoaded();
+    for (Statement other : near) {
+      if (resumed.equals(Optional.of(other)) || (followsLast && !overlap.meets(other))) {
+        continue;
+      }
+      List<BankPayment> common = overlap.with(other);
+      if (common.isEmpty()) {
+        if (resumed.isEmpty() && contradicts(other) && !isBeside(other)) {
+          rivals.add(other);
+        }
+      } else if (!isBeside(other, resumed)) {
+        shared.addAll(common);
+      } else if (!new Pairing(lines)
+          .withLines(common)
+          .anyPair(BankPayment::differsInBankReference)) {
+        // By its balances it may overlap the other as well as follow it.
+        if (common.size() == other.lines().size() && lines.size() > common.size()) {
+          shared.addAll(common);
+        } else if (resumed.isEmpty()) {
+          return StatementPlan.conflict(List.of());
+        }
+      }
+    }
+    rivals.removeIf(one -> !one.lines().isEmpty() && shared.containsAll(one.lines()));
+    Pairing pairs = new Pairing(lines).resuming(resumed);
+    pairs.withLines(shared);
+    if (rivals.isEmpty() && pairs.paired() < shared.size() && resumed.isEmpty()) {
+      near.stream()
+          .filter(one -> one.lines().stream().anyMatch(shared::contains))
+          .forEach(rivals::add);
+    }
+    return rivals.isEmpty() ? book(pairs, List.of(), resumed) : StatementPlan.conflict(rivals);
+  }
+
+  /** The usual case, which is decided without ordering all statements. */
+  private boolean followsLastLoaded() {
+    return !near.isEmpty()
+        && near.get(near.size() - 1).closing() == head.opening()
+        && near.stream().noneMatch(one -> one.head().closed().isAfter(head.opened()));
+  }
+
+  /** The lines of an interrupted load are the chain's loose end, so its own opening is not. */
+  private boolean isBeside(Statement other, Optional<Statement> resumed) {
+    return resumed.isPresent()
+        ? other.number() < resumed.get().number()
+            && chain().position(other) < chain().position(resumed.get())
+            && chain().links().get(chain().position(resumed.get())).before() == head.opening()
+        : isBeside(other);
+  }
+
+  /**
+   * Whether the new statement joins the chain at a place that leaves the other wholly on one side.
+   */
+  private boolean isBeside(Statement other) {
+    int position = chain().position(other);
+    return position <= chain().continuedBy(head) || position >= chain().reachedBy(head);
+  }
+
+  /** Whether two statements that do not overlap claim the same stretch of the account. */
+  private boolean contradicts(Statement other) {
+    StatementHead theirs = other.head();
+    if (theirs.hasSameBalances(head)) {
+      return true;
+    }
+    if (theirs.adjoins(head) && !theirs.spans(head.closed()) && !head.spans(theirs.closed())) {
+      return false;
+    }
+    if (lines.isEmpty() || other.lines().isEmpty()) {
+      return false;
+    }
+    Pairing pairs = overlap.pairs(other);
+    boolean isAlike =
+        pairs.anyPair(BankPayment::sharesBankReference)
+            || (pairs.paired() == Math.min(lines.size(), other.lines().size())
+                && !pairs.anyPair(BankPayment::differsInBankReference));
+    return isAlike
+        || (theirs.sharesDay(head)
+            && (theirs.opening() == head.opening()
+                || theirs.closing() == head.closing()
+                || theirs.spans(head.closed())
+                || head.spans(theirs.closed())));
+  }
+
+  private StatementChain chain() {
+    if (chain == null) {
+      chain = books.chain();
+    }
+    return chain;
+  }
+
+  private static StatementPlan book(
+      Pairing pairs, List<Statement> replaces, Optional<Statement> resumed) {
+    List<Verdict> verdicts =
+        IntStream.range(0, pairs.size())
+            .mapToObj(at -> pairs.partner(at).map(Verdict::repeats).orElse(Verdict.NEW))
+            .toList();
+    return new StatementPlan(StatementPlan.Kind.BOOK, verdicts, replaces, resumed);
+  }
+}

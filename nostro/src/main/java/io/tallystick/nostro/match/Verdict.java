@@ -1,0 +1,28 @@
+package io.tallystick.nostro.match;
+
+import java.util.Optional;
+
+/**
+ * What a report is, compared with the payments that are booked.
+ *
+ * @param payment the payment that it reports again; present only for {@link Kind#REPEAT}
+ */
+public record Verdict(Kind kind, Optional<BankPayment> payment) {
+  public static final Verdict NEW = new Verdict(Kind.NEW, Optional.empty());
+  static final Verdict DOUBTFUL = new Verdict(Kind.DOUBTFUL, Optional.empty());
+  static final Verdict MISSED = new Verdict(Kind.MISSED, Optional.empty());
+
+  /** The possible answers. */
+  public enum Kind {
+    NEW,
+    REPEAT,
+    /** It may repeat a booked payment. */
+    DOUBTFUL,
+    /** An earlier load of its statement left it out; operators may have corrected that. */
+    MISSED
+  }
+
+  static Verdict repeats(BankPayment payment) {
+    return new Verdict(Kind.REPEAT, Optional.of(payment));
+  }
+}

@@ -1,0 +1,178 @@
+package io.tallystick.nostro;
+
+import static io.tallystick.nostro.TestBank.DAY;
+import static io.tallystick.nostro.TestBank.NOSTRO;
+import static io.tallystick.nostro.TestBank.notice;
+import static io.tallystick.nostro.TestBank.statement;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.client.UserData;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.message.ReportKind;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Ledgers of release b8628f67, which identified a payment by its reference or position. */
+final class FormerEntriesTest {
+  private static final String WORLD = "plain-world:EUR1";
+  private static final String BANK = "plain-bank:EUR1";
+  private static final String SUSPENSE = "plain-suspense:EUR";
+
+  private final KeyedIds ids = new KeyedIds("plain:bank:");
+  private TestBank bank;
+  private int statements;
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    bank = new TestBank(folder);
+    bank.ledger.open(
+        Stream.of(WORLD, BANK, SUSPENSE)
+            .map(name -> new AccountDraft(name, "EUR", 900, Set.of()))
+            .toList());
+  }
+
+  /** A credit as that release stored it; without a member it went into suspense. */
+  private void credit(
+      ReportKind kind, String key, int day, long euros, String member, String reference) {
+    String note =
+        "{\"entry\":\"%s\",\"purpose\":\"%s\",\"subject\":\"%s\",\"reported\":\"%s\",\"value_date\":\"%4$s\",\"bank_reference\":\"%s\"}"
+            .formatted(
+                key, member.isEmpty() ? "OPEN" : "PAY_IN", member, DAY.plusDays(day), reference);
+    submit(
+        row("entry/" + key, Codes.BANK_ENTRY, WORLD, BANK, euros)
+            .with(new UserData(Id.ZERO, 0, kind.number()))
+            .with(note));
+    submit(
+        member.isEmpty()
+            ? row("suspense/" + key, Codes.BANK_ENTRY, WORLD, SUSPENSE, euros).with(key)
+            : bank.money.payIn(member, euros * 100, NOSTRO, "bank " + key, "").get(0));
+  }
+
+  private void line(String key, int day, long euros, String member) {
+    credit(ReportKind.STATEMENT, key, day, euros, member, "");
+  }
+
+  private void closes(int opened, long opening, int closed, long closing) {
+    statements++;
+    submit(
+        row("statement/EUR1/" + statements, Codes.BANK_STATEMENT, WORLD, BANK, 0)
+            .with(
+                "%s %d %s %d statement 0 2026"
+                    .formatted(
+                        DAY.plusDays(opened), opening * 100, DAY.plusDays(closed), closing * 100)));
+  }
+
+  private Posting row(String key, int code, String debit, String credit, long euros) {
+    return Posting.of(ids.of(key), code, new Movement(debit, credit, euros * 100, "EUR"));
+  }
+
+  private String submit(Posting row) {
+    return bank.ledger.submit(List.of(row)).join().get(0).result();
+  }
+
+  @Test
+  void whatWasBookedIsNotBookedAgainAndTheNextStatementsFollow() throws IOException {
+    credit(ReportKind.NOTICE, "a", 0, 50, "NORTH", "N-1");
+    submit(
+        row("explained/a", Codes.BANK_REFERENCE, WORLD, BANK, 0)
+            .with(new UserData(Id.ZERO, DAY.toEpochDay(), 0))
+            .with("a"));
+    line("b", 0, 20, "SOUTH");
+    closes(0, 100, 0, 170);
+    credit(ReportKind.NOTICE, "c", 1, 5, "SOUTH", "N-2");
+    assertThat(bank.reconcile().isEven()).isTrue();
+
+    bank.load(statement("0", 100, 170, "0 C50 NORTH N-1", "0 C20 SOUTH"));
+    bank.load(notice("910", "N-1", "50,", ":52A:NORTATWW"));
+    bank.load(
+        statement(
+            "0-1", 100, 182, "0 C50 NORTH N-1", "0 C20 SOUTH", "1 C5 SOUTH N-2", "1 C7 NORTH"));
+
+    bank.assertReconciled(57_00, 25_00);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLostEntryBecomesAnOpenItem(boolean wasCorrected) throws IOException {
+    line("a", 0, 40, "NORTH");
+    closes(0, 100, 0, 140);
+    closes(1, 140, 1, 165);
+    if (wasCorrected) {
+      bank.money.type("SOUTH", 25_00, "EUR", "missing");
+    }
+    assertThat(bank.kinds()).containsExactly(ItemKind.GAP);
+
+    bank.load(statement("1", 140, 165, "1 C25 SOUTH"));
+    bank.load(statement("1", 140, 165, "1 C25 SOUTH"));
+
+    assertThat(bank.kinds()).containsExactly(ItemKind.HELD_LINE);
+    assertThat(bank.has("SOUTH")).isEqualTo(wasCorrected ? 25_00 : 0);
+    String item = bank.item(25_00).name();
+    bank.approve(
+        wasCorrected
+            ? bank.decisions().match(item, List.of("missing"))
+            : bank.decisions().accept(item));
+    bank.assertReconciled(40_00, 25_00);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDoubledEntryBecomesAnOpenItem(boolean wasCorrected) throws IOException {
+    line("a", 0, 40, "NORTH");
+    closes(0, 100, 0, 140);
+    line("b", 0, 40, "NORTH");
+    closes(0, 100, 0, 140);
+    if (wasCorrected) {
+      submit(bank.money.payOut("NORTH", 40_00, "EUR", "correction").get(0));
+    }
+    assertThat(bank.reconcile().isEven()).isFalse();
+
+    bank.load(statement("0", 100, 140, "0 C40 NORTH"));
+
+    assertThat(bank.has("NORTH")).isEqualTo(wasCorrected ? 40_00 : 80_00);
+    bank.approve(bank.decisions().dismiss(bank.item(ItemKind.UNCONFIRMED).name(), wasCorrected));
+    bank.assertReconciled(40_00, 0);
+  }
+
+  @Test
+  void aHalfBookedStatementIsCompleted() throws IOException {
+    line("a", 0, 40, "NORTH");
+
+    bank.load(statement("0", 100, 180, "0 C40 NORTH", "0 C40 NORTH"));
+
+    bank.assertReconciled(80_00, 0);
+  }
+
+  @Test
+  void decisionsStandAndAnItemWhoseIdWasUsedUpCanBeEnded() throws IOException {
+    line("a", 0, 40, "");
+    line("b", 0, 7, "");
+    closes(0, 100, 0, 147);
+    submit(
+        row("assign/a", Codes.BANK_ASSIGNED, SUSPENSE, "set:NORTH:EUR", 40)
+            .with("a| assigned to NORTH by anna"));
+    assertThat(submit(row("assign/b", Codes.BANK_ASSIGNED, SUSPENSE, "set:WEST:EUR", 7)))
+        .isEqualTo("credit_account_not_found");
+
+    bank.approve(bank.decisions().assign(bank.item(7_00).name(), "SOUTH"));
+    bank.assertReconciled(40_00, 7_00);
+
+    bank.load(statement("1", 147, 147));
+    bank.approve(bank.decisions().takeBack(KeyedIds.hex(ids.of("entry/a")).substring(0, 12)));
+    assertThat(List.of(bank.has("NORTH"), bank.suspense())).containsExactly(0L, 40_00L);
+  }
+}
