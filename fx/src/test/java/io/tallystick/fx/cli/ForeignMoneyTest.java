@@ -3,23 +3,35 @@ package io.tallystick.fx.cli;
 import static io.tallystick.client.AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS;
 import static io.tallystick.client.AccountFlag.HISTORY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.Account;
+import io.tallystick.client.AccountFlag;
+import io.tallystick.client.AccountQuery;
+import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferFlag;
+import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.queue.settle.chain.QueueIds;
 import io.tallystick.fx.queue.settle.payment.PaymentName;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -38,15 +50,16 @@ class ForeignMoneyTest {
 
   @TempDir static Path folder;
   private static SignedDesk node;
+  private static SigningKey memberKey;
   private static LedgerClient member;
   private static LedgerClient operator;
 
   @BeforeAll
   static void start() throws IOException {
     node = SignedDesk.start(folder);
-    SigningKey key = SigningKey.generate();
-    node.createParticipant("bank-b", key);
-    member = node.client(key);
+    memberKey = SigningKey.generate();
+    node.createParticipant("bank-b", memberKey);
+    member = node.client(memberKey);
     operator = node.client(node.operator);
     operator.createLedger("EUR");
     operator.createLedger("HKD");
@@ -123,7 +136,8 @@ class ForeignMoneyTest {
         submit(member, network.credit(member, account, MILLION));
       }
       network.load().runApproved("fx pay-in A HKD 6100.00 --reference in-1");
-      String terms = ",SGD,HKD,1000.00,6100.00,6.1," + Network.TODAY + ',' + Network.TODAY;
+      LocalDate today = LocalDate.now(ZoneOffset.UTC);
+      String terms = ",SGD,HKD,1000.00,6100.00,6.1," + today + ',' + today;
       Path trades =
           network.write(
               "trades.csv",
@@ -132,7 +146,7 @@ class ForeignMoneyTest {
               "17,A,B,buy" + terms,
               "9,B,A,sell" + terms);
       network.run(0, "fx capture " + trades);
-      network.run(0, "fx value-date open " + Network.TODAY);
+      network.run(0, "fx value-date open " + today);
 
       network.run(1, "fx settle");
       assertThat(network.run(1, "fx pay-out B SGD 900 --reference o-1")).contains("funds_missing");
@@ -144,7 +158,7 @@ class ForeignMoneyTest {
 
       network.runApproved("fx pay-in B SGD 1000.00 --reference in-1");
       network.run(0, "fx settle");
-      assertThat(network.run(0, "fx value-date close " + Network.TODAY))
+      assertThat(network.run(0, "fx value-date close " + today))
           .contains("fx:B:SGD: foreign credit of 1,000,000.00 SGD by bank-b");
       network.runApproved("fx quarantine");
       network.run(0, "fx check");
@@ -181,6 +195,11 @@ class ForeignMoneyTest {
       assertThat(List.of("set:B:EUR", "pay:B:EUR", "fx:B:SGD", "nostro:SGD"))
           .map(network::net)
           .containsOnly(0L);
+
+      network.runApproved("cards pay-in B EUR 1000 --reference in-1");
+      network.run(1, "cards pay-out B EUR 100.01 --reference o-2");
+      network.run(0, "cards pay-out B EUR 100.00 --reference o-3");
+      assertThat(network.net("cards-owes:B:EUR")).isZero();
 
       network.runApproved("fx queue pay-in B EUR 1000 --reference in-1");
       assertThat(network.net("queue-owes:B:EUR")).isZero();
@@ -222,6 +241,110 @@ class ForeignMoneyTest {
       assertThat(List.of("pos:A:EUR", "pos:B:EUR", "set:A:EUR", "set:B:EUR", "ext:B:EUR"))
           .map(network::net)
           .containsOnly(0L);
+    }
+  }
+
+  @Test
+  void theFirstCommandRestrictsEveryAccount() throws IOException {
+    try (Network network = Network.of(node, folder, "older")) {
+      network.openUnrestricted("control", "OPS", 700, AccountFlag.GUARDED);
+      network.openUnrestricted("cards-suspense:EUR", "EUR", 900, HISTORY);
+      network.openUnrestricted("fx-bank:SGD-1", "SGD", 900, HISTORY);
+      openBalance(network, "pay:LEFT:EUR", "EUR", 860);
+      network.openUnrestricted("nostro:YZ", "EUR", 200);
+
+      network.run(0, "fx queue list");
+      assertThat(network.anna.accounts(AccountQuery.ALL).filter(one -> !one.restricted()))
+          .as("only the account that no program opened")
+          .map(Account::id)
+          .containsExactly("nostro:YZ");
+
+      List<Transfer> credits = new ArrayList<>();
+      for (Account account : network.load().anna.accounts(AccountQuery.ALL).toList()) {
+        if (!account.id().equals("nostro:YZ")) {
+          Transfer.Builder credit = network.credit(member, account.id(), 500);
+          credits.add(credit.build());
+          credits.add(
+              credit.build().toBuilder(TransferId.of("h/" + account.id()))
+                  .pending(Duration.ZERO)
+                  .build());
+        }
+      }
+      assertThat(member.submit(credits).rows())
+          .hasSizeGreaterThan(70)
+          .map(RowResult::result)
+          .containsOnly(RowResult.CREDIT_ACCOUNT_RESTRICTED);
+    }
+  }
+
+  @Test
+  void aMemberTakesNoIdNoNameAndNoApproval() throws IOException {
+    try (Network network = Network.of(node, folder, "first")) {
+      member.createAccounts(
+          List.of(NewAccount.of("pos:B:EUR", "EUR", 1), NewAccount.of("pos:A:EUR", "EUR", 1)));
+      Id mark = new Ids().mark(1);
+      submit(
+          member, move("pos:B:EUR", "pos:A:EUR", 1, "EUR").build().toBuilder(TransferId.of(mark)));
+      String hashed = "0x" + KeyedIds.hex(Id.ofName("first", "set:B:EUR"));
+      assertThat(member.createAccounts(List.of(NewAccount.of(hashed, "EUR", 1))))
+          .map(RowResult::result)
+          .containsExactly("id_not_in_scope");
+      assertThatThrownBy(() -> member.createLedger("JPY")).hasMessageContaining("role");
+
+      network.load().run(0, "cards pay-in B EUR 750 --reference in-1");
+      member.createAccounts(List.of(NewAccount.of("asker", "OPS", 1)));
+      for (Transfer.Builder attempt :
+          List.of(
+              move(network.named("ext:B:EUR"), "pos:A:EUR", 1, "EUR"),
+              move(network.named("control"), "asker", 1, "OPS"),
+              move("asker", network.named("mark"), 0, "OPS")
+                  .pending(Duration.ZERO)
+                  .flag(TransferFlag.CLOSING_CREDIT))) {
+        assertThat(member.submit(List.of(attempt.build())).rows())
+            .map(RowResult::result)
+            .containsExactly("account_not_owned");
+      }
+      String control = "/v1/accounts/" + ApiClient.encode(network.named("control"));
+      assertThatThrownBy(() -> SignedDesk.post(member, control + "/policy", "{\"version\":1}"))
+          .isInstanceOf(TallystickException.class);
+      assertThatThrownBy(() -> network.approveWith(memberKey))
+          .isInstanceOf(TallystickException.class);
+      assertThat(network.net("set:B:EUR")).isZero();
+
+      assertThat(network.approve()).as("only the program's request").containsExactly("settled");
+      assertThat(network.run(0, "cards window close")).contains("window 1 EUR NETTED: gross 0.00");
+    }
+  }
+
+  @Test
+  void holdsFromOtherParticipantsAccountsAreVoidedWithAnOperatorsKey() throws IOException {
+    try (Network network = Network.of(node, folder, "held")) {
+      openBalance(network, "set:B:EUR", "EUR", 620);
+      Transfer hold = network.credit(member, "set:B:EUR", MILLION).pending(Duration.ZERO).build();
+      submit(member, hold.toBuilder());
+      network.load();
+      assertThat(member.submit(List.of(Transfer.withId("post").posts(hold.id()).build())).rows())
+          .map(RowResult::result)
+          .containsExactly(RowResult.CREDIT_ACCOUNT_RESTRICTED);
+      submit(
+          operator,
+          network
+              .credit(operator, "marked", 0)
+              .pending(Duration.ZERO)
+              .flag(TransferFlag.CLOSING_CREDIT));
+
+      assertThat(network.run(1, "cards window close"))
+          .contains("set:B:EUR: foreign hold", "account_closed");
+      assertThat(network.run(1, "cards check"))
+          .containsPattern("set:B:EUR +held credit +1,000,000.00 EUR .* bank-b");
+      assertThat(network.run(1, "cards quarantine")).contains("--operator-key");
+
+      Path key = folder.resolve("operator.pem");
+      KeyFile.write(key, node.operator);
+      network.runApproved("cards quarantine --operator-key " + key);
+      assertThat(member.transfer(hold.id()).orElseThrow().pendingState()).isEqualTo("voided");
+      network.run(0, "cards check");
+      assertThat(network.run(0, "cards window close")).contains("window 1 ");
     }
   }
 

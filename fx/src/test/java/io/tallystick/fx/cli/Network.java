@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.AccountFlag;
+import io.tallystick.client.ApiClient;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
@@ -22,8 +23,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -36,8 +35,6 @@ import java.util.UUID;
  * signed requests. Anna runs the commands and Ben approves.
  */
 final class Network implements AutoCloseable {
-  static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
-
   private static final Set<String> WITHOUT_FOLDER = Set.of("queue", "check", "quarantine");
 
   final LedgerClient anna;
@@ -150,16 +147,20 @@ final class Network implements AutoCloseable {
 
   /** Ben approves all waiting requests. Returns their states. */
   List<String> approve() {
-    String path = "/v1/accounts/control/approvals";
+    return approveWith(ben);
+  }
+
+  List<String> approveWith(SigningKey key) {
+    String path = "/v1/accounts/" + ApiClient.encode(named("control")) + "/approvals";
     List<String> states = new ArrayList<>();
-    try (LedgerClient client = node.client(ben)) {
-      for (JsonNode request : client.api().get(path).path("waiting")) {
+    try (LedgerClient client = node.client(key)) {
+      for (JsonNode request : anna.api().get(path).path("waiting")) {
         ApprovalStatement statement = ApprovalStatement.of(request);
-        String signature = Base64.getEncoder().encodeToString(ben.sign(statement.bytes()));
+        String signature = Base64.getEncoder().encodeToString(key.sign(statement.bytes()));
         JsonNode body =
             JsonNodeFactory.instance
                 .objectNode()
-                .put("key", KeyIds.text(ben.id()))
+                .put("key", KeyIds.text(key.id()))
                 .put("signature", signature);
         states.add(
             client.api().post(path + '/' + statement.id().toHex(), body).path("state").asText());

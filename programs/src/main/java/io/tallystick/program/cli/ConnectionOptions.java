@@ -11,6 +11,7 @@ import io.tallystick.program.remote.FirstAnswer;
 import io.tallystick.program.remote.RemoteLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
@@ -54,10 +55,22 @@ public final class ConnectionOptions extends ConnectionOption {
     try {
       ClientOptions options = client().inFlight(bodiesInFlight).onRetry(this::tellOutage);
       FirstAnswer.await(options);
-      return new RemoteLedger(LedgerClient.connect(options), isOurs);
+      RemoteLedger ledger = new RemoteLedger(LedgerClient.connect(options), isOurs, this::warn);
+      ledger.restrictOlderAccounts();
+      return ledger;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Connects to the same server with an operator's key, for submissions only. */
+  Ledger ledgerAs(Path operatorKey) throws IOException {
+    ClientOptions options = client().signedBy(operatorKey).participant("");
+    return new RemoteLedger(LedgerClient.connect(options), settled -> false);
+  }
+
+  private void warn(String line) {
+    spec.commandLine().getErr().println("warning: " + line);
   }
 
   /** Reports an outage once, after 3 s: pauses double from 0.1 s. */

@@ -12,11 +12,15 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Quarantine.Result;
 import io.tallystick.program.ledger.Quarantine.Step;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quarantine}, of card clearing and of the currency desk. */
@@ -29,6 +33,12 @@ public final class QuarantineCommand extends LedgerCommand {
       description = "Accounts that check lists, such as set:B:EUR (default: all of them).")
   List<String> accounts = new ArrayList<>();
 
+  @Option(
+      names = "--operator-key",
+      paramLabel = "FILE",
+      description = "An operator's key, to void holds that debit other participants' accounts.")
+  Path operatorKey;
+
   @Mixin final WaitingOption waiting = new WaitingOption();
 
   private final Program program;
@@ -39,21 +49,44 @@ public final class QuarantineCommand extends LedgerCommand {
   }
 
   @Override
-  protected int run(Ledger ledger) {
+  protected int run(Ledger ledger) throws IOException {
     ForeignView view = new ForeignView(ledger, program, Ledger.Search.COMPLETE);
     List<ForeignActivity> chosen = chosen(view);
-    Result result =
-        chosen.isEmpty()
-            ? new Result(PaymentOutcome.DONE_BEFORE, List.of(), true)
-            : new Quarantine(ledger).request(chosen, who());
+    int ofOthers = chosen.stream().mapToInt(one -> one.holdsOfOthers().size()).sum();
+    Result result = request(ledger, chosen, ofOthers > 0);
     if (connection.isJson()) {
       print(json(result));
     } else if (chosen.isEmpty()) {
       print("no foreign transfers or holds");
-    } else {
+    } else if (!result.steps().isEmpty()) {
       print(result, view);
     }
+    if (ofOthers > 0 && operatorKey == null) {
+      warn(
+          "holds that debit other participants' accounts remain: %d. Only an operator can void them:"
+                  .formatted(ofOthers)
+              + " run this again with --operator-key FILE");
+      return REFUSED;
+    }
     return waiting.exitCode(result.outcome());
+  }
+
+  private Result request(Ledger ledger, List<ForeignActivity> chosen, boolean needsOperator)
+      throws IOException {
+    if (chosen.isEmpty()) {
+      return new Result(PaymentOutcome.DONE_BEFORE, List.of(), true);
+    }
+    Quarantine quarantine = new Quarantine(ledger);
+    if (!needsOperator || operatorKey == null) {
+      Result own = quarantine.request(chosen, who());
+      return new Result(own.outcome(), own.steps(), own.isComplete() && !needsOperator);
+    }
+    Result voids = quarantine.requestVoids(connection.ledgerAs(operatorKey), chosen, who());
+    Result own = quarantine.request(chosen, who());
+    return new Result(
+        own.outcome() == PaymentOutcome.WAITING ? own.outcome() : voids.outcome(),
+        Stream.concat(voids.steps().stream(), own.steps().stream()).toList(),
+        voids.isComplete() && own.isComplete());
   }
 
   private List<ForeignActivity> chosen(ForeignView view) {
@@ -87,7 +120,7 @@ public final class QuarantineCommand extends LedgerCommand {
             ? "waits for a second person: " + APPROVALS
             : "done");
     if (!result.isComplete()) {
-      print("More remains than one request can hold: run this again once it has settled.");
+      print("More remains: run this again once the request has settled.");
     }
   }
 

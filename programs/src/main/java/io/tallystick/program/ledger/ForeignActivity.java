@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * The foreign transfers on one account since its last quarantine, and its open holds.
  *
+ * @param owner code of the participant that owns the account; empty for operators
  * @param ledger a currency, or {@link Ops#LEDGER}
  * @param balances as the ledger has them, foreign money included
  * @param amount foreign credits less foreign debits, in minor units
@@ -17,6 +18,7 @@ import java.util.List;
  */
 public record ForeignActivity(
     String account,
+    String owner,
     String ledger,
     Balances balances,
     long amount,
@@ -38,6 +40,21 @@ public record ForeignActivity(
   /** Whether a hold reserves an amount on the account, or has closed it. */
   public boolean isHeld() {
     return isClosed || balances.debitsPending() > 0 || balances.creditsPending() > 0;
+  }
+
+  /** The holds that only an operator can void for the owner: they debit another participant. */
+  public List<ForeignTransfer> holdsOfOthers() {
+    return holds.stream().filter(this::isOfOther).toList();
+  }
+
+  /** The holds that the account's owner can void. */
+  public List<ForeignTransfer> ownHolds() {
+    return holds.stream().filter(hold -> !isOfOther(hold)).toList();
+  }
+
+  private boolean isOfOther(ForeignTransfer hold) {
+    String debit = hold.movement().debit();
+    return !owner.isEmpty() && (debit.startsWith("@") || debit.startsWith("0x"));
   }
 
   /** Whether a program uses the account. */

@@ -23,6 +23,8 @@ public final class ForeignBook {
   private final Map<String, Entries> accounts = new HashMap<>();
 
   /**
+   * A quarantine.
+   *
    * @param upToNs it covers the foreign transfers up to this time
    * @param amount their credits less their debits
    */
@@ -139,6 +141,7 @@ public final class ForeignBook {
   /** What is foreign on an account at a time. */
   public ForeignActivity activity(
       String account,
+      String owner,
       String ledger,
       long atNs,
       Balances actual,
@@ -148,6 +151,7 @@ public final class ForeignBook {
     long afterNs = entries.removedUpTo(atNs);
     return new ForeignActivity(
         account,
+        owner,
         ledger,
         actual,
         amount(account, atNs),

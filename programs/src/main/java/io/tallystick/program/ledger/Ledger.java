@@ -38,7 +38,7 @@ public interface Ledger {
   /** Decimal places of ledgers, by code. Creates missing ledgers. */
   Map<String, Integer> scales(Set<String> ledgers);
 
-  /** Opens accounts. Existing ones are unchanged. */
+  /** Opens accounts that no other participant can credit. Existing ones keep their balances. */
   void open(List<AccountDraft> accounts);
 
   /**

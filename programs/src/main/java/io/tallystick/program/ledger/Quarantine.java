@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * pay-out debits that account. Not thread-safe.
  */
 public final class Quarantine {
+  /** The {@code code} of quarantine accounts. */
+  public static final int ACCOUNT_CODE = 920;
+
   /** The ledger's limit for a chain that debits a guarded account. */
   private static final int CHAIN_ROWS_MAX = 256;
 
@@ -25,7 +28,6 @@ public final class Quarantine {
   private static final int MONEY_ROWS = 2;
 
   private static final String PREFIX = "quarantine:";
-  private static final int ACCOUNT_CODE = 920;
 
   private final Ledger ledger;
   private final KeyedIds ids = new KeyedIds(PREFIX);
@@ -42,7 +44,9 @@ public final class Quarantine {
       String account, String ledger, int voided, long moved, long spent, String owedOn) {}
 
   /**
-   * @param isComplete false if the chain was full, so that more remains to be done
+   * A request and its state.
+   *
+   * @param isComplete false if more remains to be done once it has settled
    */
   public record Result(PaymentOutcome outcome, List<Step> steps, boolean isComplete) {}
 
@@ -63,22 +67,30 @@ public final class Quarantine {
     Set<PublicId> voided = new LinkedHashSet<>();
     boolean isComplete = true;
     for (ForeignActivity activity : found) {
+      if (activity.isClosed() && !activity.holdsOfOthers().isEmpty()) {
+        // It takes no transfer until an operator's void has opened it.
+        isComplete = false;
+        continue;
+      }
       int room = CHAIN_ROWS_MAX - 1 - MONEY_ROWS - rows.size();
       // A hold between two of the accounts is listed for both.
       List<ForeignTransfer> holds =
-          activity.holds().stream().filter(hold -> !voided.contains(hold.id())).toList();
-      isComplete = holds.size() <= room;
+          activity.ownHolds().stream().filter(hold -> !voided.contains(hold.id())).toList();
+      boolean fits = holds.size() <= room;
       holds = holds.subList(0, Math.max(0, Math.min(room, holds.size())));
       for (ForeignTransfer hold : holds) {
         voided.add(hold.id());
         rows.add(Posting.voiding(unused("void/" + hold.id()), hold));
       }
-      if (!isComplete) {
+      if (!fits) {
+        isComplete = false;
         steps.add(new Step(activity.account(), activity.ledger(), holds.size(), 0, 0, ""));
         break;
       }
       Step step = step(activity, holds.size());
-      steps.add(step);
+      if (activity.count() > 0 || !holds.isEmpty()) {
+        steps.add(step);
+      }
       if (activity.count() > 0) {
         rows.addAll(moneyRows(activity, step, who));
         accounts.add(draft(activity.ledger()));
@@ -86,8 +98,48 @@ public final class Quarantine {
       }
     }
     ledger.open(List.copyOf(accounts));
-    rows.add(0, approval(rows, who));
-    return new Result(outcome(ledger.submit(Ops.chain(rows)).join()), steps, isComplete);
+    return new Result(submit(rows, "", who), steps, isComplete);
+  }
+
+  /**
+   * Requests the voids of holds on other participants' money, which the ledger accepts only from an
+   * operator. The approval is the program's, as for any quarantine.
+   *
+   * @param operator the same ledger with an operator's key
+   */
+  public Result requestVoids(Ledger operator, List<ForeignActivity> found, String who) {
+    Quarantine asOperator = new Quarantine(operator);
+    List<Posting> rows = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
+    boolean isComplete = true;
+    for (ForeignActivity activity : found) {
+      List<ForeignTransfer> holds = activity.holdsOfOthers();
+      int count = Math.min(holds.size(), CHAIN_ROWS_MAX - 1 - rows.size());
+      isComplete &= count == holds.size();
+      for (ForeignTransfer hold : holds.subList(0, count)) {
+        rows.add(Posting.voiding(asOperator.unused("void/" + hold.id()), hold));
+      }
+      if (count > 0) {
+        steps.add(new Step(activity.account(), activity.ledger(), count, 0, 0, ""));
+      }
+    }
+    ledger.open(List.of(draft(Ops.LEDGER)));
+    String scope = '@' + found.get(0).owner() + '/';
+    return new Result(asOperator.submit(rows, scope, who), steps, isComplete);
+  }
+
+  /**
+   * Submits rows behind the debit of {@code control}.
+   *
+   * @param scope prefix of the program's accounts for the caller; empty for the program itself
+   */
+  private PaymentOutcome submit(List<Posting> rows, String scope, String who) {
+    if (rows.isEmpty()) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    List<Posting> chain = new ArrayList<>(List.of(approval(rows, scope, who)));
+    chain.addAll(rows);
+    return outcome(ledger.submit(Ops.chain(chain)).join());
   }
 
   private Step step(ForeignActivity activity, int voided) {
@@ -158,7 +210,7 @@ public final class Quarantine {
   }
 
   /** The first row, whose id names the request: other rows make another request. */
-  private Posting approval(List<Posting> rows, String who) {
+  private Posting approval(List<Posting> rows, String scope, String who) {
     String content =
         rows.stream()
             .map(
@@ -172,7 +224,7 @@ public final class Quarantine {
     return Posting.of(
             unused("control/" + KeyedIds.hex(ids.digest(content))),
             Codes.QUARANTINE_CONTROL,
-            Ops.approval(PREFIX + Ops.LEDGER))
+            new Movement(scope + Ops.CONTROL, scope + PREFIX + Ops.LEDGER, 1, Ops.LEDGER))
         .with("quarantine by " + who);
   }
 

@@ -42,6 +42,9 @@ final class ForeignMoney {
   /** The participant that the first start with signed requests creates. */
   private static final String OPERATOR = "operator";
 
+  /** A server that started during an upgrade retries the restriction at this interval. */
+  private static final long RESTRICT_EVERY_NS = 60_000_000_000L;
+
   private final LedgerClient client;
   private final OwnAccounts own;
   private final Authorship authorship;
@@ -55,6 +58,7 @@ final class ForeignMoney {
   /** By currency, the latest time at which the sum was checked. */
   private final Map<String, Long> checkedNs = new HashMap<>();
 
+  private long listedNs;
   private long operatorToNs;
   private long quarantinesToNs;
 
@@ -78,9 +82,12 @@ final class ForeignMoney {
   /** Current balances of all accounts in the currencies of some. The book then explains them. */
   private BalanceSheet now(Collection<String> names) {
     BalanceSheet sheet = readWithOthers(names);
-    if (hasUnlisted(sheet) || !isBalanced(currencies(names), sheet)) {
-      // Another process may have opened accounts.
+    boolean isRestrictionDue =
+        own.hasUnrestricted() && sheet.timestampNs() - listedNs > RESTRICT_EVERY_NS;
+    if (isRestrictionDue || hasUnlisted(sheet) || !isBalanced(currencies(names), sheet)) {
+      // Another process may have opened accounts, or the group may have finished its upgrade.
       accounts = own.list();
+      listedNs = sheet.timestampNs();
       sheet = readWithOthers(names);
     }
     explain(currencies(names), sheet);
@@ -262,6 +269,7 @@ final class ForeignMoney {
                 name ->
                     book.activity(
                         name,
+                        own.owner(name),
                         accounts.get(name).ledger(),
                         atNs,
                         sheet.of(name),

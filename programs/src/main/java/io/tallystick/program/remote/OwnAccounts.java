@@ -1,31 +1,51 @@
 package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.NewAccount;
 import io.tallystick.client.Pages;
+import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Quarantine;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Lists the accounts of all programs in the caller's scope. Thread-safe. */
+/** Opens, lists and restricts the accounts of all programs in the caller's scope. Thread-safe. */
 final class OwnAccounts {
   private static final String PATH = "/v1/accounts";
+  private static final String OTHER_FLAGS = "exists_with_different_flags";
+
+  /** Card clearing's marks and states have one id each, which a closed account would use up. */
+  private static final List<String> MARKS = List.of("mark", "marked");
 
   private final LedgerClient client;
+  private final Restriction restriction;
   private volatile String owner;
+  private volatile boolean areMarksOpen;
 
   /**
+   * An account in the list.
+   *
    * @param ledger a currency, or {@code OPS}
    */
-  record Listed(String ledger, boolean hasHistory, boolean isClosed, boolean isRestricted) {}
+  record Listed(String ledger, boolean hasHistory, boolean isClosed) {}
 
-  OwnAccounts(LedgerClient client) {
+  OwnAccounts(LedgerClient client, Consumer<String> warnings) {
     this.client = client;
+    this.restriction = new Restriction(client, warnings);
   }
 
   /**
@@ -41,37 +61,102 @@ final class OwnAccounts {
     return owner;
   }
 
-  /** Reads the accounts, by name. */
+  /** Opens restricted accounts, and restricts those that exist. */
+  void open(List<NewAccount> rows) {
+    Optional<List<RowResult>> restricted = restriction.create(rows);
+    boolean hasOlder =
+        restricted.stream().flatMap(List::stream).anyMatch(row -> row.result().equals(OTHER_FLAGS));
+    // Without the restriction the request compares the other flags.
+    List<RowResult> results =
+        restricted.filter(any -> !hasOlder).orElseGet(() -> client.createAccounts(rows));
+    for (int row = 0; row < rows.size(); row++) {
+      if (!results.get(row).isSettled()) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            "account_refused",
+            "the ledger refused the account %s: %s"
+                .formatted(rows.get(row).id(), results.get(row).result()));
+      }
+    }
+    if (hasOlder) {
+      list();
+    }
+  }
+
+  /** Restricts the accounts of an earlier release. Once that is done, it costs one request. */
+  void restrictOlder() {
+    if (client.account(Ops.CONTROL).filter(control -> !control.restricted()).isPresent()) {
+      list();
+    }
+  }
+
+  /** Whether accounts remain to be restricted. */
+  boolean hasUnrestricted() {
+    return restriction.isOutstanding();
+  }
+
+  /** Fails with {@code account_closed} if a foreign hold has closed an account of the marks. */
+  void requireOpen(List<Posting> rows) {
+    if (areMarksOpen || rows.stream().noneMatch(row -> MARKS.contains(row.movement().credit()))) {
+      return;
+    }
+    for (String name : MARKS) {
+      if (client
+          .account(name)
+          .filter(account -> account.opened().flags().contains(AccountFlag.CLOSED))
+          .isPresent()) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            "account_closed",
+            "a foreign hold has closed the account " + name + ": see ./tallystick cards check");
+      }
+    }
+    areMarksOpen = true;
+  }
+
+  /** Reads the accounts by name, and restricts those that are not restricted yet. */
   Map<String, Listed> list() {
     Map<String, Listed> accounts = new HashMap<>();
-    JsonNode page = client.api().get(PATH + "?limit=" + Pages.PAGE_ROWS);
-    if (Json.text(page, "cursor").isEmpty()) {
-      page.path("accounts").forEach(row -> add(row, accounts));
-      return accounts;
-    }
-    // An operator sees all accounts of the ledger, which may be millions.
-    Arrays.stream(AccountKind.values())
-        .map(AccountKind::code)
-        .distinct()
-        .forEach(
-            code ->
-                Pages.forEach(
-                    client.api(), PATH + "?code=" + code, "accounts", row -> add(row, accounts)));
+    List<String> unrestricted = new ArrayList<>();
+    forEachRow(
+        row -> {
+          String name = Json.text(row, "id");
+          int code = row.path("code").asInt();
+          boolean isOfProgram = AccountKind.isOfProgram(name, code);
+          if (isOfProgram) {
+            owner = Json.text(row, "owner");
+            accounts.put(name, listed(row));
+          }
+          boolean isQuarantine = Quarantine.isAccount(name) && code == Quarantine.ACCOUNT_CODE;
+          if ((isOfProgram || isQuarantine) && !row.path("restricted").asBoolean()) {
+            unrestricted.add(name);
+          }
+        });
+    restriction.restrict(unrestricted);
+    areMarksOpen =
+        MARKS.stream().map(accounts::get).noneMatch(one -> one != null && one.isClosed());
     return accounts;
   }
 
-  private void add(JsonNode row, Map<String, Listed> accounts) {
-    String name = Json.text(row, "id");
-    if (AccountKind.isOfProgram(name, row.path("code").asInt())) {
-      owner = Json.text(row, "owner");
-      List<String> flags = Json.texts(row, "flags");
-      accounts.put(
-          name,
-          new Listed(
-              Json.text(row, "ledger"),
-              flags.contains(AccountFlag.HISTORY.wireName()),
-              flags.contains(AccountFlag.CLOSED.wireName()),
-              row.path("restricted").asBoolean()));
+  private void forEachRow(Consumer<JsonNode> each) {
+    JsonNode page = client.api().get(PATH + "?limit=" + Pages.PAGE_ROWS);
+    if (Json.text(page, "cursor").isEmpty()) {
+      page.path("accounts").forEach(each);
+      return;
     }
+    // An operator sees all accounts of the ledger, which may be millions.
+    Stream.concat(
+            Arrays.stream(AccountKind.values()).map(AccountKind::code),
+            Stream.of(Quarantine.ACCOUNT_CODE))
+        .distinct()
+        .forEach(code -> Pages.forEach(client.api(), PATH + "?code=" + code, "accounts", each));
+  }
+
+  private static Listed listed(JsonNode row) {
+    List<String> flags = Json.texts(row, "flags");
+    return new Listed(
+        Json.text(row, "ledger"),
+        flags.contains(AccountFlag.HISTORY.wireName()),
+        flags.contains(AccountFlag.CLOSED.wireName()));
   }
 }

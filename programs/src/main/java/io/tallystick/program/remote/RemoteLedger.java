@@ -2,8 +2,6 @@ package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.Balances;
 import io.tallystick.client.Json;
@@ -53,6 +51,7 @@ public final class RemoteLedger implements Ledger {
 
   private final LedgerClient client;
   private final Predicate<Settled> isOurs;
+  private final OwnAccounts own;
   private final Authorship authorship;
   private final ForeignMoney foreign;
 
@@ -66,11 +65,20 @@ public final class RemoteLedger implements Ledger {
    * @param isOurs selects this program's transfers among those of all programs of the participant
    */
   public RemoteLedger(LedgerClient client, Predicate<Settled> isOurs) {
+    this(client, isOurs, warning -> {});
+  }
+
+  /**
+   * The same, for a ledger with real money.
+   *
+   * @param warnings receives one line if the accounts cannot be restricted yet
+   */
+  public RemoteLedger(LedgerClient client, Predicate<Settled> isOurs, Consumer<String> warnings) {
     this.isOurs = isOurs;
     this.client = client;
-    OwnAccounts accounts = new OwnAccounts(client);
-    this.authorship = new Authorship(accounts);
-    this.foreign = new ForeignMoney(client, accounts, authorship);
+    this.own = new OwnAccounts(client, warnings);
+    this.authorship = new Authorship(own);
+    this.foreign = new ForeignMoney(client, own, authorship);
   }
 
   @Override
@@ -85,22 +93,16 @@ public final class RemoteLedger implements Ledger {
   public void open(List<AccountDraft> accounts) {
     declare(accounts.stream().map(AccountDraft::ledger).collect(Collectors.toSet()));
     for (int from = 0; from < accounts.size(); from += ROWS_MAX) {
-      open(accounts.subList(from, Math.min(accounts.size(), from + ROWS_MAX)).stream());
+      List<AccountDraft> part = accounts.subList(from, Math.min(accounts.size(), from + ROWS_MAX));
+      own.open(part.stream().map(RemoteLedger::account).toList());
     }
   }
 
-  private void open(Stream<AccountDraft> drafts) {
-    List<NewAccount> rows = drafts.map(RemoteLedger::account).toList();
-    List<RowResult> results = client.createAccounts(rows);
-    for (int row = 0; row < rows.size(); row++) {
-      String result = results.get(row).result();
-      if (!results.get(row).isSettled()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "account_refused",
-            "the ledger refused the account " + rows.get(row).id() + ": " + result);
-      }
-    }
+  /**
+   * Restricts the accounts that an earlier release opened. Once that is done, it costs one request.
+   */
+  public void restrictOlderAccounts() {
+    own.restrictOlder();
   }
 
   /** Requests only missing ledgers, since only an operator may declare them. */
@@ -130,9 +132,13 @@ public final class RemoteLedger implements Ledger {
 
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+    boolean isQuarantine = !rows.isEmpty() && rows.get(0).code() == Codes.QUARANTINE_CONTROL;
+    if (!isQuarantine) {
+      own.requireOpen(rows);
+    }
     List<Transfer> transfers = rows.stream().map(Translation::transfer).toList();
     // Only a response in JSON reports that a chain waits for approval.
-    return rows.size() < BULK_ROWS_MIN || rows.get(0).code() == Codes.QUARANTINE_CONTROL
+    return rows.size() < BULK_ROWS_MIN || isQuarantine
         ? client.submitAsync(transfers).thenApply(Submission::rows)
         : client.submitBulk(transfers);
   }

@@ -30,7 +30,10 @@ final class Translation {
       transfer.flag(TransferFlag.BALANCING_CREDIT);
     }
     if (!posting.voids().equals(PublicId.NONE)) {
-      transfer.voids(TransferId.named(posting.voids().toReference()));
+      // A void inherits its accounts, whose names depend on the caller.
+      transfer =
+          Transfer.withId(TransferId.of(posting.id()))
+              .voids(TransferId.named(posting.voids().toReference()));
     }
     return posting.linked() ? transfer.linked().build() : transfer.build();
   }

@@ -268,6 +268,7 @@ public final class PlainLedger implements Ledger {
             one ->
                 foreign.activity(
                     one.getKey(),
+                    "",
                     one.getValue(),
                     timeNs,
                     balance(one.getKey(), timeNs),
