@@ -60,6 +60,13 @@ final class BalancesDecideTest {
             statement("0", 100, 150, "0 C50 NORTH 1"),
             statement("0-1", 150, 200, "1 C50 NORTH 1")),
         story(
+            "opening balances dated too early",
+            60,
+            0,
+            statement("0-1", 100, 110, "1 C10 NORTH"),
+            statement("0-2", 110, 130, "2 C20 NORTH"),
+            statement("0-3", 130, 160, "3 C30 NORTH")),
+        story(
             "equal lines of one statement",
             100,
             50,

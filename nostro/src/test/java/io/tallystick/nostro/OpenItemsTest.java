@@ -112,6 +112,35 @@ final class OpenItemsTest {
   }
 
   @Test
+  void aTotalIsSplitAmongMembers() throws IOException {
+    bank.load(statement("0", 100, 150, "0 C50 -"));
+    String total = bank.item(50_00).name();
+    assertThatThrownBy(() -> bank.decisions().assign(total, "NORTH", 50_01))
+        .hasMessageContaining("more than");
+
+    bank.approve(bank.decisions().assign(total, "NORTH", 30_00));
+    bank.approve(bank.decisions().assign(bank.item(20_00).name(), "SOUTH", 20_00));
+
+    bank.assertReconciled(30_00, 20_00);
+  }
+
+  @Test
+  void theReversalOfATotalTakesItsPartsBack() throws IOException {
+    bank.load(
+        camt053(
+            "100",
+            "150",
+            entry(
+                "50",
+                "CRDT",
+                "<AcctSvcrRef>B1</AcctSvcrRef>",
+                detail("20", "SOUTH", ""),
+                detail("30", "NORTH", ""))));
+    bank.load(statement("1", 150, 100, "1 RC50 - B1"));
+    bank.assertReconciled(0, 0);
+  }
+
+  @Test
   void twoItemsCancelOutAndCanBeSeparatedAgain() throws IOException {
     bank.load(statement("0", 100, 100, "0 C50 -", "0 D50 -"));
     String credit = bank.item(50_00).name();

@@ -46,12 +46,12 @@ final class OpenItemCommands {
       String what =
           item.map(one -> Money.format(Math.abs(one.amount()), currency) + ' ' + currency)
               .orElse(entry);
-      print(sentence(decide(new ItemDecisions(items, who())), what));
+      print(sentence(decide(new ItemDecisions(items, who()), currency), what));
       item.flatMap(this::hint).ifPresent(this::print);
       return DONE;
     }
 
-    abstract PaymentOutcome decide(ItemDecisions decisions);
+    abstract PaymentOutcome decide(ItemDecisions decisions, String currency);
 
     /** What is left to do afterwards. */
     Optional<String> hint(OpenItem item) {
@@ -72,13 +72,26 @@ final class OpenItemCommands {
         description = "The member's short name, or NETWORK.")
     String member;
 
+    @Option(
+        names = "--amount",
+        description = "Book only this part, without a sign; the rest stays open.")
+    String part;
+
     Assign(ProgramContext context, BankProgram program) {
       super(context, program);
     }
 
     @Override
-    PaymentOutcome decide(ItemDecisions decisions) {
-      return decisions.assign(entry, member);
+    PaymentOutcome decide(ItemDecisions decisions, String currency) {
+      return part == null
+          ? decisions.assign(entry, member)
+          : decisions.assign(entry, member, amount(part, currency));
+    }
+
+    @Override
+    Optional<String> hint(OpenItem item) {
+      return Optional.ofNullable(part)
+          .map(one -> "Of this, " + one + " is for " + member + "; any rest is a new item.");
     }
   }
 
@@ -103,7 +116,7 @@ final class OpenItemCommands {
     }
 
     @Override
-    PaymentOutcome decide(ItemDecisions decisions) {
+    PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.match(entry, references);
     }
   }
@@ -125,7 +138,7 @@ final class OpenItemCommands {
     }
 
     @Override
-    PaymentOutcome decide(ItemDecisions decisions) {
+    PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.dismiss(entry, isCorrected);
     }
   }
@@ -143,7 +156,7 @@ final class OpenItemCommands {
     }
 
     @Override
-    PaymentOutcome decide(ItemDecisions decisions) {
+    PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.accept(entry);
     }
 
@@ -168,7 +181,7 @@ final class OpenItemCommands {
     }
 
     @Override
-    PaymentOutcome decide(ItemDecisions decisions) {
+    PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.takeBack(entry);
     }
   }

@@ -80,6 +80,39 @@ public final class ItemDecisions {
         });
   }
 
+  /**
+   * Books a part of a statement's line or of a gap, such as one member's share of a total. The rest
+   * becomes a new item.
+   *
+   * @param part minor units, above 0
+   */
+  public PaymentOutcome assign(String name, String member, long part) {
+    Finding finding =
+        item(
+            items.bank().standing(), name, ItemKind.UNIDENTIFIED, ItemKind.HELD_LINE, ItemKind.GAP);
+    OpenItem item = finding.item();
+    if (part == Math.abs(item.amount())) {
+      return assign(name, member);
+    }
+    if (part > Math.abs(item.amount())) {
+      throw refused("amount_above_item", "the amount is more than that of " + name);
+    }
+    if (finding.payment().filter(payment -> !payment.isStated()).isPresent()) {
+      throw refused("item_not_on_statement", name + " can be split once a statement has it");
+    }
+    Placement to = owner(member.toUpperCase(Locale.ROOT));
+    long signed = item.amount() < 0 ? -part : part;
+    return submit(
+        "part of " + item.name() + " assigned to " + member.toUpperCase(Locale.ROOT),
+        rows -> {
+          rows.move(rows.payment(finding), new Placement(Place.CLOSED, "", "split", false));
+          Placement rest = new Placement(Place.SUSPENSE, "", "rest of " + item.name(), false);
+          String key = items.nostro().name() + "/split/" + item.name();
+          rows.internal(key + "/part", signed, to, item.day());
+          rows.internal(key + "/rest", item.amount() - signed, rest, item.day());
+        });
+  }
+
   private Placement owner(String member) {
     boolean hasAccount =
         items.tables().members().contains(member) && money.has(member, nostro.currency());

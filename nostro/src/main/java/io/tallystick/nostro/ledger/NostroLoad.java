@@ -189,6 +189,21 @@ public final class NostroLoad {
         .all(books.chain()).stream().map(Finding::item).filter(OpenItem::isAlarm).toList();
   }
 
+  /** Sends an entry into suspense from now on, or gives up if the ledger refuses that too. */
+  private void suspend(EntryBatch.Refused refused) {
+    suspended.put(refused.entry, refused.result);
+    if (refusals.get(refused.entry) >= 2 * REFUSALS_MAX) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "entry_refused",
+          "the ledger refuses an entry of "
+              + nostro.name()
+              + " even for suspense ("
+              + refused.result
+              + "): check the program's accounts, then load the file again");
+    }
+  }
+
   private <T> T attempt(Supplier<T> step) {
     if (!isOpened) {
       ledger.open(new BankAccounts(money.program()).of(nostro));
@@ -200,7 +215,7 @@ public final class NostroLoad {
       } catch (EntryBatch.Refused refused) {
         if (refused.entry != EntryBatch.NO_ENTRY
             && refusals.merge(refused.entry, 1, Integer::sum) >= REFUSALS_MAX) {
-          suspended.put(refused.entry, refused.result);
+          suspend(refused);
         }
         read();
       }

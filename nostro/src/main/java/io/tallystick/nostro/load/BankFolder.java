@@ -31,8 +31,10 @@ public final class BankFolder {
   /** Leaves room for the suffix within the 255 bytes of a file's name. */
   private static final int NAME_MAX = 200;
 
+  /** Failures that a retry of the same file would repeat. */
   private static final Set<ErrorKind> REFUSALS =
-      EnumSet.of(ErrorKind.INVALID, ErrorKind.UNPROCESSABLE, ErrorKind.TOO_LARGE);
+      EnumSet.of(
+          ErrorKind.INVALID, ErrorKind.UNPROCESSABLE, ErrorKind.TOO_LARGE, ErrorKind.INTERNAL);
 
   private final Path folder;
   private final BankFileLoading loading;
@@ -86,7 +88,7 @@ public final class BankFolder {
     }
   }
 
-  /** Whether a retry of the same file would repeat a failure. */
+  /** Whether a failure concerns one file, so that the next may still load. */
   public static boolean isRefusal(TallystickException failure) {
     return REFUSALS.contains(failure.kind());
   }

@@ -1,5 +1,7 @@
 package io.tallystick.nostro.load;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.message.BankEntry;
@@ -21,7 +23,11 @@ import java.util.stream.Stream;
  * All messages of a file, read before any is booked. Refuses accounts that the table does not name.
  */
 final class FileContent implements BankMessages {
+  /** Heap for the reports, indexes and books of one payment, with room for the collector. */
+  private static final int PAYMENT_BYTES = 1_200;
+
   private final BankTables tables;
+  private final long heapBytesMax = Runtime.getRuntime().maxMemory();
   private final Map<Nostro, List<Page>> statements = new LinkedHashMap<>();
   private final Map<Nostro, List<Page>> notices = new LinkedHashMap<>();
   private final List<Function<OrderBook, OrderBook.OrderAnswer>> answers = new ArrayList<>();
@@ -29,6 +35,7 @@ final class FileContent implements BankMessages {
   private Nostro nostro;
   private final List<byte[]> entries = new ArrayList<>();
   private long sum;
+  private long heapBytes;
 
   FileContent(BankTables tables) {
     this.tables = tables;
@@ -59,7 +66,17 @@ final class FileContent implements BankMessages {
   public void entry(BankEntry entry) {
     if (entry.isBooked()) {
       sum = Page.add(sum, entry.side().signed(entry.amount()));
-      entries.add(PackedEntry.pack(entry));
+      byte[] packed = PackedEntry.pack(entry);
+      entries.add(packed);
+      heapBytes += packed.length + PAYMENT_BYTES * (1L + entry.details().size());
+      if (heapBytes > heapBytesMax) {
+        throw TallystickException.of(
+            ErrorKind.TOO_LARGE,
+            "file_too_large",
+            "the file has more entries than fit a heap of "
+                + (heapBytesMax >> 20)
+                + " MiB: load its statements one by one, or raise -Xmx in TALLYSTICK_JAVA_OPTS");
+      }
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +46,7 @@ public final class StatementChain {
       long sum = one.gapBookings().stream().mapToLong(BankPayment::amount).sum();
       booked.merge(outermost(one), sum, Long::sum);
       if (!containers.containsKey(one)) {
-        days.computeIfAbsent(one.head().closed(), day -> new LinkedList<>()).add(one);
+        days.computeIfAbsent(one.head().closed(), day -> new ArrayList<>()).add(one);
       }
     }
     for (List<Statement> day : days.values()) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides by balances and days whether a statement is a repeat, continues the loaded ones, overlaps
@@ -163,10 +164,14 @@ public final class StatementRule {
     if (theirs.hasSameBalances(head)) {
       return true;
     }
-    if (theirs.adjoins(head) && !theirs.spans(head.closed()) && !head.spans(theirs.closed())) {
+    if (lines.isEmpty() || other.lines().isEmpty()) {
       return false;
     }
-    if (lines.isEmpty() || other.lines().isEmpty()) {
+    if (reachesAcross(head, lines.stream(), theirs)
+        || reachesAcross(theirs, other.lines().stream().map(BankPayment::first), head)) {
+      return true;
+    }
+    if (theirs.adjoins(head)) {
       return false;
     }
     Pairing pairs = overlap.pairs(other);
@@ -175,11 +180,15 @@ public final class StatementRule {
             || (pairs.paired() == Math.min(lines.size(), other.lines().size())
                 && !pairs.anyPair(BankPayment::differsInBankReference));
     return isAlike
-        || (theirs.sharesDay(head)
-            && (theirs.opening() == head.opening()
-                || theirs.closing() == head.closing()
-                || theirs.spans(head.closed())
-                || head.spans(theirs.closed())));
+        || (theirs.closed().equals(head.closed())
+            && (theirs.opening() == head.opening() || theirs.closing() == head.closing()));
+  }
+
+  /** Some banks date an opening balance days too early, so a line must confirm the date. */
+  private static boolean reachesAcross(
+      StatementHead later, Stream<Report> laterLines, StatementHead earlier) {
+    return later.spans(earlier.closed())
+        && laterLines.anyMatch(line -> line.day() <= earlier.closed().toEpochDay());
   }
 
   private StatementChain chain() {
