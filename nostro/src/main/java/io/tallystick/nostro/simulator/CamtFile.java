@@ -1,47 +1,39 @@
 package io.tallystick.nostro.simulator;
 
+import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.ReportKind;
-import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.file.WholeFile;
-import io.tallystick.program.file.XmlTree;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import javax.xml.stream.XMLStreamException;
 
-/** Writes bookings as camt.053.001.08 or camt.054.001.08. */
+/** Writes bookings as camt.053 or camt.054, in version .08 or .02. */
 public final class CamtFile {
-  private static final String SPACE = "urn:iso:std:iso:20022:tech:xsd:";
-
-  private final XmlTree xml;
-  private final Nostro nostro;
+  private final IsoDocument xml;
+  private final SimulatedBank bank;
+  private final BankReport report;
   private final int scale;
-  private final boolean isStatement;
   private final boolean hasReferences;
+  private final boolean isOld;
 
-  private CamtFile(XmlTree xml, Nostro nostro, int scale, ReportKind kind, boolean hasReferences) {
+  private CamtFile(
+      IsoDocument xml, SimulatedBank bank, BankReport report, int scale, boolean hasReferences) {
     this.xml = xml;
-    this.nostro = nostro;
+    this.bank = bank;
+    this.report = report;
     this.scale = scale;
-    this.isStatement = kind == ReportKind.STATEMENT;
     this.hasReferences = hasReferences;
+    this.isOld = bank.has(Habit.VERSION_2);
   }
 
   /** Writes the statement of a day. */
   public static void statement(Path file, SimulatedBank bank, int number, LocalDate day, int scale)
       throws IOException {
-    List<BankBooking> bookings = bank.on(day);
-    write(
-        file,
-        bank.nostro(),
-        scale,
-        ReportKind.STATEMENT,
-        /* hasReferences= */ true,
-        camt -> camt.document(number, day, bookings, bank.opening(day)));
+    byte[] bytes =
+        bytes(bank, BankReport.statement(bank, number, day), scale, /* hasReferences= */ true);
+    WholeFile.write(file, out -> out.write(bytes));
   }
 
   /**
@@ -58,150 +50,136 @@ public final class CamtFile {
       int scale,
       boolean hasReferences)
       throws IOException {
-    write(
-        file,
-        bank.nostro(),
-        scale,
-        ReportKind.NOTICE,
-        hasReferences,
-        camt -> camt.document(number, bookings.get(0).day(), bookings, 0));
+    byte[] bytes = bytes(bank, BankReport.notices(number, bookings), scale, hasReferences);
+    WholeFile.write(file, out -> out.write(bytes));
   }
 
-  private interface Content {
-    void write(CamtFile camt) throws XMLStreamException;
+  static byte[] bytes(SimulatedBank bank, BankReport report, int scale, boolean hasReferences) {
+    return IsoDocument.bytes(
+        xml -> new CamtFile(xml, bank, report, scale, hasReferences).document());
   }
 
-  private static void write(
-      Path file, Nostro nostro, int scale, ReportKind kind, boolean hasReferences, Content content)
-      throws IOException {
-    WholeFile whole = new WholeFile(file);
-    try (OutputStream out = whole.open()) {
-      XmlTree.write(
-          out, xml -> content.write(new CamtFile(xml, nostro, scale, kind, hasReferences)));
-    } catch (XMLStreamException e) {
-      throw new IOException(e);
-    }
-    whole.finish();
-  }
-
-  private void document(int number, LocalDate day, List<BankBooking> bookings, long opening)
-      throws XMLStreamException {
-    String id = nostro.name() + '-' + number;
-    xml.root("Document", SPACE + (isStatement ? "camt.053.001.08" : "camt.054.001.08"));
-    xml.open(isStatement ? "BkToCstmrStmt" : "BkToCstmrDbtCdtNtfctn");
+  private void document() throws XMLStreamException {
+    boolean isStatement = report.isStatement();
+    String id = bank.nostro().name() + '-' + report.number();
+    boolean isConstant = isStatement && bank.has(Habit.CONSTANT_NUMBER);
+    xml.message(
+        (isStatement ? "camt.053" : "camt.054") + (isOld ? ".001.02" : ".001.08"),
+        isStatement ? "BkToCstmrStmt" : "BkToCstmrDbtCdtNtfctn");
     xml.open("GrpHdr");
     xml.text("MsgId", id);
-    xml.text("CreDtTm", day + "T18:00:00+00:00");
-    xml.close();
+    xml.text("CreDtTm", report.day() + "T18:00:00+00:00");
+    if (isOld) {
+      page("MsgPgntn");
+    }
+    xml.close(1);
     xml.open(isStatement ? "Stmt" : "Ntfctn");
     xml.text("Id", id);
-    xml.text("ElctrncSeqNb", Integer.toString(number));
-    xml.open("Acct");
-    xml.open("Id");
-    xml.open("Othr");
-    xml.text("Id", nostro.account());
-    xml.close();
-    xml.close();
-    xml.text("Ccy", nostro.currency());
-    xml.close();
-    if (isStatement) {
-      long sum = bookings.stream().mapToLong(one -> one.side().signed(one.amount())).sum();
-      balance("OPBD", opening, day);
-      balance("CLBD", opening + sum, day);
+    if (!isOld) {
+      page("StmtPgntn");
     }
-    for (BankBooking booking : bookings) {
+    xml.text("ElctrncSeqNb", isConstant ? "0" : Integer.toString(report.number()));
+    xml.open("Acct");
+    xml.text("Id/Othr/Id", bank.nostro().account());
+    xml.text("Ccy", bank.nostro().currency());
+    xml.close(1);
+    if (isStatement) {
+      balance(report.page() == 1 ? "OPBD" : "ITBD", report.opening(), report.from());
+      balance(report.page() == report.pages() ? "CLBD" : "ITBD", report.closing(), report.day());
+    }
+    for (BankBooking booking : report.bookings()) {
       entry(booking);
     }
-    xml.close();
-    xml.close();
-    xml.close();
+    xml.close(3);
+  }
+
+  private void page(String element) throws XMLStreamException {
+    if (report.pages() > 1) {
+      xml.open(element);
+      xml.text("PgNb", Integer.toString(report.page()));
+      xml.text("LastPgInd", Boolean.toString(report.page() == report.pages()));
+      xml.close(1);
+    }
   }
 
   private void balance(String code, long amount, LocalDate day) throws XMLStreamException {
+    if (code.equals("ITBD") && bank.has(Habit.NO_INTERMEDIATE_BALANCES)) {
+      return;
+    }
     xml.open("Bal");
-    xml.open("Tp");
-    xml.open("CdOrPrtry");
-    xml.text("Cd", code);
-    xml.close();
-    xml.close();
-    amount(Math.abs(amount));
-    xml.text("CdtDbtInd", amount < 0 ? "DBIT" : "CRDT");
-    xml.open("Dt");
-    xml.text("Dt", day.toString());
-    xml.close();
-    xml.close();
+    xml.text("Tp/CdOrPrtry/Cd", code);
+    amount(amount);
+    side(amount);
+    xml.text("Dt/Dt", day.toString());
+    xml.close(1);
   }
 
   private void amount(long minorUnits) throws XMLStreamException {
-    String text = BigDecimal.valueOf(minorUnits, scale).toPlainString();
-    xml.text("Amt", "Ccy", nostro.currency(), text);
+    xml.amount("Amt", bank.nostro().currency(), bank.amount(minorUnits, scale));
+  }
+
+  private void side(long signed) throws XMLStreamException {
+    xml.text("CdtDbtInd", signed < 0 ? "DBIT" : "CRDT");
   }
 
   private void entry(BankBooking booking) throws XMLStreamException {
-    String side = booking.side() == Side.CREDIT ? "CRDT" : "DBIT";
     xml.open("Ntry");
     amount(booking.amount());
-    xml.text("CdtDbtInd", side);
-    if (booking.isReversal()) {
-      xml.text("RvslInd", "true");
-    }
-    xml.open("Sts");
-    xml.text("Cd", "BOOK");
-    xml.close();
-    xml.open("ValDt");
-    xml.text("Dt", booking.day().toString());
-    xml.close();
-    if (hasReferences) {
-      xml.text("AcctSvcrRef", booking.reference());
-    }
+    side(booking.signed());
+    xml.text("RvslInd", booking.isReversal() ? "true" : "");
+    xml.text(isOld ? "Sts" : "Sts/Cd", "BOOK");
+    xml.text("BookgDt/Dt", bank.has(Habit.BLANK_ENTRY_DATES) ? "" : booking.day().toString());
+    xml.text("ValDt/Dt", booking.day().toString());
+    xml.text("AcctSvcrRef", hasReferences ? bank.reference(booking, report.kind()) : "");
     xml.open("NtryDtls");
-    xml.open("TxDtls");
-    if (!booking.instruction().isEmpty()) {
-      xml.open("Refs");
-      xml.text("InstrId", booking.instruction());
-      if (!booking.uetr().isEmpty()) {
-        xml.text("UETR", booking.uetr());
-      }
-      xml.close();
+    List<BankBooking> payments = booking.payments();
+    xml.text("Btch/NbOfTxs", payments.size() > 1 ? Integer.toString(payments.size()) : "");
+    for (BankBooking payment :
+        bank.has(Habit.INCOMPLETE_BATCHES) ? payments.subList(0, 1) : payments) {
+      detail(payment, /* isOfBatch= */ payments.size() > 1);
     }
-    amount(booking.amount());
-    xml.text("CdtDbtInd", side);
-    party(booking);
-    xml.open("RmtInf");
-    xml.text("Ustrd", booking.text());
-    xml.close();
-    xml.close();
-    xml.close();
-    xml.close();
+    xml.close(2);
   }
 
-  private void party(BankBooking booking) throws XMLStreamException {
-    // In a reversal, the parties keep their roles from the original payment.
-    String role = booking.side() == Side.CREDIT != booking.isReversal() ? "Dbtr" : "Cdtr";
-    String bic = booking.party().bic();
-    String account = booking.party().account();
-    if (bic.isEmpty() && account.isEmpty()) {
+  private void detail(BankBooking payment, boolean isOfBatch) throws XMLStreamException {
+    boolean quotesNotice = report.isStatement() && bank.has(Habit.NOTICE_REFERENCES);
+    String own =
+        quotesNotice || isOfBatch
+            ? bank.reference(payment, quotesNotice ? ReportKind.NOTICE : report.kind())
+            : "";
+    xml.open("TxDtls");
+    if (!own.isEmpty() || !payment.names().equals(BankBooking.Names.NONE)) {
+      xml.open("Refs");
+      xml.text("AcctSvcrRef", own);
+      xml.text("InstrId", payment.names().instruction());
+      xml.text("EndToEndId", payment.names().endToEndId());
+      xml.text("UETR", isOld ? "" : payment.names().uetr());
+      xml.close(1);
+    }
+    int opened = isOld ? xml.open("AmtDtls/TxAmt") : 0;
+    amount(payment.amount());
+    xml.close(opened);
+    if (!isOld) {
+      side(payment.signed());
+    }
+    party(payment.party(), payment.isPartyDebtor() ? "Dbtr" : "Cdtr");
+    xml.text("RmtInf/Ustrd", payment.text());
+    xml.text("RtrInf/Rsn/Cd", payment.kind() == BankBooking.Kind.RETURN ? "AC04" : "");
+    xml.close(1);
+  }
+
+  private void party(Counterparty party, String role) throws XMLStreamException {
+    if (party.equals(Counterparty.UNKNOWN)) {
       return;
     }
     xml.open("RltdPties");
-    if (!bic.isEmpty()) {
-      xml.open(role);
-      xml.open("Agt");
-      xml.open("FinInstnId");
-      xml.text("BICFI", bic);
-      xml.close();
-      xml.close();
-      xml.close();
+    if (party.bic().isEmpty()) {
+      xml.text(role + (isOld ? "/Nm" : "/Pty/Nm"), party.name());
+    } else {
+      xml.text(role + (isOld ? "/Id/OrgId/BICOrBEI" : "/Agt/FinInstnId/BICFI"), party.bic());
     }
-    if (!account.isEmpty()) {
-      xml.open(role + "Acct");
-      xml.open("Id");
-      xml.open("Othr");
-      xml.text("Id", account);
-      xml.close();
-      xml.close();
-      xml.close();
-    }
-    xml.close();
+    xml.text(role + "Acct/Id/Othr/Id", party.account());
+    xml.close(1);
+    xml.text("RltdAgts/" + role + "Agt/FinInstnId/" + (isOld ? "BIC" : "BICFI"), party.agent());
   }
 }

@@ -1,65 +1,90 @@
 package io.tallystick.nostro.simulator;
 
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.file.WholeFile;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** Writes bookings as MT940, MT900 and MT910, with the envelope of the SWIFT network. */
+/** Writes bookings as MT940, MT900 and MT910. */
 public final class MtFile {
   private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuMMdd");
   private static final int CUSTOMER_REFERENCE_MAX = 16;
+  private static final int WIDTH = 65;
 
+  private final SimulatedBank bank;
   private final Nostro nostro;
   private final int scale;
   private final StringBuilder text = new StringBuilder();
 
-  private MtFile(Nostro nostro, int scale) {
-    this.nostro = nostro;
+  private MtFile(SimulatedBank bank, int scale) {
+    this.bank = bank;
+    this.nostro = bank.nostro();
     this.scale = scale;
   }
 
   /** Writes the statement of a day. */
   public static void statement(Path file, SimulatedBank bank, int number, LocalDate day, int scale)
       throws IOException {
-    MtFile mt = new MtFile(bank.nostro(), scale);
-    List<BankBooking> bookings = bank.on(day);
-    long opening = bank.opening(day);
-    long sum = bookings.stream().mapToLong(one -> one.side().signed(one.amount())).sum();
-    mt.begin("940", bank.nostro().name() + number);
-    mt.line(":25:" + bank.nostro().account());
-    mt.line(String.format(":28C:%05d/00001", number));
-    mt.balance("60F", opening, day);
-    bookings.forEach(mt::entry);
-    mt.balance("62F", opening + sum, day);
-    mt.end();
-    mt.write(file);
+    byte[] bytes = bytes(bank, BankReport.statement(bank, number, day), scale);
+    WholeFile.write(file, out -> out.write(bytes));
   }
 
   /** Writes a notice for each booking. */
   public static void notices(Path file, SimulatedBank bank, List<BankBooking> bookings, int scale)
       throws IOException {
-    MtFile mt = new MtFile(bank.nostro(), scale);
+    MtFile mt = new MtFile(bank, scale);
     bookings.forEach(mt::notice);
-    mt.write(file);
+    WholeFile.write(file, out -> out.write(mt.bytes()));
   }
 
-  private void begin(String type, String reference) {
-    String bank = (nostro.bic() + "XXXXXXXXXXXX").substring(0, 12);
-    line("{1:F01" + bank + "0000000000}{2:I" + type + bank + "N}{4:");
-    line(":20:" + reference);
+  static byte[] bytes(SimulatedBank bank, BankReport report, int scale) {
+    MtFile mt = new MtFile(bank, scale);
+    if (report.isStatement()) {
+      mt.page(report);
+    } else {
+      report.bookings().forEach(mt::notice);
+    }
+    return mt.bytes();
   }
 
-  private void end() {
-    line("-}");
+  private byte[] bytes() {
+    String whole = bank.has(Habit.CONTROL_BYTES) ? "\1" + text + "\32" : text.toString();
+    return whole.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private void page(BankReport report) {
+    boolean isConstant = bank.has(Habit.CONSTANT_NUMBER);
+    boolean hasHeaderLines = bank.has(Habit.HEADER_LINES);
+    line(hasHeaderLines ? nostro.bic() + "\r\n940\r\n" + nostro.bic() : envelope("940"));
+    line(":20:" + (isConstant ? "STARTUMS" : nostro.name() + report.number()));
+    account();
+    line(String.format(":28C:%05d/%05d", isConstant ? 0 : report.number(), report.page()));
+    if (bank.has(Habit.NS_LINES)) {
+      line(":NS:22THE NETWORK");
+    }
+    balance(report.page() == 1 ? "60F" : "60M", report.opening(), report.from());
+    report.bookings().forEach(this::entry);
+    balance(report.page() == report.pages() ? "62F" : "62M", report.closing(), report.day());
+    line(hasHeaderLines ? "-" : "-}");
+  }
+
+  private String envelope(String type) {
+    String address = (nostro.bic() + "XXXXXXXXXXXX").substring(0, 12);
+    return "{1:F01" + address + "0000000000}{2:I" + type + address + "N}{4:";
+  }
+
+  private void account() {
+    line(
+        ":25:"
+            + nostro.account()
+            + (bank.has(Habit.CURRENCY_AFTER_ACCOUNT) ? nostro.currency() : ""));
   }
 
   private void line(String line) {
@@ -67,65 +92,126 @@ public final class MtFile {
   }
 
   private String amount(long minorUnits) {
-    String plain = BigDecimal.valueOf(minorUnits, scale).toPlainString().replace('.', ',');
-    return scale == 0 ? plain + ',' : plain;
+    String plain = bank.amount(minorUnits, scale).replace('.', ',');
+    return plain.contains(",") ? plain : plain + ',';
   }
 
   private void balance(String tag, long amount, LocalDate day) {
-    String sign = amount < 0 ? "D" : "C";
-    line(':' + tag + ':' + sign + DATE.format(day) + nostro.currency() + amount(Math.abs(amount)));
+    line(
+        ':'
+            + tag
+            + ':'
+            + (amount < 0 ? "D" : "C")
+            + DATE.format(day)
+            + nostro.currency()
+            + amount(amount));
   }
 
   private void entry(BankBooking booking) {
-    boolean isCredit = booking.side() == Side.CREDIT;
+    String date = DATE.format(booking.day());
     // The code of a reversal contains the side of the original entry.
-    String mark = booking.isReversal() ? isCredit ? "RD" : "RC" : isCredit ? "C" : "D";
+    String mark = (booking.isReversal() ? "R" : "") + (booking.isPartyDebtor() ? "C" : "D");
+    boolean quotesNotice =
+        bank.has(Habit.NOTICE_REFERENCES) && booking.names().instruction().isEmpty();
+    String own = bank.reference(booking, ReportKind.STATEMENT);
     line(
         ":61:"
-            + DATE.format(booking.day())
+            + date
+            + (bank.has(Habit.BLANK_ENTRY_DATES) ? "    " : date.substring(2))
             + mark
             + amount(booking.amount())
-            + "NTRF"
-            + instruction(booking)
-            + "//"
-            + booking.reference());
-    line(":86:/ACCT/" + booking.party().account() + "/BIC/" + booking.party().bic());
-    line("/REMI/" + booking.text());
+            + (booking.kind() == BankBooking.Kind.RETURN ? "NRTI" : "NTRF")
+            + reference(
+                quotesNotice
+                    ? bank.reference(booking, ReportKind.NOTICE)
+                    : booking.names().instruction())
+            + (own.isEmpty() ? "" : "//" + own));
+    String field = bank.has(Habit.SUBFIELDS) ? subfields(booking) : codeWords(booking);
+    for (int at = 0; at < field.length(); at += WIDTH) {
+      line((at == 0 ? ":86:" : "") + field.substring(at, Math.min(field.length(), at + WIDTH)));
+    }
   }
 
-  private static String instruction(BankBooking booking) {
-    String own = booking.instruction();
-    return own.isEmpty()
+  /** The BIC in field 86 is that of the party's bank, which may be the party itself. */
+  private static String bankOf(Counterparty party) {
+    return party.bic().isEmpty() ? party.agent() : party.bic();
+  }
+
+  private static String subfields(BankBooking booking) {
+    Counterparty party = booking.party();
+    return (booking.isPartyDebtor() ? "166" : "116")
+        + "?20"
+        + stated("EREF+", booking.names().endToEndId())
+        + "?21SVWZ+"
+        + booking.text()
+        + stated("?30", bankOf(party))
+        + stated("?31", party.account())
+        + stated("?32", party.name());
+  }
+
+  private String codeWords(BankBooking booking) {
+    Counterparty party = booking.party();
+    String reference = stated("/EREF/", booking.names().endToEndId());
+    if (bank.has(Habit.CNTP)) {
+      return reference
+          + "/CNTP/"
+          + party.account()
+          + '/'
+          + bankOf(party)
+          + '/'
+          + party.name()
+          + "///REMI/USTD//"
+          + booking.text()
+          + '/';
+    }
+    return reference
+        + (booking.isPartyDebtor() ? "/ORDP/" : "/BENM/")
+        + stated("/ACCT/", party.account())
+        + stated("/BIC/", bankOf(party))
+        + stated("/NAME/", party.name())
+        + "/REMI/"
+        + booking.text();
+  }
+
+  private static String stated(String label, String value) {
+    return value.isEmpty() ? "" : label + value;
+  }
+
+  private static String reference(String text) {
+    return text.isEmpty()
         ? "NONREF"
-        : own.substring(0, Math.min(own.length(), CUSTOMER_REFERENCE_MAX));
+        : text.substring(0, Math.min(text.length(), CUSTOMER_REFERENCE_MAX));
   }
 
   private void notice(BankBooking booking) {
     boolean isCredit = booking.side() == Side.CREDIT;
-    begin(isCredit ? "910" : "900", booking.reference());
-    line(":21:" + instruction(booking));
-    line(":25:" + nostro.account());
+    BankBooking.Names names = booking.names();
+    line(envelope(isCredit ? "910" : "900"));
+    line(":20:" + reference(bank.reference(booking, ReportKind.NOTICE)));
+    line(
+        ":21:"
+            + reference(names.instruction().isEmpty() ? names.endToEndId() : names.instruction()));
+    account();
     line(":32A:" + DATE.format(booking.day()) + nostro.currency() + amount(booking.amount()));
     if (isCredit) {
       payer(booking.party());
     }
-    end();
+    line(
+        booking.kind() == BankBooking.Kind.RETURN
+            ? ":72:/RETN/59\r\n/AC04/"
+            : ":72:/BNF/" + booking.text());
+    line("-}");
   }
 
   private void payer(Counterparty party) {
     String account = party.account().isEmpty() ? "" : '/' + party.account() + "\r\n";
-    if (party.bic().isEmpty()) {
-      line(":50K:" + account + (party.name().isEmpty() ? "UNKNOWN" : party.name()));
-    } else {
+    if (!party.bic().isEmpty()) {
       line(":52A:" + account + party.bic());
+    } else if (!party.equals(Counterparty.UNKNOWN)) {
+      line(":50K:" + account + party.name());
+      if (!party.agent().isEmpty()) {
+        line(":52A:" + party.agent());
+      }
     }
-  }
-
-  private void write(Path file) throws IOException {
-    WholeFile whole = new WholeFile(file);
-    try (OutputStream out = whole.open()) {
-      out.write(text.toString().getBytes(StandardCharsets.US_ASCII));
-    }
-    whole.finish();
   }
 }

@@ -1,13 +1,18 @@
 package io.tallystick.nostro.simulator;
 
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.simulator.BankBooking.Kind;
+import io.tallystick.nostro.simulator.BankBooking.Names;
 import io.tallystick.nostro.table.Nostro;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** A settlement bank's books for one customer account. Not thread-safe. */
 public final class SimulatedBank {
@@ -15,10 +20,17 @@ public final class SimulatedBank {
   private final long openingBalance;
   private final String references;
   private final List<BankBooking> bookings = new ArrayList<>();
+  private final Set<Habit> habits;
+  private int drafts;
 
   /** Creates a bank with a new account. */
   public SimulatedBank(Nostro nostro) {
-    this(nostro, nostro.openingBalance(), nostro.name());
+    this(nostro, Set.of());
+  }
+
+  /** Creates a bank with a new account and with habits, such as {@link Habit#chosen}. */
+  public SimulatedBank(Nostro nostro, Set<Habit> habits) {
+    this(nostro, nostro.openingBalance(), nostro.name(), habits);
   }
 
   /**
@@ -28,6 +40,11 @@ public final class SimulatedBank {
    * @param references new prefix of its references, up to 12 characters
    */
   public SimulatedBank(Nostro nostro, long openingBalance, String references) {
+    this(nostro, openingBalance, references, Set.of());
+  }
+
+  private SimulatedBank(Nostro nostro, long openingBalance, String references, Set<Habit> habits) {
+    this.habits = habits;
     this.nostro = nostro;
     this.openingBalance = openingBalance;
     this.references = references;
@@ -35,60 +52,114 @@ public final class SimulatedBank {
 
   /** Credits an incoming payment. */
   public BankBooking receive(LocalDate day, long amount, Counterparty payer, String reference) {
-    return book(day, Side.CREDIT, amount, false, reference, "", payer, "payment " + reference);
+    return book(
+        day, amount, Kind.PAYMENT, new Names(reference, "", ""), payer, "payment " + reference);
   }
 
   /** Executes a payment order. */
   public BankBooking execute(LocalDate day, PaymentOrder order, OrderName name) {
-    return book(day, Side.DEBIT, order.amount(), name, payee(order), "payment executed");
+    return book(
+        day,
+        -order.amount(),
+        Kind.PAYMENT,
+        Names.of(order, name),
+        payee(order),
+        "payment executed");
   }
 
   /** Returns the money of an order. */
   public BankBooking giveBack(LocalDate day, PaymentOrder order, OrderName name) {
-    return book(day, Side.CREDIT, order.amount(), name, payee(order), "return AC04");
+    return book(
+        day, order.amount(), Kind.RETURN, Names.of(order, name), payee(order), "return AC04");
   }
 
-  private static Counterparty payee(PaymentOrder order) {
+  public static Counterparty payee(PaymentOrder order) {
     return new Counterparty(order.payee().account(), order.payee().bic(), "");
   }
 
   /** Debits a fee. */
   public BankBooking charge(LocalDate day, long amount) {
-    return book(day, Side.DEBIT, amount, false, "", "", Counterparty.UNKNOWN, "charges");
+    return book(day, -amount, Kind.PAYMENT, Names.NONE, Counterparty.UNKNOWN, "charges");
   }
 
   /** Reverses an incorrect credit. */
   public BankBooking reverse(LocalDate day, BankBooking credit) {
+    Names names = new Names(credit.reference(), "", "");
     return book(
         day,
-        credit.side().opposite(),
-        credit.amount(),
-        true,
-        credit.reference(),
-        "",
+        -credit.signed(),
+        Kind.REVERSAL,
+        names,
         credit.party(),
         "reversal of " + credit.reference());
   }
 
   private BankBooking book(
-      LocalDate day, Side side, long amount, OrderName name, Counterparty party, String text) {
-    return book(day, side, amount, false, name.instruction(), name.uetr(), party, text);
+      LocalDate day, long signed, Kind kind, Names names, Counterparty party, String text) {
+    return book(draft(day, signed, kind, names, party, text)); }
+
+/** Books a {@link #draft}. */
+public BankBooking book(BankBooking draft) { bookings.add(draft); return draft; }
+
+  /** A payment of {@code signed} minor units, negative for a debit, that is not booked yet. */
+  public BankBooking draft(
+      LocalDate day, long signed, Kind kind, Names names, Counterparty party, String text) {
+    drafts++;
+    Side side = signed < 0 ? Side.DEBIT : Side.CREDIT;
+    return new BankBooking(
+        drafts, day, side, Math.abs(signed), kind, reference(), names, party, text, List.of());
   }
 
-  private BankBooking book(
-      LocalDate day,
-      Side side,
-      long amount,
-      boolean isReversal,
-      String instruction,
-      String uetr,
-      Counterparty party,
-      String text) {
-    String reference = references + String.format("%04d", bookings.size() + 1);
-    BankBooking booking =
-        new BankBooking(day, side, amount, isReversal, reference, instruction, uetr, party, text);
-    bookings.add(booking);
-    return booking;
+  /** Books credits of {@link #draft} as one entry. */
+  public BankBooking batch(LocalDate day, List<BankBooking> payments) {
+    drafts++;
+    long sum = payments.stream().mapToLong(BankBooking::amount).sum();
+    BankBooking batch =
+        new BankBooking(
+            drafts,
+            day,
+            Side.CREDIT,
+            sum,
+            Kind.PAYMENT,
+            reference(),
+            Names.NONE,
+            Counterparty.UNKNOWN,
+            "batch",
+            payments);
+    bookings.add(batch);
+    return batch;
+  }
+
+  private String reference() {
+    return references + String.format("%04d", has(Habit.REUSED_REFERENCES) ? drafts % 2 : drafts);
+  }
+
+  public boolean has(Habit habit) {
+    return habits.contains(habit);
+  }
+
+  /** The bank's reference in a message of one kind; empty if it leaves it out. */
+  String reference(BankBooking booking, ReportKind kind) {
+    if (kind == ReportKind.STATEMENT) {
+      return has(Habit.LINES_WITHOUT_REFERENCES) ? "" : booking.reference();
+    }
+    if (has(Habit.NOTICE_REFERENCES)) {
+      return 'N' + booking.reference();
+    }
+    return has(Habit.NOTICES_WITHOUT_REFERENCES) ? "" : booking.reference();
+  }
+
+  /** An amount with a decimal point, as the bank writes it. */
+  String amount(long minorUnits, int scale) {
+    BigDecimal amount = BigDecimal.valueOf(Math.abs(minorUnits), scale);
+    return has(Habit.SHORT_AMOUNTS)
+        ? amount.stripTrailingZeros().toPlainString().replaceFirst("^0[.]", ".")
+        : amount.toPlainString();
+  }
+
+  /** All entries, in their order. */
+  public List<BankBooking> bookings() {
+    return List.copyOf(bookings);
   }
 
   public Nostro nostro() {
