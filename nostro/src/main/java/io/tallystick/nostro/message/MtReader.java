@@ -1,7 +1,7 @@
 package io.tallystick.nostro.message;
 
 import com.prowidesoftware.swift.model.field.Field28C;
-import com.prowidesoftware.swift.model.field.Field32A;
+
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.StatementBalances.Balance;
@@ -28,7 +28,10 @@ final class MtReader implements MtFields.Handler {
   private static final Pattern BALANCE =
       Pattern.compile(" *([CD]) *([0-9]{6}) *([A-Z]{3})? *([0-9,.]+) *-?");
 
-  /** German banks date the opening balance of an account's first statement so. */
+  /** Field 32A. */
+  private static final Pattern VALUE = Pattern.compile("([0-9]{6}) *([A-Z]{3}) *([0-9,.]+)");
+
+/** German banks date the opening balance of an account's first statement so. */
   private static final String NO_DATE = "000000";
 
   private static final int INFORMATION_FIELDS_MAX = 100;
@@ -223,16 +226,19 @@ final class MtReader implements MtFields.Handler {
     if (!isNotice()) {
       throw unsupported(lineNumber);
     }
-    Field32A field = new Field32A(firstLine(head.get("32A")));
-    String currency = trimmed(field.getCurrency());
-    long amount = units.read(trimmed(field.getAmount()), currency, place(lineNumber));
+    Matcher field = VALUE.matcher(firstLine(head.get("32A")));
+if (!field.matches()) {
+ throw malformed(lineNumber, quoted(head.get("32A")) + " is not a date, currency and amount");
+}
+String currency = field.group(2);
+long amount = units.read(field.group(3), currency, place(lineNumber));
     Side side = type.equals("910") ? Side.CREDIT : Side.DEBIT;
     messages.begin(
         new ReportHead(
             ReportKind.NOTICE, head.getOrDefault("20", ""), account(lineNumber), currency, 1, ""));
     messages.entry(
         MtEntries.ofNotice(
-            head, uetr, side, amount, MessageDates.swift(trimmed(field.getDate()), now)));
+            head, uetr, side, amount, MessageDates.swift(field.group(1), now)));
     messages.end(StatementBalances.NONE);
   }
 
