@@ -236,6 +236,20 @@ public final class OrderBook {
   }
 
   /**
+   * The entry with the UETR of the order that it names. MT messages lack it, and it tells the
+   * notices and lines of two orders with equal amounts apart.
+   */
+  public BankEntry withUetr(Nostro nostro, BankEntry entry) {
+    if (!entry.uetr().isEmpty()) {
+      return entry;
+    }
+    OrderSearch.Found found = search.ofEntry(nostro, entry);
+    return found.isNamed() && found.orders().size() == 1
+        ? entry.withUetr(found.orders().get(0).name().uetr())
+        : entry;
+  }
+
+  /**
    * Decides what a new entry means for the order that it names; empty if it names none.
    *
    * @param isReturn whether it is a reversal or carries return information

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.load;
 
 import io.tallystick.nostro.ledger.NostroLoad;
+import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.ReportedEntry;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Hashes;
@@ -34,6 +35,7 @@ final class AccountLoading {
   private final NostroLoad load;
   private final Nostro nostro;
   private final PayerRule members;
+  private final OrderBook orders;
   private final LocalDate today;
   private final LoadedFile result;
   private Pagination pages;
@@ -43,10 +45,16 @@ final class AccountLoading {
   private int position;
 
   AccountLoading(
-      NostroLoad load, Nostro nostro, PayerRule members, LocalDate today, LoadedFile result) {
+      NostroLoad load,
+      Nostro nostro,
+      PayerRule members,
+      OrderBook orders,
+      LocalDate today,
+      LoadedFile result) {
     this.load = load;
     this.nostro = nostro;
     this.members = members;
+    this.orders = orders;
     this.today = today;
     this.result = result;
   }
@@ -122,7 +130,7 @@ final class AccountLoading {
     long early = 0;
     int payments = 0;
     for (byte[] packed : page.entries()) {
-      BankEntry entry = PackedEntry.unpack(packed);
+      BankEntry entry = unpack(packed);
       // The value date may lie before the booking, and says nothing about the balance.
       if (day.isBefore(nostro.from()) || entry.bookingDate().orElse(day).isBefore(nostro.from())) {
         early += entry.side().signed(entry.amount());
@@ -153,7 +161,7 @@ final class AccountLoading {
             at ->
                 ReportedEntry.of(
                     lines.get(at).position(),
-                    PackedEntry.unpack(lines.get(at).entry()),
+                    unpack(lines.get(at).entry()),
                     Source.STATEMENT,
                     0,
                     day,
@@ -173,7 +181,7 @@ final class AccountLoading {
       position += notice.entries().size();
       messages.add(() -> entries(notice, first).filter(one -> !isEarly(one.entry())));
       for (byte[] packed : notice.entries()) {
-        BankEntry entry = PackedEntry.unpack(packed);
+        BankEntry entry = unpack(packed);
         if (isEarly(entry)) {
           result.addEarly();
         } else {
@@ -188,6 +196,10 @@ final class AccountLoading {
     result.addRepeated(payments - (result.bookedCount() - before));
   }
 
+  private BankEntry unpack(byte[] packed) {
+    return orders.withUetr(nostro, PackedEntry.unpack(packed));
+  }
+
   private boolean isEarly(BankEntry notice) {
     return notice.bookingDate().or(notice::valueDate).orElse(today).isBefore(nostro.from());
   }
@@ -200,7 +212,7 @@ final class AccountLoading {
             at ->
                 ReportedEntry.of(
                     first + at,
-                    PackedEntry.unpack(notice.entries().get(at)),
+                    unpack(notice.entries().get(at)),
                     source,
                     Hashes.of(message, at) | 1,
                     today,

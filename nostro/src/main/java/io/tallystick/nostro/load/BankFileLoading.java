@@ -59,6 +59,7 @@ public final class BankFileLoading {
     LoadedFile result = new LoadedFile();
     Set<Nostro> nostros = new LinkedHashSet<>(content.statements().keySet());
     nostros.addAll(content.notices().keySet());
+    OrderBook orders = new OrderBook(ledger, money);
     List<AccountLoading> accounts = new ArrayList<>();
     for (Nostro nostro : nostros) {
       AccountLoading account =
@@ -66,6 +67,7 @@ public final class BankFileLoading {
               new NostroLoad(ledger, money, nostro, result::booked),
               nostro,
               tables.payers(nostro.currency()),
+              orders,
               LocalDate.ofInstant(clock.instant(), nostro.zone()),
               result);
       account.check(
@@ -76,7 +78,6 @@ public final class BankFileLoading {
     for (AccountLoading account : accounts) {
       account.book(content.notices().getOrDefault(account.nostro(), List.of()));
     }
-    OrderBook orders = new OrderBook(ledger, money);
     content.answers().forEach(answer -> result.addAnswer(answer.apply(orders)));
     if (result.entries().containsKey(Purpose.PAY_IN_TAKEN_BACK)) {
       result.owe(new Debts(ledger, money).of(tables));

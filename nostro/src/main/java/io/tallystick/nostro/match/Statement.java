@@ -20,6 +20,8 @@ public final class Statement {
   /** Shared by all payments that only this statement has, to save memory. */
   private final List<Statement> alone = List.of(this);
 
+  private int firstDay = Integer.MAX_VALUE;
+  private int lastDay = Integer.MIN_VALUE;
   private long sum;
   private boolean isReplaced;
 
@@ -55,8 +57,15 @@ public final class Statement {
   public void add(BankPayment line) {
     lines.add(line);
     sum += line.amount();
+    firstDay = Math.min(firstDay, line.first().day());
+    lastDay = Math.max(lastDay, line.first().day());
     line.stateIn(this);
     replaceIfWhole();
+  }
+
+  /** Whether the days of its lines reach into a range of days since 1970. */
+  boolean mayHaveDay(int from, int to) {
+    return firstDay <= to && from <= lastDay;
   }
 
   private void replaceIfWhole() {

@@ -16,6 +16,8 @@ public final class StatementRule {
   private final NostroBooks books;
   private final StatementHead head;
   private final List<Report> lines;
+  private final int firstDay;
+  private final int lastDay;
   private final Overlap overlap;
   private final List<Statement> near;
   private StatementChain chain;
@@ -24,8 +26,20 @@ public final class StatementRule {
     this.books = books;
     this.head = head;
     this.lines = lines.stream().map(StatementLine::report).toList();
+    this.firstDay = this.lines.stream().mapToInt(Report::day).min().orElse(Integer.MAX_VALUE);
+    this.lastDay = this.lines.stream().mapToInt(Report::day).max().orElse(Integer.MIN_VALUE);
     this.overlap = new Overlap(head, this.lines);
-    this.near = books.statements().stream().filter(one -> one.head().mayShareDay(head)).toList();
+    this.near =
+        books.statements().stream()
+            .filter(one -> one.head().mayShareDay(head) || sharesLines(one))
+            .toList();
+  }
+
+  /** The pages of a download of several days have their balances dated on its last day. */
+  private boolean sharesLines(Statement other) {
+    return other.mayHaveDay(firstDay, lastDay)
+        && overlap.meets(other)
+        && !overlap.with(other).isEmpty();
   }
 
   public StatementPlan decide() {

@@ -81,6 +81,26 @@ public record BankEntry(
         /* returnReason= */ Optional.empty());
   }
 
+  /** Returns a copy with a UETR that is known from elsewhere. */
+  public BankEntry withUetr(String known) {
+    return new BankEntry(
+        side,
+        amount,
+        isBooked,
+        isReversal,
+        bookingDate,
+        valueDate,
+        bankReference,
+        known,
+        references,
+        counterparty,
+        text,
+        details,
+        identifiers,
+        endToEndId,
+        returnReason);
+  }
+
   public boolean isReturn() {
     return returnReason.isPresent();
   }

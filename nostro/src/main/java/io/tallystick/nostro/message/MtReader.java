@@ -1,7 +1,6 @@
 package io.tallystick.nostro.message;
 
 import com.prowidesoftware.swift.model.field.Field28C;
-
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.StatementBalances.Balance;
@@ -31,7 +30,7 @@ final class MtReader implements MtFields.Handler {
   /** Field 32A. */
   private static final Pattern VALUE = Pattern.compile("([0-9]{6}) *([A-Z]{3}) *([0-9,.]+)");
 
-/** German banks date the opening balance of an account's first statement so. */
+  /** German banks date the opening balance of an account's first statement so. */
   private static final String NO_DATE = "000000";
 
   private static final int INFORMATION_FIELDS_MAX = 100;
@@ -227,18 +226,17 @@ final class MtReader implements MtFields.Handler {
       throw unsupported(lineNumber);
     }
     Matcher field = VALUE.matcher(firstLine(head.get("32A")));
-if (!field.matches()) {
- throw malformed(lineNumber, quoted(head.get("32A")) + " is not a date, currency and amount");
-}
-String currency = field.group(2);
-long amount = units.read(field.group(3), currency, place(lineNumber));
+    if (!field.matches()) {
+      throw malformed(lineNumber, quoted(head.get("32A")) + " is not a date, currency and amount");
+    }
+    String currency = field.group(2);
+    long amount = units.read(field.group(3), currency, place(lineNumber));
     Side side = type.equals("910") ? Side.CREDIT : Side.DEBIT;
     messages.begin(
         new ReportHead(
             ReportKind.NOTICE, head.getOrDefault("20", ""), account(lineNumber), currency, 1, ""));
     messages.entry(
-        MtEntries.ofNotice(
-            head, uetr, side, amount, MessageDates.swift(field.group(1), now)));
+        MtEntries.ofNotice(head, uetr, side, amount, MessageDates.swift(field.group(1), now)));
     messages.end(StatementBalances.NONE);
   }
 

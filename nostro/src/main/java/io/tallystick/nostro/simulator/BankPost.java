@@ -30,12 +30,14 @@ public final class BankPost {
   /** A file, and what it reports or answers. */
   public static final class Letter {
     private final byte[] bytes;
-private final boolean isIso;
+    private final boolean isIso;
     private final List<BankReport> reports;
     private final List<BankAnswer> answers;
 
-    private Letter(byte[] bytes, boolean isIso, List<BankReport> reports, List<BankAnswer> answers) {
-      this.bytes = bytes; this.isIso = isIso;
+    private Letter(
+        byte[] bytes, boolean isIso, List<BankReport> reports, List<BankAnswer> answers) {
+      this.bytes = bytes;
+      this.isIso = isIso;
       this.reports = reports;
       this.answers = answers;
     }
@@ -44,9 +46,11 @@ private final boolean isIso;
       return bytes.clone();
     }
 
-    public boolean isIso() {return isIso;}
+    public boolean isIso() {
+      return isIso;
+    }
 
-public List<BankReport> reports() {
+    public List<BankReport> reports() {
       return reports;
     }
 
@@ -80,7 +84,9 @@ public List<BankReport> reports() {
 
   /** Sends answers to orders in one file. */
   public void answer(List<BankAnswer> answers) {
-    send(new Letter(PacsFile.bytes(bank, answers), /* isIso= */ true, List.of(), List.copyOf(answers)));
+    send(
+        new Letter(
+            PacsFile.bytes(bank, answers), /* isIso= */ true, List.of(), List.copyOf(answers)));
   }
 
   /** Sends a statement of the entries since the last one. A day may have several. */

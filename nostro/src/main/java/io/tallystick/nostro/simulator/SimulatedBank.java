@@ -96,10 +96,14 @@ public final class SimulatedBank {
 
   private BankBooking book(
       LocalDate day, long signed, Kind kind, Names names, Counterparty party, String text) {
-    return book(draft(day, signed, kind, names, party, text)); }
+    return book(draft(day, signed, kind, names, party, text));
+  }
 
-/** Books a {@link #draft}. */
-public BankBooking book(BankBooking draft) { bookings.add(draft); return draft; }
+  /** Books a {@link #draft}. */
+  public BankBooking book(BankBooking draft) {
+    bookings.add(draft);
+    return draft;
+  }
 
   /** A payment of {@code signed} minor units, negative for a debit, that is not booked yet. */
   public BankBooking draft(
