@@ -15,6 +15,7 @@ import io.tallystick.nostro.match.StatementLine;
 import io.tallystick.nostro.match.StatementPlan;
 import io.tallystick.nostro.match.StatementSum;
 import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import io.tallystick.nostro.table.Nostro;
 import java.time.LocalDate;
@@ -123,9 +124,7 @@ final class AccountLoading {
   private record Numbered(StatementLine line, byte[] entry, int position) {}
 
   private void statement(Page page) {
-    Balance opening = page.balances().opening().orElseThrow();
-    Balance closing = page.balances().closing().orElseThrow();
-    LocalDate day = closing.date();
+    LocalDate day = page.balances().closing().orElseThrow().date();
     List<Numbered> lines = new ArrayList<>();
     long early = 0;
     int payments = 0;
@@ -152,11 +151,7 @@ final class AccountLoading {
     int before = result.bookedCount();
     StatementPlan.Kind kind =
         load.statement(
-            StatementHead.of(
-                page.name(),
-                new Balance(opening.amount() + early, opening.currency(), opening.date()),
-                closing,
-                reports),
+            head(page, early, reports),
             reports,
             at ->
                 ReportedEntry.of(
@@ -170,6 +165,39 @@ final class AccountLoading {
       result.addStatement();
       result.addRepeated(payments - (result.bookedCount() - before));
     }
+  }
+
+  /**
+   * A download of several days dates all balances between its pages on its last day, so the lines
+   * date them instead. A value date may lie before its booking: only the latest one counts.
+   *
+   * @param early minor units of the entries before the account's first day
+   */
+  private static StatementHead head(Page page, long early, List<StatementLine> lines) {
+    StatementBalances balances = page.balances();
+    Balance opening = balances.opening().orElseThrow();
+    Balance closing = balances.closing().orElseThrow();
+    LocalDate opened = opening.date();
+    LocalDate closed = closing.date();
+    if (!lines.isEmpty()) {
+      int last = lines.stream().mapToInt(line -> line.report().day()).max().orElseThrow();
+      int first = lines.get(0).report().bookingDay();
+      if (balances.isOpeningIntermediate()) {
+        opened = earlier(opened, first == Report.UNDATED ? last : first);
+      }
+      if (balances.isClosingIntermediate()) {
+        closed = earlier(closed, Math.max(last, opened.toEpochDay()));
+      }
+    }
+    return StatementHead.of(
+        page.name(),
+        new Balance(opening.amount() + early, opening.currency(), opened),
+        new Balance(closing.amount(), closing.currency(), closed),
+        lines);
+  }
+
+  private static LocalDate earlier(LocalDate date, long epochDay) {
+    return LocalDate.ofEpochDay(Math.min(date.toEpochDay(), epochDay));
   }
 
   private void notices(List<Page> notices) {

@@ -46,6 +46,23 @@ public record Payer(long account, long bank, String name, String member) {
     return differ(account, other.account) || differ(bank, other.bank);
   }
 
+  /**
+   * Whether one is a member and the other has an account that is not a member's.
+   *
+   * @param isLinked whether the bank's reference links both reports. That outweighs a member's name
+   *     in a text, but not its account or BIC: banks use their references again.
+   */
+  boolean isStrangerTo(Payer other, boolean isLinked) {
+    if (member.isEmpty() == other.member.isEmpty() || isSeveral() || other.isSeveral()) {
+      return false;
+    }
+    Payer stranger = member.isEmpty() ? this : other;
+    Payer known = member.isEmpty() ? other : this;
+    return stranger.account != 0
+        && stranger.account != known.account
+        && (!isLinked || known.account != 0 || known.bank != 0);
+  }
+
   /** Whether only the names suggest two parties. Formats cut names off at different lengths. */
   boolean isNamedOtherwise(Payer other) {
     if (isSeveral() != other.isSeveral()) {

@@ -70,8 +70,13 @@ public record Report(
   /** Whether these are certainly two payments. */
   boolean contradicts(Report other) {
     return amount != other.amount
-        || payer.differsFrom(other.payer)
+        || differsInParty(other)
         || references.differsInUetr(other.references);
+  }
+
+  boolean differsInParty(Report other) {
+    return payer.differsFrom(other.payer)
+        || payer.isStrangerTo(other.payer, references.sharesBankReference(other.references));
   }
 
   /** The dates that are stated. */

@@ -87,7 +87,7 @@ public final class ReversalRule {
         unplaced
             .all(report)
             .filter(one -> one.place() == Place.SUSPENSE && one.amount() == -report.amount())
-            .filter(one -> !one.any(it -> it.payer().differsFrom(report.payer())))
+            .filter(one -> !one.any(it -> it.differsInParty(report)))
             .filter(one -> one.first().day() >= report.day())
             .toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
@@ -116,7 +116,7 @@ public final class ReversalRule {
             || payment.first().bookingDay() <= reversal.bookingDay())
         && !payment.any(
             one ->
-                one.payer().differsFrom(reversal.payer())
+                one.differsInParty(reversal)
                     || one.references().differsInUetr(reversal.references()));
   }
 }

@@ -51,7 +51,7 @@ public final class StatementChain {
     }
     for (List<Statement> day : days.values()) {
       while (!day.isEmpty()) {
-        Statement next = next(day);
+        Statement next = next(earliest(day));
         day.remove(next);
         links.add(new Link(next, balance, gap(next), booked.get(next)));
         next.lines().stream().filter(line -> line.statements().size() > 1).forEach(shared::add);
@@ -157,6 +157,20 @@ public final class StatementChain {
             .mapToLong(BankPayment::amount)
             .sum();
     return statement.closing() - balance - added;
+  }
+
+  /** Leaves out the statements that begin in the middle of another one. */
+  private static List<Statement> earliest(List<Statement> day) {
+    List<Statement> earliest = day.stream().filter(one -> !beginsWithin(one, day)).toList();
+    return earliest.isEmpty() ? day : earliest;
+  }
+
+  private static boolean beginsWithin(Statement statement, List<Statement> day) {
+    return !statement.lines().isEmpty()
+        && statement.lines().get(0).statements().stream()
+            .anyMatch(
+                other ->
+                    !other.lines().get(0).statements().contains(statement) && day.contains(other));
   }
 
   /** Statements of one day arrive in any order, and their balances may recur. */

@@ -138,6 +138,7 @@ public final class StatementRule {
       }
     }
     rivals.removeIf(one -> !one.lines().isEmpty() && shared.containsAll(one.lines()));
+    rivals.removeIf(one -> isBeforeExtended(one, shared));
     Pairing pairs = new Pairing(lines).resuming(resumed);
     pairs.withLines(shared);
     if (rivals.isEmpty() && pairs.paired() < shared.size() && resumed.isEmpty()) {
@@ -146,6 +147,17 @@ public final class StatementRule {
           .forEach(rivals::add);
     }
     return rivals.isEmpty() ? book(pairs, List.of(), resumed) : StatementPlan.conflict(rivals);
+  }
+
+  /** Whether a statement precedes another whose opening balance and lines the new one repeats. */
+  private boolean isBeforeExtended(Statement earlier, Set<BankPayment> shared) {
+    return near.stream()
+        .filter(
+            one ->
+                one.head().opening() == head.opening()
+                    && !one.lines().isEmpty()
+                    && shared.containsAll(one.lines()))
+        .anyMatch(one -> chain().position(earlier) < chain().position(one));
   }
 
   /** The usual case, which is decided without ordering all statements. */
