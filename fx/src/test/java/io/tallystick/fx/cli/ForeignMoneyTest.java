@@ -23,6 +23,10 @@ import io.tallystick.fx.queue.settle.chain.QueueIds;
 import io.tallystick.fx.queue.settle.payment.PaymentName;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
@@ -437,6 +441,14 @@ class ForeignMoneyTest {
   }
 
   private static void nothingHasChanged(Network network) {
+    // Whatever codes a program selects, those of the settlement banks included.
+    Ledger ledger = new RemoteLedger(network.anna, settled -> true);
+    List<Settled> read = new ArrayList<>(ledger.find(Query.of(Codes.BANK_ORDER)));
+    ledger.transfers(0, ledger.newestNs(), read::add);
+    ledger.transfersOf("marked", 0, Long.MAX_VALUE, read::add);
+    ledger.transfersOf("queued", 0, Long.MAX_VALUE, read::add);
+    assertThat(read).isNotEmpty().noneMatch(settled -> settled.note().contains("forged"));
+
     assertThat(network.run(0, "fx queue list")).containsPattern("A/P1 .*waiting");
     assertThat(network.run(0, "cards window show 1")).contains("-750.00");
     assertThat(network.run(1, "cards window settle 1")).contains("B owes 750.00");
