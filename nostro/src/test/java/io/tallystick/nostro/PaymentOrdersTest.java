@@ -7,33 +7,18 @@ import static io.tallystick.nostro.TestBank.mt940On;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.desk.BankDesk;
-import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.desk.MemberPayment;
-import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.order.OrderState;
-import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.simulator.PacsFile;
-import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.inbox.MemberFolders;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,83 +33,18 @@ final class PaymentOrdersTest {
   @TempDir Path folder;
   private TestBank bank;
   private Path out;
-  private boolean isKilled;
+  private PayingBank program;
 
   @BeforeEach
   void payIn() {
     bank = new TestBank(folder);
     bank.money.type("NORTH", 100_00, "EUR", "in-1");
-    out = folder.resolve("out");
+    program = new PayingBank(bank, folder);
+    out = program.out;
   }
 
-  private final class Program implements BankProgram {
-    @Override
-    public MemberMoney money(Ledger ledger) {
-      return bank.money;
-    }
-
-    @Override
-    public BankTables tables(Ledger ledger) {
-      return bank.tables;
-    }
-
-    @Override
-    public int scale(Ledger ledger, String currency) {
-      return 2;
-    }
-
-    @Override
-    public MemberPayment payment(Ledger ledger, PayOut payOut, String who) {
-      List<Posting> rows = rows(payOut);
-      return new MemberPayment() {
-        @Override
-        public boolean isDone() {
-          return ledger.find(rows.get(0).id()).isPresent();
-        }
-
-        @Override
-        public void refuseUnfunded() {
-          assertThat(bank.has(payOut.member())).isGreaterThanOrEqualTo(payOut.amount());
-        }
-
-        @Override
-        public void move(List<Posting> order) {
-          List<Posting> chain = new ArrayList<>(order);
-          chain.addAll(rows);
-          assertThat(ledger.submit(Ops.chain(chain)).join().get(0).isCreated()).isTrue();
-          if (isKilled) {
-            throw new IllegalStateException("killed");
-          }
-        }
-      };
-    }
-  }
-
-  private List<Posting> rows(PayOut payOut) {
-    return bank.money.payOut(
-        payOut.member(), payOut.amount(), payOut.currency(), payOut.reference());
-  }
-
-  private OrderFolder orderFolder() {
-    return new OrderFolder(out, ShippedCalendars.read());
-  }
-
-  private Paid pay(PayOut payOut) throws IOException {
-    return new PayOuts(bank.ledger, new Program(), bank.tables, orderFolder())
-        .pay(payOut, NOSTRO, "anna");
-  }
-
-  private Placed payApproved(PayOut payOut) throws IOException {
-    assertThat(pay(payOut).outcome()).isEqualTo(PaymentOutcome.WAITING);
-    bank.ledger.approveAll();
-    assertThat(pay(payOut).outcome()).isEqualTo(PaymentOutcome.DONE);
-    return find(payOut);
-  }
-
-  private Placed find(PayOut payOut) {
-    return new OrderBook(bank.ledger, bank.money)
-        .find(OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference()))
-        .orElseThrow();
+  private Paid pay(PayOut payOut) {
+    return program.pay(payOut);
   }
 
   @Test
@@ -156,7 +76,7 @@ final class PaymentOrdersTest {
 
   @Test
   void aPayOutWithoutAnOrderInTheLedgerSendsTheBankNothing() throws IOException {
-    bank.ledger.submit(Ops.chain(rows(PAY_OUT))).join();
+    bank.ledger.submit(Ops.chain(program.rows(PAY_OUT))).join();
 
     Paid again = pay(PAY_OUT);
 
@@ -177,7 +97,10 @@ final class PaymentOrdersTest {
   /** "Aa" and "BB" have the same hash code. */
   @Test
   void noOrderIsLostWhenTheProgramDiesBeforeItsFileIsWritten() throws IOException {
-    isKilled = true;
+    program.afterMove =
+        () -> {
+          throw new IllegalStateException("killed");
+        };
     for (String reference : List.of("Aa", "BB")) {
       PayOut payOut = new PayOut("NORTH", "EUR", 10_00, reference);
       pay(payOut);
@@ -197,8 +120,9 @@ final class PaymentOrdersTest {
     Files.move(announced, out.resolve(".1a2b3c4d.announced"));
     assertThat(MemberFolders.visible(out)).isEmpty();
 
-    isKilled = false;
-    serve();
+    program.afterMove = () -> {};
+    program.serve();
+    assertThat(program.refusals).isEmpty();
 
     assertThat(MemberFolders.visible(out))
         .hasSize(3)
@@ -206,35 +130,6 @@ final class PaymentOrdersTest {
     try (var files = Files.list(out)) {
       assertThat(files).hasSize(3);
     }
-  }
-
-  private void serve() throws IOException {
-    BankDesk.Results results =
-        new BankDesk.Results() {
-          @Override
-          public void paid(PaymentOrder order, Paid paid) {}
-
-          @Override
-          public void notPaid(PaymentOrder order, TallystickException reason) {
-            throw reason;
-          }
-
-          @Override
-          public void loaded(String file, LoadedFile result) {}
-
-          @Override
-          public void refused(String file, TallystickException reason) {
-            throw reason;
-          }
-        };
-    new BankDesk(
-            bank.ledger,
-            new Program(),
-            folder,
-            ShippedCalendars.read(),
-            () -> Instant.ofEpochSecond(0, bank.ledger.newestNs()),
-            results)
-        .run("serve");
   }
 
   private static String contentOf(Path file) {
@@ -260,7 +155,7 @@ final class PaymentOrdersTest {
   @ParameterizedTest
   @MethodSource("answers")
   void moneyComesBackOnceInWhateverOrderTheBankAnswers(List<Answer> answers) throws IOException {
-    Placed order = payApproved(PAY_OUT);
+    Placed order = program.payApproved(PAY_OUT);
     assertThat(bank.has("NORTH")).isEqualTo(60_00);
     int number = 0;
     long balance = 100;
@@ -295,16 +190,16 @@ final class PaymentOrdersTest {
       isDebited |= answer == Answer.DEBITED;
       assertThat(bank.has("NORTH")).isEqualTo(isBack ? 100_00 : 60_00);
     }
-    assertThat(find(PAY_OUT).state()).isIn(OrderState.REJECTED, OrderState.RETURNED);
+    assertThat(program.find(PAY_OUT).state()).isIn(OrderState.REJECTED, OrderState.RETURNED);
     assertThat(bank.reconcile().unexplained()).as(bank.reconcile().toString()).isZero();
   }
 
   @Test
   void aDebitOfAnotherAmountDoesNotExecuteTheOrder() throws IOException {
-    Placed order = payApproved(PAY_OUT);
+    Placed order = program.payApproved(PAY_OUT);
     bank.load(mt940("1", "100,", "61,", ":61:DAYD39,NTRF" + order.name().instruction()));
 
-    assertThat(find(PAY_OUT).state()).isEqualTo(OrderState.ORDERED);
+    assertThat(program.find(PAY_OUT).state()).isEqualTo(OrderState.ORDERED);
     assertThat(bank.suspense()).isEqualTo(-39_00);
   }
 }

@@ -1,18 +1,22 @@
 package io.tallystick.cards.bank;
 
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.TableLoading;
 import io.tallystick.cards.flow.Treasury;
 import io.tallystick.cards.flow.Treasury.Payment;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
+import io.tallystick.nostro.ledger.AccountClaims;
 import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.NostroChanges;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
@@ -20,6 +24,8 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Connects card clearing to its settlement banks. */
@@ -61,6 +67,34 @@ public final class CardBank implements BankProgram {
             .announcePayIn(payment.member(), payment.amount(), payment.reference());
       }
     }
+  }
+
+  /**
+   * Puts tables in force. A change of {@code nostros} is subject to approval.
+   *
+   * @return tables that have a new version now; empty while the approval is pending
+   */
+  public Optional<List<TableName>> load(
+      Ledger ledger, Map<TableName, List<Row>> files, String who) {
+    int version =
+        new Catalogue(ledger)
+            .inForce(TableName.NOSTROS, Long.MAX_VALUE)
+            .map(change -> change.data().data32())
+            .orElse(0);
+    List<Nostro> former = tables(ledger).nostros();
+    Optional<List<TableName>> changed =
+        new TableLoading(ledger)
+            .load(
+                files,
+                who,
+                (before, after) ->
+                    new NostroChanges(
+                            ledger, new CardMoney(ledger, after.members().values()), Money::scale)
+                        .isApproved(before.nostros(), after.nostros(), Integer.toString(version)));
+    if (changed.isPresent()) {
+      new AccountClaims(ledger, money(ledger)).update(former, tables(ledger).nostros());
+    }
+    return changed;
   }
 
   /** The rows that repay a member's debt from a typed pay-in. */

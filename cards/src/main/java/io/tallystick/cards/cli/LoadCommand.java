@@ -2,15 +2,18 @@ package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TerminalText;
+import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.TableLoading;
+import io.tallystick.cards.table.BankRows;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.cli.FormOptions;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.WaitingOption;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TableSummary;
 import java.io.IOException;
@@ -33,13 +36,15 @@ import picocli.CommandLine.Parameters;
     name = "load",
     description = {
       "Put tables in force: members, bins, interchange, scheme-fees, caps, days (.csv or .xlsx).",
-      "Tables missing from the folder stay unchanged. Creates the members' accounts."
+      "Tables missing from the folder stay unchanged. Creates the members' accounts.",
+      "If control has approvers, a change of nostros needs them; load again once it is approved."
     })
 final class LoadCommand extends LedgerCommand {
   @Parameters(paramLabel = "DIR", description = "The folder with the tables.")
   Path folder;
 
   @Mixin final FormOptions form = new FormOptions();
+  @Mixin final WaitingOption waiting = new WaitingOption();
 
   LoadCommand(ProgramContext context) {
     super(context);
@@ -71,20 +76,12 @@ final class LoadCommand extends LedgerCommand {
                   .collect(Collectors.joining(", ")));
     }
     boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
-    List<TableName> changed = new TableLoading(ledger).load(files, who());
-    if (connection.isJson()) {
-      ArrayNode names = JsonNodeFactory.instance.arrayNode();
-      changed.forEach(table -> names.add(table.wireName()));
-      print(JsonNodeFactory.instance.objectNode().set("changed", names));
-    } else {
-      files.forEach(
-          (table, rows) ->
-              print(
-                  table.wireName()
-                      + ": "
-                      + rows.size()
-                      + (rows.size() == 1 ? " row, " : " rows, ")
-                      + (changed.contains(table) ? "in force now" : "as before")));
+    Optional<List<TableName>> changed = new CardBank().load(ledger, files, who());
+    BankRows.warnings(files.getOrDefault(TableName.NOSTROS, List.of()))
+        .forEach(context.err()::println);
+    report(files, changed);
+    if (changed.isEmpty()) {
+      return waiting.exitCode(true);
     }
     if (first) {
       context
@@ -96,6 +93,27 @@ final class LoadCommand extends LedgerCommand {
                   + " docs/cards.md.");
     }
     return DONE;
+  }
+
+  private void report(Map<TableName, List<Row>> files, Optional<List<TableName>> changed) {
+    if (connection.isJson()) {
+      ObjectNode answer = JsonNodeFactory.instance.objectNode();
+      ArrayNode names = answer.putArray("changed");
+      changed.orElse(List.of()).forEach(table -> names.add(table.wireName()));
+      print(changed.isEmpty() ? answer.put("nostros_waiting", true) : answer);
+    } else if (changed.isEmpty()) {
+      print("nostros waits for a second person, and the other tables with it: " + APPROVALS);
+      print("once it is approved, run this command again");
+    } else {
+      files.forEach(
+          (table, rows) ->
+              print(
+                  table.wireName()
+                      + ": "
+                      + rows.size()
+                      + (rows.size() == 1 ? " row, " : " rows, ")
+                      + (changed.get().contains(table) ? "in force now" : "as before")));
+    }
   }
 
   private List<Path> files() throws IOException {

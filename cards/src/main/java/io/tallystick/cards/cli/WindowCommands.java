@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowDesk;
 import io.tallystick.cards.flow.WindowDesk.Progress;
@@ -171,6 +172,7 @@ final class WindowCommands {
           tell(currency, step);
         }
       }
+      new CardBank().collectDebts(ledger);
       if (connection.isJson()) {
         print(new WindowView(window, reads).toJson());
       }

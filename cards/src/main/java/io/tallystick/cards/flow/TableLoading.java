@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Puts tables in force: stores their text in the ledger, then their version. */
 public final class TableLoading {
@@ -35,6 +36,17 @@ public final class TableLoading {
    * @return tables that have a new version now
    */
   public List<TableName> load(Map<TableName, List<Row>> files, String who) {
+    return load(files, who, (before, after) -> true).orElseThrow();
+  }
+
+  /**
+   * The same, subject to an approval.
+   *
+   * @param isApproved gets the tables in force and the new ones, once these are checked
+   * @return empty if nothing has changed, since the approval is pending
+   */
+  public Optional<List<TableName>> load(
+      Map<TableName, List<Row>> files, String who, BiPredicate<Tables, Tables> isApproved) {
     Catalogue catalogue = new Catalogue(ledger);
     Map<TableName, List<Row>> rows = new EnumMap<>(TableName.class);
     rows.putAll(catalogue.rowsAsOf(Long.MAX_VALUE));
@@ -54,12 +66,15 @@ public final class TableLoading {
     }
     // Before the tables are in force, so that every member has accounts when its files are cleared.
     ledger.open(MemberAccounts.of(tables));
+    if (!isApproved.test(before, tables)) {
+      return Optional.empty();
+    }
     changes.forEach(
         (table, change) -> {
           submitParts(TableStore.parts(texts.get(table), ids));
           putInForce(table, change);
         });
-    return List.copyOf(changes.keySet());
+    return Optional.of(List.copyOf(changes.keySet()));
   }
 
   /** The transfer that puts a text in force, unless it is in force already. */

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The tables {@code nostros} and {@code settlement-instructions} of card clearing. */
-final class BankRows {
+public final class BankRows {
   private static final Set<Use> USES = Set.of(Use.SETTLEMENT, Use.COLLATERAL);
 
   private BankRows() {}
@@ -34,6 +34,14 @@ final class BankRows {
     BankTableRows table = new BankTableRows(USES);
     return rows.stream()
         .map(row -> table.nostro(new Cells(row), Money.scale(currency(row))))
+        .toList();
+  }
+
+  /** Warnings about rows of {@code nostros} without an opening balance. */
+  public static List<String> warnings(List<Row> nostros) {
+    return nostros.stream()
+        .filter(row -> row.text("opening_balance").isEmpty())
+        .map(row -> BankTableRows.openingBalanceMissing(row.text("nostro")))
         .toList();
   }
 

@@ -3,15 +3,22 @@ package io.tallystick.fx.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.cli.DeskFolder.Loaded;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.money.LimitChange;
 import io.tallystick.fx.desk.money.LimitResult;
+import io.tallystick.fx.desk.tables.SharedTables;
+import io.tallystick.fx.load.BankTableFiles;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.LoadRules;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.risk.Rates;
+import io.tallystick.nostro.ledger.AccountClaims;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.NostroChanges;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.FormOptions;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
@@ -21,6 +28,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -35,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "Put tables in force: members, limits, rates, currencies, matching, holidays, nostros,"
           + " settlement-instructions (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. If the policy of control asks for approval of"
-          + " new limits, load again once they are approved. The tables apply to every desk on"
+          + " new limits or nostros, load again once they are approved. The tables apply to every desk on"
           + " this ledger."
     })
 final class LoadCommand extends LedgerCommand {
@@ -74,29 +82,67 @@ final class LoadCommand extends LedgerCommand {
     new LoadRules(loaded.files(), loaded.names())
         .check(tables, before, ratesChecked, context.clock().instant());
     Desk desk = Desk.open(ledger, loaded.rules(), place.snapshot(), context.clock());
+    if (loaded.names().contains(TableFiles.NOSTROS)) {
+      BankTableFiles.warnings(loaded.files(), loaded.rules().scales())
+          .forEach(context.err()::println);
+    }
+    MemberMoney money = new DeskBank(new OpenDesk(desk, loaded.rules())).money(ledger);
+    List<Nostro> former =
+        loaded.tables().before().isEmpty() ? List.of() : place.rules(ledger).banks().nostros();
+    List<Nostro> nostros = loaded.rules().banks().nostros();
+    if (!former.equals(nostros)
+        && !new NostroChanges(ledger, money, loaded.rules().scales()::of)
+            .isApproved(former, nostros, nostrosVersion(ledger))) {
+      return nostrosWait(loaded.names());
+    }
     LimitResult limits = desk.load(loaded.tables());
     if (desk.isUpToDate()) {
+      new AccountClaims(ledger, money).update(former, nostros);
       // Updates the folder's copies, which fx calendar reads without a server.
       place.rules(ledger);
     }
-    if (connection.isJson()) {
-      print(json(loaded.names(), desk.isUpToDate(), limits));
-    } else {
-      tell(loaded.names(), desk.isUpToDate(), limits, new Amounts(loaded.rules().scales()));
-      tables.rates().changes(before).forEach(change -> print("  " + text(change)));
-      if (!loaded.unusedRates().isEmpty()) {
-        print(
-            "unused rates, since "
-                + loaded.files().fileName("currencies")
-                + " lacks "
-                + String.join(", ", loaded.unusedRates()));
-      }
-      List<String> others = TableFiles.passedOver(folder);
-      if (!others.isEmpty()) {
-        print("ignored, since no table has this name: " + String.join(", ", others));
-      }
-    }
+    report(loaded, desk.isUpToDate(), limits, before);
     return waiting.exitCode(!limits.waiting().isEmpty());
+  }
+
+  private static String nostrosVersion(Ledger ledger) {
+    return new SharedTables(ledger)
+        .since()
+        .getOrDefault(TableFiles.NOSTROS, Instant.EPOCH)
+        .toString();
+  }
+
+  private int nostrosWait(Collection<String> names) {
+    if (connection.isJson()) {
+      print(
+          json(names, false, new LimitResult(List.of(), List.of(), null))
+              .put("nostros_waiting", true));
+    } else {
+      print("nostros waits for a second person, and the other tables with it: " + APPROVALS);
+      print("once it is approved, run this command again");
+    }
+    return waiting.exitCode(true);
+  }
+
+  private void report(Loaded loaded, boolean inForce, LimitResult limits, Rates before)
+      throws IOException {
+    if (connection.isJson()) {
+      print(json(loaded.names(), inForce, limits));
+      return;
+    }
+    tell(loaded.names(), inForce, limits, new Amounts(loaded.rules().scales()));
+    loaded.rules().tables().rates().changes(before).forEach(change -> print("  " + text(change)));
+    if (!loaded.unusedRates().isEmpty()) {
+      print(
+          "unused rates, since "
+              + loaded.files().fileName("currencies")
+              + " lacks "
+              + String.join(", ", loaded.unusedRates()));
+    }
+    List<String> others = TableFiles.passedOver(folder);
+    if (!others.isEmpty()) {
+      print("ignored, since no table has this name: " + String.join(", ", others));
+    }
   }
 
   private void tell(

@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.DayClose;
 import io.tallystick.fx.desk.DayClose.ShortBank;
 import io.tallystick.fx.desk.Desk;
@@ -36,6 +37,7 @@ final class SettlementCommands {
     @Override
     int run(Desk desk, DeskRules rules) {
       SettlementRun run = desk.settle();
+      new DeskBank(new OpenDesk(desk, rules)).collectDebts(ledger());
       WaitingView view = new WaitingView(new Amounts(rules.scales()));
       List<Due> dues = run.waiting().isEmpty() ? List.of() : openDues(desk);
       if (connection.isJson()) {
@@ -105,6 +107,7 @@ final class SettlementCommands {
     int run(Desk desk, DeskRules rules) {
       ForeignView.warnings(ledger(), Program.FX).forEach(this::warn);
       DayClose close = desk.closeDay(date);
+      new DeskBank(new OpenDesk(desk, rules)).collectDebts(ledger());
       if (connection.isJson()) {
         print(json(close));
       } else {

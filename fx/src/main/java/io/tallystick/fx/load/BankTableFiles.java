@@ -42,6 +42,19 @@ public final class BankTableFiles {
     return new BankTables(nostros(files, scales), instructions(files, scales, members), members);
   }
 
+  /** Warnings about rows of {@code nostros} without an opening balance. */
+  public static List<String> warnings(TableFiles files, Scales scales) throws IOException {
+    return files
+        .readIfThere(
+            TableFiles.NOSTROS,
+            BankTableRows.nostroColumns(scales::of),
+            row -> row.text("opening_balance").isEmpty() ? row.text("nostro") : "")
+        .stream()
+        .filter(nostro -> !nostro.isEmpty())
+        .map(BankTableRows::openingBalanceMissing)
+        .toList();
+  }
+
   private static List<Nostro> nostros(TableFiles files, Scales scales) throws IOException {
     BankTableRows table = new BankTableRows(USES);
     return files.readIfThere(

@@ -2,6 +2,7 @@ package io.tallystick.nostro.desk;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.ledger.AccountClaims;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
@@ -83,6 +84,8 @@ public final class BankDesk {
     if (orders == null) {
       orders = new OrderBook(ledger, money);
       requests = new OrderRequests(ledger, money, orders);
+      // An earlier release may have loaded the tables.
+      new AccountClaims(ledger, money).update(List.of(), tables.nostros());
     }
     OrderFolder out = new OrderFolder(BankFolder.orders(folder), calendars);
     out.finish(orders::find, requests::isWithdrawn);

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.program.ledger.Ledger;
 
@@ -14,6 +15,11 @@ public interface BankProgram {
 
   /** Decimal places of a currency. */
   int scale(Ledger ledger, String currency);
+
+  /** Repays members' debts from what a settlement has just credited them. */
+  default void collectDebts(Ledger ledger) {
+    new Debts(ledger, money(ledger)).collect(tables(ledger).members());
+  }
 
   /**
    * The money of a pay-out.

@@ -18,9 +18,6 @@ import java.util.stream.Stream;
  */
 public record PaymentOrder(
     long amount, int scale, String reference, Instruction payee, Nostro nostro) {
-  /** The part of a BIC before the branch. */
-  private static final int BANK_LENGTH = 8;
-
   /** The key of its pay-out: {@code MEMBER/CURRENCY/REFERENCE}. */
   public String payOut() {
     return payOut(payee.member(), payee.currency(), reference);
@@ -36,9 +33,9 @@ public record PaymentOrder(
       return !isSame(party.account(), payee.account())
           && !isSame(party.account(), nostro.account());
     }
-    return party.bic().length() >= BANK_LENGTH
+    return party.bic().length() >= Nostro.BANK_LENGTH
         && Stream.of(payee.bic(), payee.agent(), nostro.bic(), nostro.ownBic())
-            .noneMatch(bic -> bic.regionMatches(true, 0, party.bic(), 0, BANK_LENGTH));
+            .noneMatch(bic -> bic.regionMatches(true, 0, party.bic(), 0, Nostro.BANK_LENGTH));
   }
 
   /** Banks may state the domestic number within an IBAN, or put a bank code before it. */

@@ -41,7 +41,7 @@ public final class BankRow {
   /** Blanks between groups of digits. Other text beside a number is not a part of it. */
   private static final Pattern DIGIT_GROUPS = Pattern.compile("(?<=[0-9]) +(?=[0-9])");
 
-  private static final Pattern LIKE_IBAN = Pattern.compile("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}");
+  static final Pattern LIKE_IBAN = Pattern.compile("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}");
 
   private final Fields fields;
 

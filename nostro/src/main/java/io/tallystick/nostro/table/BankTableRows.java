@@ -44,6 +44,14 @@ public final class BankTableRows {
     };
   }
 
+  /** The warning about a row of {@code nostros} without an opening balance. */
+  public static String openingBalanceMissing(String nostro) {
+    return "nostros: "
+        + nostro
+        + " has no opening_balance, so it is taken as 0. State the bank's balance at the start of"
+        + " the day in the column from";
+  }
+
   /** The columns of {@code settlement-instructions}. */
   public static List<Column> instructionColumns() {
     return BankRow.INSTRUCTION_COLUMNS.stream().map(BankTableRows::instructionColumn).toList();

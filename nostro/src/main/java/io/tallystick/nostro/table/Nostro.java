@@ -30,6 +30,9 @@ public record Nostro(
     ZoneId zone,
     LocalDate from,
     long openingBalance) {
+  /** The part of a BIC before the branch. */
+  public static final int BANK_LENGTH = 8;
+
   /** Purpose of the money; each bank account has one. */
   public enum Use {
     SETTLEMENT,
@@ -63,6 +66,26 @@ public record Nostro(
   public boolean isAccount(String stated) {
     String whole = stated.replace(" ", "");
     return isNumber(whole) || isNumber(whole.replaceFirst("(?i)[/.-]?" + currency + "$", ""));
+  }
+
+  /** Identifies the bank account: an IBAN by itself, another number together with its bank. */
+  public String identity() {
+    String number = account.toUpperCase(Locale.ROOT) + ' ' + currency;
+    return BankRow.LIKE_IBAN.matcher(account).matches()
+        ? number
+        : bic.substring(0, BANK_LENGTH) + ' ' + number;
+  }
+
+  /**
+   * Whether a new row is for the same money. Its account may be written otherwise, such as the IBAN
+   * instead of the domestic number within it.
+   */
+  public boolean isContinuedBy(Nostro next) {
+    String one = account.toUpperCase(Locale.ROOT);
+    String other = next.account.toUpperCase(Locale.ROOT);
+    return currency.equals(next.currency)
+        && use == next.use
+        && (one.endsWith(other) || other.endsWith(one));
   }
 
   private boolean isNumber(String other) {

@@ -1,0 +1,127 @@
+package io.tallystick.nostro.ledger;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.file.IsoText;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Guards changes of the table {@code nostros}. The table decides whether pay-outs need a second
+ * person, and an account's name identifies what was booked on it.
+ */
+public final class NostroChanges {
+  /** A chain that waits for approval has at most 256 rows. */
+  private static final int NOTES_MAX = 250;
+
+  private static final int NOTE_CHARS_MAX = 250;
+
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final ToIntFunction<String> scales;
+
+  /**
+   * Creates the guard of one program.
+   *
+   * @param scales decimal places of a currency
+   */
+  public NostroChanges(Ledger ledger, MemberMoney money, ToIntFunction<String> scales) {
+    this.ledger = ledger;
+    this.money = money;
+    this.scales = scales;
+  }
+
+  /**
+   * Checks a change, and requests its approval if {@code control} has approvers.
+   *
+   * @param version differs for each time that a table came into force, so that an approval cannot
+   *     be used again after the table has changed back
+   * @return whether the new rows may come into force
+   * @throws TallystickException {@code nostro_lost}, {@code nostro_shared}
+   */
+  public boolean isApproved(List<Nostro> before, List<Nostro> after, String version) {
+    if (before.equals(after)) {
+      return true;
+    }
+    for (Nostro nostro : before) {
+      if (named(after, nostro).filter(nostro::isContinuedBy).isEmpty() && isInUse(nostro)) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            "nostro_lost",
+            "nostros: "
+                + nostro.name()
+                + " has entries or orders, so its row must stay, with the same name, currency, use"
+                + " and account. Add a row above it for a new account");
+      }
+    }
+    new AccountClaims(ledger, money).refuseShared(before, after);
+    return Approvals.request(ledger, money, rows(notes(before, after), version, after));
+  }
+
+  private static Optional<Nostro> named(List<Nostro> table, Nostro nostro) {
+    return table.stream().filter(one -> one.name().equals(nostro.name())).findFirst();
+  }
+
+  private boolean isInUse(Nostro nostro) {
+    String bank = new BankAccounts(money.program()).bank(nostro);
+    Balances balance = ledger.balances(List.of(bank), Ledger.NOW).get(bank);
+    return balance.debitsPosted() != 0
+        || balance.creditsPosted() != 0
+        || !new OrderBook(ledger, money).placed(nostro, 0, Long.MAX_VALUE).isEmpty();
+  }
+
+  /** What the approvers read. The order of rows counts, since a currency's first account pays. */
+  private List<String> notes(List<Nostro> before, List<Nostro> after) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        after.isEmpty()
+            ? "nostros becomes empty: pay-outs then need no second person"
+            : after.stream().map(Nostro::name).collect(Collectors.joining(" ", "nostros: ", "")));
+    for (Nostro nostro : before) {
+      if (named(after, nostro).isEmpty()) {
+        notes.add("drop " + nostro.name() + ' ' + nostro.currency() + ' ' + nostro.account());
+      }
+    }
+    for (Nostro nostro : after) {
+      if (!before.contains(nostro)) {
+        notes.add((named(before, nostro).isEmpty() ? "add " : "change to ") + text(nostro));
+      }
+    }
+    if (notes.size() > NOTES_MAX) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "nostros_too_many",
+          "nostros: change fewer than " + NOTES_MAX + " rows with one load");
+    }
+    return notes;
+  }
+
+  private String text(Nostro nostro) {
+    return String.join(",", nostro.texts(scales.applyAsInt(nostro.currency())));
+  }
+
+  private List<Posting> rows(List<String> notes, String version, List<Nostro> after) {
+    BankIds ids = new BankIds(money.program());
+    String table = after.stream().map(this::text).collect(Collectors.joining("\n"));
+    String key = "nostros/" + version + '/' + KeyedIds.hex(ids.digest(table)) + '/';
+    Movement none = Ops.none(money.approval().credit(), Ops.CONTROL);
+    List<Posting> rows = new ArrayList<>();
+    for (String note : notes) {
+      rows.add(
+          Posting.of(ids.of(key + rows.size()), Codes.BANK_NOSTROS, none)
+              .with(IsoText.of(note.replaceAll("\\p{Cc}", " "), NOTE_CHARS_MAX)));
+    }
+    return rows;
+  }
+}

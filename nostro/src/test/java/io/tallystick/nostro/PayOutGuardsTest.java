@@ -1,0 +1,238 @@
+package io.tallystick.nostro;
+
+import static io.tallystick.nostro.TestBank.NOSTRO;
+import static io.tallystick.nostro.TestBank.mt940;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.desk.PayOut;
+import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.ledger.NostroChanges;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderDecisions;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.ledger.OrderRequests.Stage;
+import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.inbox.MemberFolders;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Money leaves once, and only if it is there. NORTH has 100.00, the nostro account 200.00. */
+final class PayOutGuardsTest {
+  private static final PayOut PAY_OUT = new PayOut("NORTH", "EUR", 40_00, "out-1");
+  private static final String ACCOUNT = PlainMoney.settlement("NORTH", "EUR");
+
+  @TempDir Path folder;
+  private TestBank bank;
+  private PayingBank program;
+
+  @BeforeEach
+  void payIn() {
+    bank = new TestBank(folder);
+    bank.money.type("NORTH", 100_00, "EUR", "in-1");
+    program = new PayingBank(bank, folder);
+  }
+
+  private static String refusal(ThrowingCallable call) {
+    return catchThrowableOfType(TallystickException.class, call).code();
+  }
+
+  private OrderRequests requests() {
+    return new OrderRequests(bank.ledger, bank.money, program.orders());
+  }
+
+  @Test
+  void aServerTriesAnApprovedPayOutUntilItIsFunded() throws IOException {
+    program.pay(PAY_OUT);
+    assertThat(requests().unpaid())
+        .extracting(Unpaid::stage)
+        .containsExactly(Stage.AWAITING_APPROVAL);
+    bank.ledger.approveAll();
+    program.payApproved(new PayOut("NORTH", "EUR", 70_00, "other"));
+
+    program.serve();
+    bank.money.type("NORTH", 1_00, "EUR", "in-2");
+    program.serve();
+    assertThat(program.refusals).containsExactly("funds_missing");
+    assertThat(requests().unpaid()).extracting(Unpaid::stage).containsExactly(Stage.APPROVED);
+
+    bank.money.type("NORTH", 9_00, "EUR", "in-3");
+    program.serve();
+    assertThat(bank.has("NORTH")).isZero();
+    assertThat(requests().unpaid()).isEmpty();
+    assertThat(MemberFolders.visible(program.out)).hasSize(2);
+  }
+
+  @Test
+  void afterSevenDaysOnlyTheCommandPays() throws IOException {
+    program.approve(PAY_OUT);
+    bank.ledger.pass(Duration.ofDays(7).plusSeconds(1));
+
+    program.serve();
+
+    assertThat(bank.has("NORTH")).isEqualTo(100_00);
+    assertThat(program.pay(PAY_OUT).outcome()).isEqualTo(PaymentOutcome.DONE);
+  }
+
+  @Test
+  void aWithdrawalWinsEvenAgainstAPayOutThatHasPassedItsChecks() throws IOException {
+    program.approve(PAY_OUT);
+    program.beforeMove = () -> requests().withdraw(requests().called("out-1"), "ben by night");
+
+    assertThat(refusal(() -> program.pay(PAY_OUT))).isEqualTo("order_withdrawn");
+    program.serve();
+
+    assertThat(bank.has("NORTH")).isEqualTo(100_00);
+    assertThat(program.out).isEmptyDirectory();
+    assertThat(requests().unpaid()).extracting(Unpaid::stage).containsExactly(Stage.WITHDRAWN);
+  }
+
+  @Test
+  void anOrderThatWasSentCannotBeWithdrawn() {
+    Placed order = program.payApproved(PAY_OUT);
+
+    assertThat(refusal(() -> requests().withdraw(order.payOut(), "ben"))).isEqualTo("order_sent");
+  }
+
+  @Test
+  void ofTwoProgramsThatPayTheSameOrderOnlyOneReportsItAsNew() {
+    program.approve(PAY_OUT);
+    List<Paid> other = new ArrayList<>();
+    program.beforeMove = () -> other.add(program.pay(PAY_OUT));
+
+    Paid paid = program.pay(PAY_OUT);
+
+    assertThat(other.get(0).outcome()).isEqualTo(PaymentOutcome.DONE);
+    assertThat(paid.outcome()).isEqualTo(PaymentOutcome.DONE_BEFORE);
+    assertThat(paid.file().orElseThrow()).content().contains("<PssblDplct>true");
+    assertThat(bank.has("NORTH")).isEqualTo(60_00);
+  }
+
+  @Test
+  void twoPayOutsAtOnceCannotCountOnTheSameMoneyAtTheBank() throws IOException {
+    bank.money.type("SOUTH", 100_00, "EUR", "in-1");
+    bank.load(mt940("1", "100,", "0,", ":61:DAYD100,NCHGNONREF"));
+    // Credited without a pay-in, as by a draw of collateral.
+    bank.ledger.submit(bank.money.payIn("SOUTH", 100_00, NOSTRO, "draw", "")).join();
+    PayOut north = new PayOut("NORTH", "EUR", 100_00, "out-1");
+    PayOut south = new PayOut("SOUTH", "EUR", 100_01, "out-1");
+    program.approve(north);
+    program.approve(south);
+    program.beforeMove = () -> program.pay(south);
+
+    assertThat(refusal(() -> program.pay(north))).isEqualTo("nostro_short");
+    assertThat(bank.has("NORTH")).isEqualTo(100_00);
+    assertThat(program.payApproved(new PayOut("NORTH", "EUR", 99_99, "out-2")).state())
+        .isEqualTo(OrderState.ORDERED);
+  }
+
+  @Test
+  void aRepeatOfAnEndedOrderMovesNothingAndWritesNoFileEvenWithoutNostros() throws IOException {
+    Placed order = program.payApproved(PAY_OUT);
+    Files.delete(MemberFolders.visible(program.out).get(0));
+    reject(order);
+    bank.tables = TestBank.tables(List.of(), "AT-NORTH");
+
+    Paid again = program.payOuts().payByOrder(PAY_OUT, NOSTRO.use(), "anna").orElseThrow();
+
+    assertThat(again.outcome()).isEqualTo(PaymentOutcome.DONE_BEFORE);
+    assertThat(again.remark().orElseThrow()).contains("rejected", "new reference");
+    assertThat(program.out).isEmptyDirectory();
+    assertThat(bank.has("NORTH")).isEqualTo(100_00);
+  }
+
+  private void reject(Placed order) {
+    assertThat(new OrderDecisions(bank.ledger, bank.money).reject(order, "anna"))
+        .isEqualTo(PaymentOutcome.WAITING);
+    assertThat(bank.ledger.approveAll()).containsExactly("created");
+  }
+
+  @Test
+  void aDecisionFailsIfTheBankDebitsTheOrderBeforeItsApproval() throws IOException {
+    Placed order = program.payApproved(PAY_OUT);
+    new OrderDecisions(bank.ledger, bank.money).reject(order, "anna");
+    bank.load(mt940("1", "100,", "60,", ":61:DAYD40,NTRF" + order.name().instruction()));
+
+    bank.ledger.approveAll();
+
+    assertThat(program.find(PAY_OUT).state()).isEqualTo(OrderState.EXECUTED);
+    assertThat(bank.has("NORTH")).isEqualTo(60_00);
+  }
+
+  @Test
+  void allMoneyRepaysADebtFirstAndNothingIsPaidOutMeanwhile() throws IOException {
+    Placed order = program.payApproved(PAY_OUT);
+    List<Posting> reversal =
+        new ArrayList<>(new Debts(bank.ledger, bank.money).cover("NORTH", NOSTRO, 150_00, "r"));
+    reversal.addAll(bank.money.takeBack("NORTH", 150_00, NOSTRO, "r", ""));
+    bank.ledger.submit(Ops.chain(reversal)).join();
+    assertThat(owed()).isEqualTo(90_00);
+
+    reject(order);
+    assertThat(owed()).isEqualTo(50_00);
+    bank.money.type("NORTH", 20_00, "EUR", "in-2");
+    program.serve();
+    assertThat(owed()).isEqualTo(30_00);
+
+    bank.money.type("NORTH", 20_00, "EUR", "in-3");
+    PayOut next = new PayOut("NORTH", "EUR", 5_00, "out-2");
+    assertThat(refusal(() -> program.pay(next))).isEqualTo("member_owes");
+    bank.tables = TestBank.tables(List.of(), "AT-NORTH");
+    assertThat(refusal(() -> program.payOuts().payByOrder(next, NOSTRO.use(), "anna")))
+        .isEqualTo("member_owes");
+    assertThat(owed()).isEqualTo(10_00);
+    assertThat(bank.ledger.net(ACCOUNT)).isZero();
+  }
+
+  private long owed() {
+    return -bank.ledger.net("plain-owes:NORTH:EUR");
+  }
+
+  private static Nostro row(String name, String account) {
+    return new Nostro(
+        name,
+        "EUR",
+        NOSTRO.use(),
+        NOSTRO.bic(),
+        account,
+        NOSTRO.ownBic(),
+        "",
+        NOSTRO.zone(),
+        NOSTRO.from(),
+        NOSTRO.openingBalance());
+  }
+
+  @Test
+  void aChangeOfNostrosNeedsItsOwnApprovalAndKeepsAccountsInUse() {
+    NostroChanges changes = new NostroChanges(bank.ledger, bank.money, currency -> 2);
+    List<Nostro> table = List.of(NOSTRO);
+    assertThat(changes.isApproved(table, table, "1")).isTrue();
+    assertThat(changes.isApproved(table, List.of(), "1")).isFalse();
+    bank.ledger.approveAll();
+    assertThat(changes.isApproved(table, List.of(), "1")).isTrue();
+    assertThat(changes.isApproved(table, List.of(), "3")).isFalse();
+
+    program.payApproved(PAY_OUT);
+
+    for (List<Nostro> next :
+        List.of(List.<Nostro>of(), List.of(row("MAIN", "123")), List.of(row("EUR1", "456")))) {
+      assertThat(refusal(() -> changes.isApproved(table, next, "1"))).isEqualTo("nostro_lost");
+    }
+    assertThat(changes.isApproved(table, List.of(row("EUR1", "37040044/123")), "1")).isFalse();
+  }
+}

@@ -1,0 +1,163 @@
+package io.tallystick.nostro;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.desk.BankDesk;
+import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.desk.OrderFolder;
+import io.tallystick.nostro.desk.PayOut;
+import io.tallystick.nostro.desk.PayOuts;
+import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.load.LoadedFile;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.program.calendar.Calendars;
+import io.tallystick.program.calendar.ShippedCalendars;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The program that pays the members of a {@link TestBank}, and its server. */
+final class PayingBank implements BankProgram, BankDesk.Results {
+  private static final Calendars CALENDARS = ShippedCalendars.read();
+
+  final Path out;
+
+  /** Codes of the refusals that the server has reported. */
+  final List<String> refusals = new ArrayList<>();
+
+  /** Runs once, between the checks of a pay-out and its money. */
+  Runnable beforeMove = () -> {};
+
+  Runnable afterMove = () -> {};
+
+  private final TestBank bank;
+  private final BankDesk server;
+
+  PayingBank(TestBank bank, Path folder) {
+    this.bank = bank;
+    this.out = folder.resolve("out");
+    this.server =
+        new BankDesk(
+            bank.ledger,
+            this,
+            folder,
+            CALENDARS,
+            () -> Instant.ofEpochSecond(0, bank.ledger.newestNs()),
+            this);
+  }
+
+  PayOuts payOuts() {
+    return new PayOuts(bank.ledger, this, bank.tables, new OrderFolder(out, CALENDARS));
+  }
+
+  Paid pay(PayOut payOut) {
+    try {
+      return payOuts().pay(payOut, TestBank.NOSTRO, "anna");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void approve(PayOut payOut) {
+    pay(payOut);
+    bank.ledger.approveAll();
+  }
+
+  Placed payApproved(PayOut payOut) {
+    approve(payOut);
+    pay(payOut);
+    return find(payOut);
+  }
+
+  OrderBook orders() {
+    return new OrderBook(bank.ledger, bank.money);
+  }
+
+  Placed find(PayOut payOut) {
+    return orders()
+        .find(OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference()))
+        .orElseThrow();
+  }
+
+  void serve() throws IOException {
+    server.run("serve");
+  }
+
+  List<Posting> rows(PayOut payOut) {
+    return bank.money.payOut(
+        payOut.member(), payOut.amount(), payOut.currency(), payOut.reference());
+  }
+
+  @Override
+  public MemberMoney money(Ledger ledger) {
+    return bank.money;
+  }
+
+  @Override
+  public BankTables tables(Ledger ledger) {
+    return bank.tables;
+  }
+
+  @Override
+  public int scale(Ledger ledger, String currency) {
+    return 2;
+  }
+
+  @Override
+  public MemberPayment payment(Ledger ledger, PayOut payOut, String who) {
+    List<Posting> rows = rows(payOut);
+    return new MemberPayment() {
+      @Override
+      public boolean isDone() {
+        return ledger.find(rows.get(0).id()).isPresent();
+      }
+
+      @Override
+      public void refuseUnfunded() {
+        if (bank.has(payOut.member()) < payOut.amount()) {
+          throw TallystickException.of(ErrorKind.UNPROCESSABLE, "funds_missing", "too little");
+        }
+      }
+
+      @Override
+      public void move(List<Posting> order) {
+        Runnable other = beforeMove;
+        beforeMove = () -> {};
+        other.run();
+        List<Posting> chain = new ArrayList<>(order);
+        chain.addAll(rows);
+        if (!ledger.submit(Ops.chain(chain)).join().get(0).isSettled()) {
+          throw TallystickException.of(ErrorKind.CONFLICT, "reference_used", "chain refused");
+        }
+        afterMove.run();
+      }
+    };
+  }
+
+  @Override
+  public void paid(PaymentOrder order, Paid paid) {}
+
+  @Override
+  public void notPaid(PaymentOrder order, TallystickException reason) {
+    refusals.add(reason.code());
+  }
+
+  @Override
+  public void loaded(String file, LoadedFile result) {}
+
+  @Override
+  public void refused(String file, TallystickException reason) {
+    throw reason;
+  }
+}
