@@ -15,6 +15,7 @@ import io.tallystick.nostro.ledger.OrderDecisions;
 import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.ledger.OrderRequests.Stage;
 import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
+import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.inbox.MemberFolders;
@@ -197,6 +198,36 @@ final class PayOutGuardsTest {
         .isEqualTo("member_owes");
     assertThat(owed()).isEqualTo(10_00);
     assertThat(bank.ledger.net(ACCOUNT)).isZero();
+  }
+
+  @Test
+  void aStrangersMoneyGoesBackOnceAndIsOpenAgainIfThatFails() throws IOException {
+    bank.load(mt940("1", "100,", "125,", ":61:DAYC25,NTRFNONREF"));
+    String item = bank.items().get(0).name();
+    Counterparty payer = new Counterparty("DE02120300000000202051", "", "Bäckerei", "BYLADEM1001");
+    Counterparty unknown = new Counterparty("", "", "");
+    assertThat(refusal(() -> program.returns().giveBack(item, unknown, "anna")))
+        .isEqualTo("payer_unknown");
+    assertThat(program.returns().giveBack(item, payer, "anna").outcome())
+        .isEqualTo(PaymentOutcome.WAITING);
+    bank.ledger.approveAll();
+
+    program.serve();
+
+    assertThat(bank.items()).isEmpty();
+    Paid again = program.returns().giveBack(item, payer, "anna");
+    assertThat(again.outcome()).isEqualTo(PaymentOutcome.DONE_BEFORE);
+    assertThat(again.file().orElseThrow())
+        .content()
+        .contains("pacs.008.001.08", "<Nm>Backerei<", payer.account(), ">25.00<");
+    assertThat(bank.suspense()).isZero();
+
+    reject(program.orders().called(item + "-1").orElseThrow());
+
+    assertThat(bank.items())
+        .singleElement()
+        .satisfies(open -> assertThat(open.amount()).isEqualTo(25_00));
+    assertThat(bank.reconcile().unexplained()).isZero();
   }
 
   private long owed() {

@@ -9,6 +9,7 @@ import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.desk.Returns;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
@@ -59,6 +60,10 @@ final class PayingBank implements BankProgram, BankDesk.Results {
 
   PayOuts payOuts() {
     return new PayOuts(bank.ledger, this, bank.tables, new OrderFolder(out, CALENDARS));
+  }
+
+  Returns returns() {
+    return new Returns(bank.ledger, this, bank.tables, new OrderFolder(out, CALENDARS));
   }
 
   Paid pay(PayOut payOut) {

@@ -59,6 +59,8 @@ class CollateralDrawTest {
         """
             .formatted(DAY));
     run(0, "load", folder.toString());
+    ledger.approveAll();
+    run(0, "load", folder.toString());
     for (Nostro nostro : new CardBank().tables(ledger).nostros()) {
       accounts.add(new SimulatedBank(nostro));
     }

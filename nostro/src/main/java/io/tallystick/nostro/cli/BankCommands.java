@@ -26,6 +26,7 @@ public final class BankCommands {
         .addSubcommand(new OrderEndCommands.Reject(context, program))
         .addSubcommand(new OrderEndCommands.Confirm(context, program))
         .addSubcommand(new ItemsCommand(context, program))
+        .addSubcommand(new ReturnCommand(context, program))
         .addSubcommand(new OpenItemCommands.Assign(context, program))
         .addSubcommand(new OpenItemCommands.Dismiss(context, program))
         .addSubcommand(new OpenItemCommands.Accept(context, program))

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.ledger.AccountClaims;
 import io.tallystick.nostro.ledger.Debts.Debt;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
@@ -54,6 +55,9 @@ public final class BankLoadCommand extends LedgerCommand {
             program.tables(ledger),
             currency -> program.scale(ledger, currency),
             context.clock());
+    // An earlier release may have loaded the tables.
+    new AccountClaims(ledger, program.money(ledger))
+        .update(List.of(), program.tables(ledger).nostros());
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     Optional<TallystickException> refusal = Optional.empty();
     for (Path file : files) {

@@ -111,6 +111,10 @@ public final class BankDesk {
     for (PaymentOrder order : due) {
       PayOut payOut = PayOut.of(order);
       try {
+        if (order.isToPayer()) {
+          results.paid(order, new Returns(ledger, program, tables, out).pay(order, who));
+          continue;
+        }
         // An order that was approved under other tables requests a new approval.
         Nostro nostro =
             tables

@@ -118,7 +118,7 @@ public final class PayOuts {
     return place(order, payment);
   }
 
-  private Paid place(PaymentOrder order, MemberPayment payment) throws IOException {
+  Paid place(PaymentOrder order, MemberPayment payment) throws IOException {
     PayOut payOut = PayOut.of(order);
     // Any value serves, as long as another program has another.
     long writer = new SecureRandom().nextLong() >>> 1;
@@ -156,7 +156,7 @@ public final class PayOuts {
   }
 
   /** The result of a pay-out that was ordered before; empty if it was not. */
-  private Optional<Paid> repeat(PayOut payOut) throws IOException {
+  Optional<Paid> repeat(PayOut payOut) throws IOException {
     String key = PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
     Optional<Placed> placed = orders.find(key);
     if (placed.isEmpty()) {

@@ -2,12 +2,14 @@ package io.tallystick.nostro.ledger;
 
 import io.tallystick.client.UserData;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.order.StepNote;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
@@ -19,6 +21,8 @@ import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -118,12 +122,27 @@ final class OrderRows {
     long refund = next.refunded() - placed.progress().refunded();
     // Two people may take a refund back, after which a real return can still come.
     String key = placed.payOut() + " step " + number;
-    if (refund > 0) {
+    if (refund != 0 && placed.order().isToPayer()) {
+      rows.addAll(reopen(placed.order(), refund, key));
+    } else if (refund > 0) {
       rows.addAll(refund(placed.order(), refund, key));
     } else if (refund < 0) {
       rows.addAll(takeBack(placed.order(), -refund, key));
     }
     return rows;
+  }
+
+  /** The money of a return that has failed becomes an open item again. */
+  private List<Posting> reopen(PaymentOrder order, long amount, String key) {
+    Instruction payee = order.payee();
+    return OpenItems.opening(
+        money,
+        order.nostro(),
+        "back " + key,
+        amount,
+        new Counterparty(payee.account(), payee.bic(), order.payeeName(), payee.agent()),
+        "the return " + order.reference() + (amount > 0 ? " came back" : " was paid after all"),
+        LocalDate.ofInstant(Instant.ofEpochSecond(0, ledger.newestNs()), order.nostro().zone()));
   }
 
   private List<Posting> refund(PaymentOrder order, long amount, String key) {

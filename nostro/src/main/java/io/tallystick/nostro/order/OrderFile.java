@@ -13,13 +13,13 @@ import javax.xml.stream.XMLStreamException;
 
 /**
  * Writes an order for the settlement bank: a financial institution credit transfer
- * (pacs.009.001.08) with its business application header (head.001.001.02).
+ * (pacs.009.001.08) with its business application header (head.001.001.02). A payee without a BIC
+ * is no bank, and gets a customer credit transfer (pacs.008.001.08).
  */
 public final class OrderFile {
   private static final String ENVELOPE = "urn:swift:xsd:envelope";
   private static final String HEADER = "urn:iso:std:iso:20022:tech:xsd:head.001.001.02";
-  private static final String MESSAGE = "pacs.009.001.08";
-  private static final String DOCUMENT = "urn:iso:std:iso:20022:tech:xsd:" + MESSAGE;
+  private static final String DOCUMENT = "urn:iso:std:iso:20022:tech:xsd:";
 
   /** Cross-border ISO 20022 messages do not allow Z for UTC, so offsets are written in full. */
   private static final DateTimeFormatter TIME =
@@ -78,7 +78,7 @@ public final class OrderFile {
       xml.close();
     }
     xml.text("BizMsgIdr", name.instruction());
-    xml.text("MsgDefIdr", MESSAGE);
+    xml.text("MsgDefIdr", message());
     String service = order.nostro().service();
     xml.text("BizSvc", service.isEmpty() ? USUAL_SERVICE : service);
     xml.text("CreDt", TIME.format(ordered));
@@ -89,8 +89,8 @@ public final class OrderFile {
   }
 
   private void document(Instant ordered, LocalDate settlementDay) throws XMLStreamException {
-    xml.root("Document", DOCUMENT);
-    xml.open("FICdtTrf");
+    xml.root("Document", DOCUMENT + message());
+    xml.open(isToCustomer() ? "FIToFICstmrCdtTrf" : "FICdtTrf");
     xml.open("GrpHdr");
     xml.text("MsgId", name.instruction());
     xml.text("CreDtTm", TIME.format(ordered));
@@ -112,20 +112,55 @@ public final class OrderFile {
         order.payee().currency(),
         BigDecimal.valueOf(order.amount(), order.scale()).toPlainString());
     xml.text("IntrBkSttlmDt", settlementDay.toString());
+    if (isToCustomer()) {
+      xml.text("ChrgBr", "SHAR");
+    }
     party("InstgAgt", order.nostro().ownBic());
     party("InstdAgt", order.nostro().bic());
-    party("Dbtr", order.nostro().ownBic());
-    account("DbtrAcct", order.nostro().account());
-    if (!order.payee().agent().isEmpty()) {
-      party("CdtrAgt", order.payee().agent());
+    if (isToCustomer()) {
+      customers();
+    } else {
+      banks();
     }
-    party("Cdtr", order.payee().bic());
     account("CdtrAcct", order.payee().account());
     xml.open("RmtInf");
     xml.text("Ustrd", SwiftText.reference(order.reference()));
     xml.close();
     xml.close();
     xml.close();
+    xml.close();
+  }
+
+  private boolean isToCustomer() {
+    return order.payee().bic().isEmpty();
+  }
+
+  private String message() {
+    return isToCustomer() ? "pacs.008.001.08" : "pacs.009.001.08";
+  }
+
+  private void banks() throws XMLStreamException {
+    party("Dbtr", order.nostro().ownBic());
+    account("DbtrAcct", order.nostro().account());
+    if (!order.payee().agent().isEmpty()) {
+      party("CdtrAgt", order.payee().agent());
+    }
+    party("Cdtr", order.payee().bic());
+  }
+
+  private void customers() throws XMLStreamException {
+    xml.open("Dbtr");
+    xml.open("Id");
+    xml.open("OrgId");
+    xml.text("AnyBIC", order.nostro().ownBic());
+    xml.close();
+    xml.close();
+    xml.close();
+    account("DbtrAcct", order.nostro().account());
+    party("DbtrAgt", order.nostro().bic());
+    party("CdtrAgt", order.payee().agent());
+    xml.open("Cdtr");
+    xml.text("Nm", SwiftText.of(order.payeeName()));
     xml.close();
   }
 

@@ -35,6 +35,9 @@ public final class OrderNote {
     if (!payee.agent().isEmpty()) {
       note.put("agent", payee.agent());
     }
+    if (!order.payeeName().isEmpty()) {
+      note.put("name", order.payeeName());
+    }
     note.put("nostro", nostro.name())
         .put("from_bic", nostro.bic())
         .put("from_account", nostro.account())
@@ -70,7 +73,8 @@ public final class OrderNote {
               note.required("service").textValue(),
               ZoneId.of(note.required("zone").textValue()),
               LocalDate.EPOCH,
-              /* openingBalance= */ 0));
+              /* openingBalance= */ 0),
+          note.path("name").asText());
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw TallystickException.of(
           ErrorKind.INTERNAL, "order_unreadable", "this note is not a payment order: " + text, e);

@@ -15,9 +15,28 @@ import java.util.stream.Stream;
  * @param reference the pay-out's own
  * @param payee the member's settlement instruction
  * @param nostro the account that is debited
+ * @param payeeName of a payer whose credit is returned; empty for a member
  */
 public record PaymentOrder(
-    long amount, int scale, String reference, Instruction payee, Nostro nostro) {
+    long amount, int scale, String reference, Instruction payee, Nostro nostro, String payeeName) {
+  /** Stands for the member if a credit is returned to its payer. Members' names are in capitals. */
+  public static final String PAYER = "payer";
+
+  /** An order to pay a member. */
+  public PaymentOrder(long amount, int scale, String reference, Instruction payee, Nostro nostro) {
+    this(amount, scale, reference, payee, nostro, "");
+  }
+
+  /** Whether it returns an unidentified credit. */
+  public boolean isToPayer() {
+    return payee.member().equals(PAYER);
+  }
+
+  /** Returns a copy with the account's row in force. */
+  public PaymentOrder from(Nostro account) {
+    return new PaymentOrder(amount, scale, reference, payee, account, payeeName);
+  }
+
   /** The key of its pay-out: {@code MEMBER/CURRENCY/REFERENCE}. */
   public String payOut() {
     return payOut(payee.member(), payee.currency(), reference);

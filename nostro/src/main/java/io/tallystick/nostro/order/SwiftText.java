@@ -14,10 +14,15 @@ public final class SwiftText {
 
   private SwiftText() {}
 
+  /** The text with a full stop for each character outside the set. */
+  static String of(String text) {
+    String plain = ACCENT.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
+    return OUTSIDE.matcher(plain).replaceAll(".").strip();
+  }
+
   /** The reference as the bank receives it: 1 to 35 characters. */
   public static String reference(String text) {
-    String plain = ACCENT.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
-    String mapped = OUTSIDE.matcher(plain).replaceAll(".").strip();
+    String mapped = of(text);
     String cut = mapped.substring(0, Math.min(mapped.length(), REFERENCE_MAX)).strip();
     return cut.isEmpty() ? "NOTPROVIDED" : SLASH.matcher(cut).replaceAll(".");
   }

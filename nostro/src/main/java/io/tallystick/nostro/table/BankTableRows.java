@@ -44,7 +44,7 @@ public final class BankTableRows {
     };
   }
 
-  /** The warning about a row of {@code nostros} without an opening balance. */
+  /** The warning about an account without an opening balance. */
   public static String openingBalanceMissing(String nostro) {
     return "nostros: "
         + nostro

@@ -1,0 +1,87 @@
+package io.tallystick.nostro.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.desk.OrderFolder;
+import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.desk.Returns;
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.program.calendar.ShippedCalendars;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.WaitingOption;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code bank return}. */
+@Command(
+    name = "return",
+    description = {
+      "Return an unidentified credit to its payer by a payment order.",
+      "A second person approves it; then serve pays it, or this command again."
+    })
+final class ReturnCommand extends LedgerCommand {
+  @Parameters(paramLabel = "ITEM", description = "As bank items names it.")
+  String item;
+
+  @Option(names = "--account", description = "The payer's account (default: the statement's).")
+  String account = "";
+
+  @Option(names = "--bic", description = "The payer's bank (default: the statement's).")
+  String bic = "";
+
+  @Option(names = "--name", description = "The payer's name (default: the statement's).")
+  String name = "";
+
+  @Option(
+      names = "--payments",
+      paramLabel = "DIR",
+      description = "Folder for the order (default: data/cards/bank/out or data/fx/bank/out).")
+  Path payments;
+
+  @Mixin final WaitingOption waiting = new WaitingOption();
+
+  private final BankProgram program;
+
+  ReturnCommand(ProgramContext context, BankProgram program) {
+    super(context);
+    this.program = program;
+  }
+
+  @Override
+  protected int run(Ledger ledger) throws IOException {
+    Path folder =
+        payments != null
+            ? payments
+            : Path.of("data", program.money(ledger).program(), "bank", "out");
+    Paid paid =
+        new Returns(
+                ledger,
+                program,
+                program.tables(ledger),
+                new OrderFolder(folder, ShippedCalendars.read()))
+            .giveBack(item, new Counterparty(account, "", name, bic), who());
+    if (connection.isJson()) {
+      ObjectNode answer = JsonNodeFactory.instance.objectNode();
+      answer.put("outcome", paid.outcome().name().toLowerCase(Locale.ROOT));
+      paid.state().ifPresent(state -> answer.put("state", state.text()));
+      paid.file().ifPresent(file -> answer.put("file", file.toString()));
+      print(answer);
+    } else {
+      print(sentence(paid.outcome(), "the return of " + item + " is ordered"));
+      paid.file().ifPresent(file -> print("payment file for the settlement bank: " + file));
+      if (paid.outcome() == PaymentOutcome.WAITING) {
+        print("once it is approved, serve pays it; or run this command again");
+      }
+    }
+    return waiting.exitCode(paid.outcome());
+  }
+}

@@ -1,0 +1,196 @@
+package io.tallystick.nostro.desk;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.table.BankRow;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.program.file.IsoText;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Returns an unidentified credit to its payer. The order is approved, placed and followed like a
+ * pay-out; its money comes from suspense. Its reference is {@code ITEM-N}, where N counts on after
+ * a withdrawal.
+ */
+public final class Returns {
+  private static final int NAME_MAX = 70;
+
+  private final Ledger ledger;
+  private final BankProgram program;
+  private final BankTables tables;
+  private final MemberMoney money;
+  private final PayOuts payOuts;
+
+  public Returns(Ledger ledger, BankProgram program, BankTables tables, OrderFolder folder) {
+    this.ledger = ledger;
+    this.program = program;
+    this.tables = tables;
+    this.money = program.money(ledger);
+    this.payOuts = new PayOuts(ledger, program, tables, folder);
+  }
+
+  /**
+   * Orders the return of an open item. A repeat moves nothing.
+   *
+   * @param typed replaces what the statement has of the payer; {@code agent} is the payer's bank
+   */
+  public Paid giveBack(String item, Counterparty typed, String who) throws IOException {
+    String name = item.toLowerCase(Locale.ROOT);
+    OrderBook orders = new OrderBook(ledger, money);
+    OrderRequests requests = new OrderRequests(ledger, money, orders);
+    int number = 1;
+    while (isWithdrawn(requests, name + '-' + number)) {
+      number++;
+    }
+    String reference = name + '-' + number;
+    Optional<Placed> placed = orders.called(reference).filter(one -> one.order().isToPayer());
+    if (placed.isPresent()) {
+      return payOuts.repeat(PayOut.of(placed.get().order())).orElseThrow();
+    }
+    OpenItems items = OpenItems.holding(ledger, money, tables, name);
+    OpenItem credit = credit(items, name);
+    String currency = items.nostro().currency();
+    return pay(
+        new PaymentOrder(
+            credit.amount(),
+            program.scale(ledger, currency),
+            reference,
+            payee(credit.party(), typed, currency),
+            items.nostro(),
+            IsoText.of(
+                or(typed.name(), credit.party().name()).replaceAll("\\p{Cc}", " "), NAME_MAX)),
+        who);
+  }
+
+  private boolean isWithdrawn(OrderRequests requests, String reference) {
+    return tables.nostros().stream()
+        .map(nostro -> OrderBook.payOut(PaymentOrder.PAYER, nostro.currency(), reference))
+        .anyMatch(requests::isWithdrawn);
+  }
+
+  /** Places an order that {@link #giveBack} has requested, once it is approved. */
+  Paid pay(PaymentOrder requested, String who) throws IOException {
+    if (requested.payee().bic().isEmpty() && requested.payeeName().isBlank()) {
+      throw payerUnknown("name", "", "the payer's name");
+    }
+    String name = requested.reference().substring(0, requested.reference().lastIndexOf('-'));
+    OpenItems items = OpenItems.holding(ledger, money, tables, name);
+    PaymentOrder order = requested.from(items.nostro());
+    return payOuts.place(order, new Suspense(items, name, order, who));
+  }
+
+  private static OpenItem credit(OpenItems items, String name) {
+    return items
+        .find(name)
+        .filter(item -> item.kind() == ItemKind.UNIDENTIFIED && item.amount() > 0)
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.UNPROCESSABLE,
+                    "item_not_returnable",
+                    name + " is not a credit in suspense: bank items lists those"));
+  }
+
+  /** A payer with a BIC of its own is a bank. */
+  private static Instruction payee(Counterparty stated, Counterparty typed, String currency) {
+    String agent = or(typed.agent(), stated.agent());
+    Map<String, String> cells =
+        Map.of("account", or(typed.account(), stated.account()), "bic", or(agent, stated.bic()));
+    Instruction checked =
+        new BankRow(
+                new BankRow.Fields() {
+                  @Override
+                  public String text(String column) {
+                    return cells.getOrDefault(column, "");
+                  }
+
+                  @Override
+                  public TallystickException malformed(String column, String rule) {
+                    return payerUnknown(column, text(column), rule);
+                  }
+                })
+            .instruction();
+    return new Instruction(
+        PaymentOrder.PAYER,
+        currency,
+        stated.bic(),
+        agent.isEmpty() ? "" : checked.bic(),
+        checked.account());
+  }
+
+  private static String or(String first, String second) {
+    return first.isBlank() ? second : first.strip();
+  }
+
+  private static TallystickException payerUnknown(String option, String value, String rule) {
+    return TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "payer_unknown",
+        "the payer's %s is %s: state it with --%s (%s)"
+            .formatted(option, value.isEmpty() ? "missing" : "not valid", option, rule));
+  }
+
+  /** The item's money, which leaves suspense with the order's first step. */
+  private final class Suspense implements MemberPayment {
+    private final OpenItems items;
+    private final String name;
+    private final PaymentOrder order;
+    private final String who;
+
+    private Suspense(OpenItems items, String name, PaymentOrder order, String who) {
+      this.items = items;
+      this.name = name;
+      this.order = order;
+      this.who = who;
+    }
+
+    @Override
+    public boolean isDone() {
+      return false;
+    }
+
+    @Override
+    public void refuseUnfunded() {
+      if (credit(items, name).amount() != order.amount()) {
+        throw changed();
+      }
+    }
+
+    @Override
+    public void move(List<Posting> placing) {
+      List<Posting> chain = new ArrayList<>(placing);
+      chain.addAll(items.ending(name, "returned to its payer by " + who));
+      RowResult first = ledger.submit(Ops.chain(chain)).join().get(0);
+      if (!first.isSettled()) {
+        throw changed();
+      }
+    }
+
+    private TallystickException changed() {
+      return TallystickException.of(
+          ErrorKind.CONFLICT,
+          "item_not_returnable",
+          "the open item " + name + " has changed: see bank items");
+    }
+  }
+}
