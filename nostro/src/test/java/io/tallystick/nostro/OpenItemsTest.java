@@ -8,15 +8,23 @@ import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.client.RowResult;
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,6 +146,52 @@ final class OpenItemsTest {
                 detail("30", "NORTH", ""))));
     bank.load(statement("1", 150, 100, "1 RC50 - B1"));
     bank.assertReconciled(0, 0);
+  }
+
+  private Placed payOut(long amount) {
+    OrderBook orders = new OrderBook(bank.ledger, bank.money);
+    PaymentOrder order =
+        new PaymentOrder(
+            amount, 2, "out-1", bank.tables.instruction("NORTH", "EUR"), TestBank.NOSTRO);
+    OrderRequests requests = new OrderRequests(bank.ledger, bank.money, orders);
+    assertThat(requests.isApproved(order)).isFalse();
+    bank.ledger.approveAll();
+    List<Posting> chain = new ArrayList<>(requests.placing(order, 0));
+    chain.addAll(bank.money.payOut("NORTH", amount, "EUR", "out-1"));
+    assertThat(bank.ledger.submit(Ops.chain(chain)).join()).allMatch(RowResult::isCreated);
+    return orders.find(order.payOut()).orElseThrow();
+  }
+
+  @Test
+  void aDebitIsMatchedWithAnOrderAndItsRestIsCharges() throws IOException {
+    bank.load(statement("0", 100, 150, "0 C50 NORTH"));
+    payOut(30_00);
+    bank.load(statement("1", 150, 118, "1 D32 -"));
+    String debit = bank.item(-32_00).name();
+
+    bank.approve(bank.decisions().match(debit, List.of("out-1")));
+    bank.approve(bank.decisions().takeBack(debit));
+    assertThat(bank.ledger.net("plain-network:EUR1")).isZero();
+    bank.approve(bank.decisions().match(debit, List.of("out-1")));
+
+    bank.assertReconciled(20_00, 0);
+    assertThat(bank.ledger.net("plain-network:EUR1")).isEqualTo(-2_00);
+  }
+
+  @Test
+  void anOrderIsInFlightAgainIfTheNoticeOfItsDebitIsDismissed() throws IOException {
+    bank.load(notice("910", "N-1", "50,", ":52A:NORTATWW"));
+    String order = payOut(30_00).name().instruction();
+    bank.load(notice("900", "N-2", "30,").replace("NONREF", order));
+    bank.load(statement("0", 100, 150, "0 C50 NORTH"));
+
+    bank.approve(bank.decisions().dismiss(bank.item(-30_00).name(), false));
+    bank.load(statement("1", 150, 150));
+
+    assertThat(bank.reconcile().onlyLedger())
+        .singleElement()
+        .extracting(Reconciliation.Line::amount)
+        .isEqualTo(-30_00L);
   }
 
   @Test

@@ -104,9 +104,4 @@ public record BankEntry(
   public boolean isReturn() {
     return returnReason.isPresent();
   }
-
-  /** The bank's own reference and the UETR. Ids of stored entries derive from the first one. */
-  public List<String> uniqueReferences() {
-    return Stream.of(bankReference, uetr).filter(one -> !one.isEmpty()).toList();
-  }
 }

@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +89,7 @@ final class CamtReaderTest {
 
     assertThat(entry.amount()).isEqualTo(60);
     assertThat(entry.identifiers()).containsExactly("D", "E", "B", "N");
-    assertThat(entry.uniqueReferences()).containsExactly("B");
+    assertThat(List.of(entry.bankReference(), entry.uetr())).containsExactly("B", "");
     assertThat(entry.text()).isEqualTo("thank you");
   }
 
