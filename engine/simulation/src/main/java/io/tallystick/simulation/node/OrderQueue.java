@@ -13,6 +13,8 @@ import io.tallystick.ordering.raft.MembershipChange;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.simulation.world.Schedule;
 import io.tallystick.simulation.world.SimulatedProcess;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -30,6 +32,7 @@ final class OrderQueue implements Ordering {
   private final Consumer<Runnable> step;
   private final Consumer<CommittedEntry> delivered;
   private final Consumer<Proposed> late;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
   private long lastAtNanos;
 
   OrderQueue(
@@ -54,10 +57,9 @@ final class OrderQueue implements Ordering {
     CompletableFuture<Proposed> answer = new CompletableFuture<>();
     long stampedIn = order.status().term();
     lastAtNanos = Math.max(lastAtNanos, schedule.now() + delayNanos.getAsLong());
-    schedule.in(
-        lastAtNanos - schedule.now(),
-        process,
-        () -> step.accept(() -> pass(order.propose(payload, offset, length), stampedIn, answer)));
+    waiting.add(() -> pass(order.propose(payload, offset, length), stampedIn, answer));
+    // Each event takes the oldest proposal, since events can overtake each other during a pause.
+    schedule.in(lastAtNanos - schedule.now(), process, () -> step.accept(waiting.remove()));
     return answer;
   }
 
