@@ -82,8 +82,11 @@ public final class NostroLoad {
 
   /** Books what is new in a statement; {@code source} reads the entry of a line. */
   public StatementPlan.Kind statement(
-      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
-    return attempt(() -> statements.book(head, lines, source));
+      StatementHead head,
+      boolean isPage,
+      List<StatementLine> lines,
+      IntFunction<ReportedEntry> source) {
+    return attempt(() -> statements.book(head, isPage, lines, source));
   }
 
   /**

@@ -38,8 +38,11 @@ final class StatementBook {
    * @param source reads the entry of a line
    */
   StatementPlan.Kind book(
-      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
-    StatementPlan plan = new StatementRule(books, head, lines).decide();
+      StatementHead head,
+      boolean isPage,
+      List<StatementLine> lines,
+      IntFunction<ReportedEntry> source) {
+    StatementPlan plan = new StatementRule(books, head, isPage, lines).decide();
     if (plan.kind() == StatementPlan.Kind.CONFLICT) {
       dispute(conflict(head, plan.others()));
     } else if (plan.kind() == StatementPlan.Kind.BOOK) {

@@ -152,6 +152,7 @@ final class AccountLoading {
     StatementPlan.Kind kind =
         load.statement(
             head(page, early, reports),
+            page.balances().isOpeningIntermediate() || page.balances().isClosingIntermediate(),
             reports,
             at ->
                 ReportedEntry.of(

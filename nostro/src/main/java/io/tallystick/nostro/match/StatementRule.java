@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public final class StatementRule {
   private final NostroBooks books;
   private final StatementHead head;
+  private final boolean isPage;
   private final List<Report> lines;
   private final int firstDay;
   private final int lastDay;
@@ -22,7 +23,10 @@ public final class StatementRule {
   private final List<Statement> near;
   private StatementChain chain;
 
-  public StatementRule(NostroBooks books, StatementHead head, List<StatementLine> lines) {
+  /** The rule for a new statement; {@code isPage} if one of its balances is intermediate. */
+  public StatementRule(
+      NostroBooks books, StatementHead head, boolean isPage, List<StatementLine> lines) {
+    this.isPage = isPage;
     this.books = books;
     this.head = head;
     this.lines = lines.stream().map(StatementLine::report).toList();
@@ -130,7 +134,9 @@ public final class StatementRule {
           .withLines(common)
           .anyPair(BankPayment::differsInBankReference)) {
         // By its balances it may overlap the other as well as follow it.
-        if (common.size() == other.lines().size() && lines.size() > common.size()) {
+        // Lines that cancel out move nothing, whether they are repeated or new.
+        boolean cancelOut = common.stream().mapToLong(BankPayment::amount).sum() == 0;
+        if ((cancelOut || common.size() == other.lines().size()) && lines.size() > common.size()) {
           shared.addAll(common);
         } else if (resumed.isEmpty()) {
           return StatementPlan.conflict(List.of());
@@ -201,6 +207,10 @@ public final class StatementRule {
       return false;
     }
     Pairing pairs = overlap.pairs(other);
+    if (isPage && pairs.paired() == 0) {
+      // A balance may recur between the pages of a day.
+      return false;
+    }
     boolean isAlike =
         pairs.anyPair(BankPayment::sharesBankReference)
             || (pairs.paired() == Math.min(lines.size(), other.lines().size())

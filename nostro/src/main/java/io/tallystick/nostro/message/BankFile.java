@@ -68,7 +68,9 @@ public final class BankFile {
     String start = start(in);
     boolean isUtf16 = UTF_16.matcher(start).lookingAt();
     Matcher first = FIRST.matcher(isUtf16 ? start.replace("\0", "") : start);
-    if (isArchive(start)) {
+    if (start.isEmpty()) {
+      throw unsupported(named, "the file is empty");
+    } else if (isArchive(start)) {
       throw unsupported(named, "this is an archive in an archive: unpack it");
     } else if (first.find() && first.group().endsWith("<")) {
       in.skipNBytes(isUtf16 ? 0 : first.end() - 1);

@@ -1,0 +1,275 @@
+package io.tallystick.nostro;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.ModelTruth.Fact;
+import io.tallystick.nostro.desk.Returns;
+import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.ledger.ItemDecisions;
+import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderDecisions;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.simulator.BankBooking;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Two operators who end open items by the documented commands. They learn the truth from the bank,
+ * as they would by telephone.
+ */
+final class ModelOperator {
+  private static final int DECISIONS_MAX = 200;
+
+  private final TestBank books;
+  private final ModelBank bank;
+  private final OpenItems items;
+  private final ItemDecisions ends;
+  private final Consumer<String> log;
+
+  ModelOperator(TestBank books, ModelBank bank, OpenItems items, Consumer<String> log) {
+    this.books = books;
+    this.bank = bank;
+    this.items = items;
+    this.ends = new ItemDecisions(items, "anna");
+    this.log = log;
+  }
+
+  private void decide(String command, Supplier<PaymentOutcome> decision) {
+    log.accept(command);
+    assertThat(decision.get()).isEqualTo(PaymentOutcome.WAITING);
+    assertThat(books.ledger.approveAll()).containsExactly("created");
+    new Debts(books.ledger, books.money).collect(TestBank.MEMBERS);
+  }
+
+  private void assign(OpenItem item, String owner) {
+    decide("assign " + item + " " + owner, () -> ends.assign(item.name(), owner));
+  }
+
+  /** Ends a plain credit while files are under way. */
+  void endOne(Returns returns) throws IOException {
+    for (OpenItem item : items.list()) {
+      List<Fact> facts = candidates(item);
+      if (item.kind() == ItemKind.UNIDENTIFIED
+          && item.amount() > 0
+          && facts.size() == 1
+          && facts.get(0).order().isEmpty()
+          && !bank.truth.hasTwin(facts.get(0))) {
+        if (facts.get(0).owner().equals(ModelTruth.NETWORK) && bank.keep(facts.get(0))) {
+          giveBack(item, returns);
+        } else {
+          assignAfterMistakes(item, facts.get(0).owner());
+        }
+        return;
+      }
+    }
+  }
+
+  private void assignAfterMistakes(OpenItem item, String owner) {
+    assertThatThrownBy(() -> ends.assign(item.name(), "NROTH"))
+        .isInstanceOf(TallystickException.class);
+    assign(item, bank.member());
+    decide("take-back " + item.name(), () -> ends.takeBack(item.name()));
+    assign(item, owner);
+  }
+
+  private void giveBack(OpenItem item, Returns returns) throws IOException {
+    log.accept("return " + item);
+    try {
+      assertThat(returns.giveBack(item.name(), Counterparty.UNKNOWN, "anna").outcome())
+          .isEqualTo(PaymentOutcome.WAITING);
+    } catch (TallystickException refusal) {
+      assertThat(refusal.code()).isEqualTo("nostro_short");
+      return;
+    }
+    books.ledger.approveAll();
+    assertThat(returns.giveBack(item.name(), Counterparty.UNKNOWN, "anna").outcome())
+        .isEqualTo(PaymentOutcome.DONE);
+    bank.take(new OrderBook(books.ledger, books.money).called(item.name() + "-1").orElseThrow());
+  }
+
+  /** Ends everything that is open once all files have arrived. */
+  void endAll() {
+    for (int decision = 0; decision < DECISIONS_MAX; decision++) {
+      List<OpenItem> open =
+          items.list().stream().filter(one -> one.kind() != ItemKind.ORDER).toList();
+      if (!open.isEmpty()) {
+        end(open.stream().min(Comparator.comparingInt(this::turn)).orElseThrow(), open);
+      } else if (unpaid().isEmpty()) {
+        return;
+      } else {
+        rejectUnpaid();
+      }
+    }
+  }
+
+  /** Batches come before their notices, and what is certain before what only the rest explains. */
+  private int turn(OpenItem item) {
+    if (batch(item).isPresent()) {
+      return 0;
+    }
+    if (item.kind() != ItemKind.UNIDENTIFIED) {
+      return 1;
+    }
+    return 2 + (int) candidates(item).stream().map(Fact::owner).distinct().count();
+  }
+
+  private void end(OpenItem item, List<OpenItem> open) {
+    switch (item.kind()) {
+      case UNCONFIRMED, HELD_NOTICE, CONFLICT ->
+          decide("dismiss " + item, () -> ends.dismiss(item.name(), /* isCorrected= */ false));
+      case HELD_LINE, UNIDENTIFIED -> place(item, open);
+      default ->
+          throw new AssertionError(
+              "complete statements of a sound bank leave " + item + " among " + open);
+    }
+  }
+
+  private Optional<BankBooking> batch(OpenItem item) {
+    return bank.bank.bookings().stream()
+        .filter(one -> !one.details().isEmpty() && one.signed() == item.amount())
+        .findFirst();
+  }
+
+  private void place(OpenItem item, List<OpenItem> open) {
+    Optional<BankBooking> batch = batch(item);
+    if (batch.isPresent()) {
+      placeBatch(item, batch.get(), open);
+      return;
+    }
+    List<Fact> facts = candidates(item);
+    Optional<Placed> order =
+        facts.stream()
+            .flatMap(one -> one.order().stream())
+            .map(this::current)
+            .filter(one -> awaits(one, item))
+            .findFirst();
+    if (order.isPresent()) {
+      long refunded = order.get().progress().refunded();
+      if (item.amount() > 0 && refunded > 0) {
+        // A match books what the credit lacks as the network's charges.
+        bank.truth.grant(order.get().order().payee().member(), refunded - item.amount());
+      }
+      decide(
+          "match " + item + " " + order.get().payOut(),
+          () -> ends.match(item.name(), List.of(order.get().payOut())));
+    } else if (facts.isEmpty()) {
+      assign(item, shortChanged(item));
+    } else {
+      assign(
+          item,
+          facts.stream()
+              .map(Fact::owner)
+              .max(Comparator.comparingLong(owner -> claim(owner, item)))
+              .orElseThrow());
+    }
+  }
+
+  private void placeBatch(OpenItem item, BankBooking batch, List<OpenItem> open) {
+    List<String> notices =
+        open.stream()
+            .filter(one -> one.kind() == ItemKind.UNCONFIRMED)
+            .filter(
+                one -> batch.details().stream().anyMatch(detail -> detail.amount() == one.amount()))
+            .map(OpenItem::name)
+            .toList();
+    if (notices.size() == batch.details().size()) {
+      decide("match " + item + " " + notices, () -> ends.match(item.name(), notices));
+    } else {
+      BankBooking part = batch.details().get(0);
+      String owner =
+          bank.truth
+              .facts()
+              .filter(one -> one.payment().equals(part))
+              .findFirst()
+              .orElseThrow()
+              .owner();
+      decide(
+          "assign " + part.amount() + " of " + item,
+          () -> ends.assign(item.name(), owner, part.amount()));
+    }
+  }
+
+  private Placed current(Placed order) {
+    return new OrderBook(books.ledger, books.money).find(order.payOut()).orElseThrow();
+  }
+
+  private boolean isDebited(Placed order) {
+    return current(order).progress().isDebited();
+  }
+
+  private static boolean awaits(Placed order, OpenItem item) {
+    return item.amount() < 0 ? order.progress().awaitsDebit() : !order.progress().isCredited();
+  }
+
+  /** The bank's payments of the item's amount that its party does not contradict. */
+  private List<Fact> candidates(OpenItem item) {
+    Counterparty stated = item.party();
+    return bank.truth
+        .facts()
+        .filter(one -> one.isBooked() && one.payment().signed() == item.amount())
+        .filter(one -> item.amount() > 0 || one.order().filter(this::isDebited).isEmpty())
+        .filter(
+            one ->
+                stated.account().isEmpty()
+                    || stated.account().equals(one.payment().party().account()))
+        .filter(one -> stated.bic().isEmpty() || stated.bic().equals(one.payment().party().bic()))
+        .toList();
+  }
+
+  /** The member whose return was credited with less than its pacs.004 had said. */
+  private String shortChanged(OpenItem item) {
+    return bank.truth
+        .facts()
+        .filter(
+            one ->
+                one.order().isPresent()
+                    && one.owned() - one.order().get().order().amount() == item.amount())
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("the bank knows nothing of " + item))
+        .owner();
+  }
+
+  /** Ranks the possible owners: first a member whose balance is off by the item's sign. */
+  private long claim(String owner, OpenItem item) {
+    if (owner.equals(ModelTruth.NETWORK)) {
+      return 1;
+    }
+    long unpaid =
+        unpaid().stream()
+            .filter(one -> one.order().payee().member().equals(owner))
+            .mapToLong(one -> one.order().amount())
+            .sum();
+    return (bank.truth.share(owner) - unpaid - ModelRun.worth(books, owner))
+        * Long.signum(item.amount());
+  }
+
+  /** Orders that the bank will never debit, and whose money is not back yet. */
+  private List<Placed> unpaid() {
+    return bank.truth.orders().stream()
+        .filter(
+            order -> bank.truth.facts().noneMatch(one -> one.order().equals(Optional.of(order))))
+        .map(this::current)
+        .filter(order -> order.state() != OrderState.REJECTED)
+        .toList();
+  }
+
+  private void rejectUnpaid() {
+    for (Placed order : unpaid()) {
+      decide(
+          "reject " + order.payOut(),
+          () -> new OrderDecisions(books.ledger, books.money).reject(order, "anna"));
+    }
+  }
+}

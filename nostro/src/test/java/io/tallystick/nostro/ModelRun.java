@@ -1,0 +1,336 @@
+package io.tallystick.nostro;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.desk.OrderFolder;
+import io.tallystick.nostro.desk.PayOut;
+import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.desk.Returns;
+import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderBook.InFlight;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.simulator.BankBooking;
+import io.tallystick.nostro.simulator.BankPost.Letter;
+import io.tallystick.nostro.simulator.BankReport;
+import io.tallystick.nostro.simulator.Habit;
+import io.tallystick.program.calendar.Calendars;
+import io.tallystick.program.calendar.ShippedCalendars;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Three days of one seed: the bank acts, members are paid, files arrive, and operators decide. */
+final class ModelRun {
+  private static final Calendars CALENDARS = ShippedCalendars.read();
+  private static final int DAYS = 3;
+  private static final int STEPS_A_DAY = 7;
+  private static final Set<String> LACKING = Set.of("funds_missing", "member_owes", "nostro_short");
+
+  private final Path folder;
+  private final Random random;
+  private final boolean isInOrder;
+  private final TestBank books;
+  private final PayingBank program;
+  private final ModelBank bank;
+  private final OpenItems items;
+  private final OrderBook orders;
+  private final Returns returns;
+  private final ModelOperator operator;
+  private final List<Supplier<String>> log = new ArrayList<>();
+  private final Map<String, Integer> references = new HashMap<>();
+  private final Map<Path, BankReport> statements = new LinkedHashMap<>();
+  private int files;
+
+  ModelRun(long seed, Path folder) {
+    this.folder = folder;
+    // The first values of Random are alike for neighbouring seeds.
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    Set<Habit> habits = Habit.chosen(random);
+    this.isInOrder = random.nextInt(3) == 0;
+    this.books = new TestBank(folder);
+    this.program = new PayingBank(books, folder);
+    this.bank = new ModelBank(habits, random);
+    this.items = new OpenItems(books.ledger, books.money, books.tables, TestBank.NOSTRO);
+    this.orders = program.orders();
+    this.returns =
+        new Returns(books.ledger, program, books.tables, new OrderFolder(program.out, CALENDARS));
+    this.operator = new ModelOperator(books, bank, items, command -> log.add(() -> command));
+    log.add(() -> habits + (isInOrder ? " in order" : " in any order"));
+  }
+
+  /** What has happened, a line for each step. */
+  String story() {
+    return String.join("\n", log.stream().map(Supplier::get).toList());
+  }
+
+  void run() throws IOException {
+    bank.credit(bank.member());
+    for (int day = 1; day <= DAYS; day++) {
+      for (int step = 0; step < STEPS_A_DAY; step++) {
+        step();
+      }
+      if (day == DAYS) {
+        bank.finish();
+      }
+      bank.state();
+      bank.nextDay();
+      books.ledger.pass(Duration.ofDays(1));
+    }
+    // A later statement shows that the last day has ended.
+    bank.state();
+    while (!bank.post.isEmpty()) {
+      deliver();
+    }
+    if (hasConflict() || random.nextInt(10) == 0) {
+      loadAgain();
+    }
+    operator.endAll();
+    checkEnd();
+  }
+
+  private void step() throws IOException {
+    while (!bank.post.isEmpty() && random.nextInt(3) > 0) {
+      deliver();
+    }
+    switch (random.nextInt(16)) {
+      case 0, 1, 2, 3 -> payOut();
+      case 4 -> repeatPayOut();
+      case 5, 6 -> operator.endOne(returns);
+      case 7 -> bank.state();
+      case 8 -> withdraw();
+      default -> bank.act();
+    }
+    check();
+  }
+
+  private void deliver() throws IOException {
+    Letter letter = bank.post.deliver(isInOrder);
+    Path file = Files.write(folder.resolve("file-" + ++files), letter.bytes());
+    log.add(() -> file.getFileName() + (letter.isIso() ? " ISO " : " MT ") + describe(letter));
+    boolean hasAlarms = !books.load(file).alarms().isEmpty();
+    boolean isStatement = letter.reports().stream().anyMatch(BankReport::isStatement);
+    bank.truth.arrived(letter, isStatement && hasAlarms && hasConflict());
+    if (isStatement) {
+      statements.put(file, letter.reports().get(0));
+    }
+    check();
+  }
+
+  private boolean hasConflict() {
+    return items.list().stream().anyMatch(item -> item.kind() == ItemKind.CONFLICT);
+  }
+
+  /** A statement that came before its predecessor may be in doubt until it is loaded again. */
+  private void loadAgain() throws IOException {
+    List<Path> inOrder = new ArrayList<>(statements.keySet());
+    inOrder.sort(
+        Comparator.comparing(
+            statements::get,
+            Comparator.comparingInt(BankReport::number).thenComparingInt(BankReport::page)));
+    for (Path file : inOrder) {
+      log.add(() -> "again " + file.getFileName());
+      books.load(file);
+      check();
+    }
+  }
+
+  private static String describe(Letter letter) {
+    Stream<String> reports =
+        letter.reports().stream()
+            .map(
+                one ->
+                    "%s %d page %d/%d %s from %d: %s"
+                        .formatted(
+                            one.kind(),
+                            one.number(),
+                            one.page(),
+                            one.pages(),
+                            one.day(),
+                            one.opening(),
+                            one.bookings().stream().map(ModelRun::describe).toList()));
+    Stream<String> answers =
+        letter.answers().stream()
+            .map(
+                one ->
+                    "%s %s %s charges %d"
+                        .formatted(
+                            one.order().payOut(),
+                            one.isReturn() ? "pacs.004" : one.status(),
+                            one.reason(),
+                            one.charges()));
+    return String.join("; ", Stream.concat(reports, answers).toList());
+  }
+
+  private static String describe(BankBooking one) {
+    return "#%d %d %s %s%s %s"
+        .formatted(
+            one.number(),
+            one.signed(),
+            one.kind(),
+            one.party().account(),
+            one.party().bic(),
+            one.details().isEmpty()
+                ? one.names().instruction() + '/' + one.names().endToEndId()
+                : one.details().stream().map(ModelRun::describe).toList());
+  }
+
+  /** Members use the same references, and often the same amount. */
+  private void payOut() {
+    String member = bank.member();
+    int number = references.getOrDefault(member, 0);
+    PayOut payOut =
+        new PayOut(
+            member,
+            "EUR",
+            random.nextBoolean() ? 40_00 : 10_00 + bank.unusual(200_00),
+            "out-" + number);
+    long before = worth(books, member);
+    try {
+      bank.take(program.payApproved(payOut));
+      references.put(member, number + 1);
+      log.add(payOut::toString);
+      assertThat(before).as("money of " + member).isGreaterThanOrEqualTo(payOut.amount());
+      assertThat(worth(books, member)).isEqualTo(before - payOut.amount());
+    } catch (TallystickException refusal) {
+      assertThat(refusal.code()).isIn(LACKING);
+      assertThat(worth(books, member)).isEqualTo(before);
+    }
+  }
+
+  /** An approved pay-out that is withdrawn is never paid. */
+  private void withdraw() {
+    String member = bank.member();
+    long before = worth(books, member);
+    PayOut payOut = new PayOut(member, "EUR", 1, "withdrawn-" + log.size());
+    try {
+      program.approve(payOut);
+    } catch (TallystickException refusal) {
+      assertThat(refusal.code()).isIn(LACKING);
+      return;
+    }
+    log.add(() -> "withdraw " + payOut);
+    new OrderRequests(books.ledger, books.money, orders)
+        .withdraw(OrderBook.payOut(member, "EUR", payOut.reference()), "anna");
+    books.ledger.approveAll();
+    assertThatThrownBy(() -> program.pay(payOut)).hasMessageContaining("withdrawn");
+    assertThat(worth(books, member)).isEqualTo(before);
+  }
+
+  private void repeatPayOut() {
+    for (Placed order :
+        bank.truth.orders().stream().filter(one -> !one.order().isToPayer()).toList()) {
+      PayOut payOut =
+          new PayOut(
+              order.order().payee().member(),
+              "EUR",
+              order.order().amount(),
+              order.order().reference());
+      long before = worth(books, payOut.member());
+      OrderState state = program.find(payOut).state();
+      Paid paid = program.pay(payOut);
+      assertThat(paid.outcome()).isEqualTo(PaymentOutcome.DONE_BEFORE);
+      assertThat(worth(books, payOut.member())).isEqualTo(before);
+      if (state != OrderState.ORDERED && state != OrderState.ACCEPTED) {
+        assertThat(paid.file()).as("file of an order that is " + state).isEmpty();
+      }
+    }
+  }
+
+  /** A member's money less its debt. */
+  static long worth(TestBank books, String member) {
+    return books.has(member) + books.ledger.net("plain-owes:" + member + ":EUR");
+  }
+
+  private long owned() {
+    return TestBank.MEMBERS.stream().mapToLong(member -> worth(books, member)).sum()
+        + books.ledger.net("plain-network:EUR1");
+  }
+
+  private void check() {
+    for (Placed order : orders.placed(TestBank.NOSTRO, 0, Long.MAX_VALUE)) {
+      assertThat(order.progress().refunded())
+          .as("refund of " + order.payOut())
+          .isLessThanOrEqualTo(bank.truth.refundable(order));
+    }
+    for (String member : TestBank.MEMBERS) {
+      assertThat(worth(books, member))
+          .as("money of " + member)
+          .isLessThanOrEqualTo(bank.truth.ceiling(member));
+    }
+    long inFlight =
+        orders.inFlight(TestBank.NOSTRO, books.ledger.newestNs()).stream()
+            .mapToLong(InFlight::amount)
+            .sum();
+    long missing = bank.truth.reportedSum() - (owned() + books.suspense() - inFlight);
+    if (missing != 0) {
+      List<OpenItem> open = items.list();
+      assertThat(sums(explanations(open)).contains(missing))
+          .as("%d of the bank's balance is in no account and no item of %s", missing, open)
+          .isTrue();
+    }
+  }
+
+  /** Amounts that may separate the accounts from the bank's balance. */
+  private List<Long> explanations(List<OpenItem> open) {
+    List<Long> amounts = new ArrayList<>(bank.truth.excusable());
+    for (OpenItem item : open) {
+      if (item.kind() == ItemKind.HELD_LINE || item.kind() == ItemKind.HELD_NOTICE) {
+        amounts.add(item.amount());
+      }
+    }
+    // Nothing links a batch's line without details to the notices of its payments.
+
+    bank.truth
+        .facts()
+        .filter(one -> one.isOfBatch() && !bank.itemisesBatches())
+        .forEach(one -> amounts.add(-one.payment().signed()));
+    return amounts;
+  }
+
+  private static Set<Long> sums(List<Long> amounts) {
+    Set<Long> sums = new HashSet<>(Set.of(0L));
+    for (long amount : amounts) {
+      sums.addAll(sums.stream().map(sum -> sum + amount).toList());
+    }
+    return sums;
+  }
+
+  private void checkEnd() {
+    assertThat(items.list()).as("open items").isEmpty();
+    Reconciliation result = books.reconcile();
+    assertThat(result.isEven()).as("even: %s", result).isTrue();
+    assertThat(result.closing()).isEqualTo(TestBank.NOSTRO.openingBalance() + bank.turnover());
+    assertThat(books.suspense()).as("suspense").isZero();
+    assertThat(owned()).as("all money").isEqualTo(bank.turnover());
+    for (String member : TestBank.MEMBERS) {
+      assertThat(worth(books, member))
+          .as("final money of " + member)
+          .isEqualTo(bank.truth.share(member));
+      assertThat(books.has(member))
+          .as("debt beside money of " + member)
+          .isEqualTo(Math.max(0, bank.truth.share(member)));
+    }
+  }
+}

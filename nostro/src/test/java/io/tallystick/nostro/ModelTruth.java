@@ -1,0 +1,169 @@
+package io.tallystick.nostro;
+
+import io.tallystick.nostro.ModelTruth.Fact;
+import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.simulator.BankAnswer;
+import io.tallystick.nostro.simulator.BankBooking;
+import io.tallystick.nostro.simulator.BankPost.Letter;
+import io.tallystick.nostro.simulator.BankReport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What the simulated bank did and whose money it was, and how much of it its files have told. */
+final class ModelTruth {
+  static final String NETWORK = "NETWORK";
+
+  /** Payments by their numbers; those of a batch stand for it. */
+  private final Map<Integer, Fact> facts = new LinkedHashMap<>();
+
+  private final List<Placed> orders = new ArrayList<>();
+  private final Map<String, Long> granted = new HashMap<>();
+  private final Set<Integer> noticed = new HashSet<>();
+  private final Set<Integer> paged = new HashSet<>();
+  private final Set<Integer> stated = new HashSet<>();
+
+  /** Pages that have arrived, by statement and format. */
+  private final Map<String, Map<Integer, BankReport>> pages = new HashMap<>();
+
+  /** By pay-out, the most that any message so far gives back. */
+  private final Map<String, Long> refundable = new HashMap<>();
+
+  /**
+   * A payment.
+   *
+   * @param owner a member or the network
+   * @param order that it pays or returns
+   * @param isBooked false if the bank only sent a notice
+   */
+  record Fact(
+      BankBooking payment,
+      String owner,
+      Optional<Placed> order,
+      boolean isBooked,
+      boolean isOfBatch) {
+    /** The owner's part: what a debit takes beyond its order is the network's charge. */
+    long owned() {
+      return payment.signed() < 0 && order.isPresent()
+          ? -order.get().order().amount()
+          : payment.signed();
+    }
+  }
+
+  void add(Fact fact) {
+    facts.put(fact.payment().number(), fact);
+  }
+
+  void add(Placed order) {
+    orders.add(order);
+  }
+
+  Stream<Fact> facts() {
+    return facts.values().stream();
+  }
+
+  List<Placed> orders() {
+    return orders;
+  }
+
+  /** Records a file; one that the books dispute completes no statement. */
+  void arrived(Letter letter, boolean isDisputed) {
+    letter.reports().forEach(report -> arrived(report, letter.isIso(), isDisputed));
+    for (BankAnswer answer : letter.answers()) {
+      boolean isRefusal = answer.status().equals("RJCT") && answer.reason().equals("AC04");
+      if (isRefusal || answer.isReturn()) {
+        refundable.merge(
+            answer.order().payOut(), answer.order().amount() - answer.charges(), Math::max);
+      }
+    }
+  }
+
+  private void arrived(BankReport report, boolean isIso, boolean isDisputed) {
+    numbers(report).forEach((report.isStatement() ? paged : noticed)::add);
+    if (report.isStatement() && !isDisputed) {
+      Map<Integer, BankReport> known =
+          pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
+      known.put(report.page(), report);
+      if (known.size() == report.pages()) {
+        known.values().stream().flatMap(ModelTruth::numbers).forEach(stated::add);
+      }
+    }
+    numbers(report)
+        .map(facts::get)
+        .filter(fact -> fact.order().isPresent() && fact.payment().signed() > 0)
+        .forEach(
+            fact ->
+                refundable.merge(fact.order().get().payOut(), fact.payment().amount(), Math::max));
+  }
+
+  private static Stream<Integer> numbers(BankReport report) {
+    return report.bookings().stream()
+        .flatMap(one -> one.payments().stream())
+        .map(BankBooking::number);
+  }
+
+  private Stream<Fact> reported() {
+    return facts()
+        .filter(
+            one ->
+                noticed.contains(one.payment().number()) || paged.contains(one.payment().number()));
+  }
+
+  /** The change of the bank's balance by all payments that a file has reported, each once. */
+  long reportedSum() {
+    return reported().mapToLong(one -> one.payment().signed()).sum();
+  }
+
+  /**
+   * Amounts that need not be booked yet: the lines of a statement that lacks pages or is an open
+   * item, and notices that may pass for a repeat of an equal payment. A complete statement leaves
+   * no such excuse.
+   */
+  List<Long> excusable() {
+    return reported()
+        .filter(one -> !stated.contains(one.payment().number()))
+        .filter(one -> !noticed.contains(one.payment().number()) || hasTwin(one))
+        .map(one -> one.payment().signed())
+        .toList();
+  }
+
+  boolean hasTwin(Fact fact) {
+    return facts().filter(other -> other.payment().signed() == fact.payment().signed()).count() > 1;
+  }
+
+  long refundable(Placed order) {
+    return refundable.getOrDefault(order.payOut(), 0L);
+  }
+
+  /** The most that a member can have: its reported pay-ins and one refund of each order. */
+  long ceiling(String member) {
+    return reported()
+            .filter(one -> one.owner().equals(member) && one.order().isEmpty())
+            .mapToLong(one -> Math.max(0, one.payment().signed()))
+            .sum()
+        + orders.stream()
+            .filter(one -> one.order().payee().member().equals(member))
+            .mapToLong(one -> refundable(one) - one.order().amount())
+            .sum();
+  }
+
+  /** A member's share of the bank's balance. */
+  long share(String member) {
+    return facts()
+            .filter(one -> one.isBooked() && one.owner().equals(member))
+            .mapToLong(Fact::owned)
+            .sum()
+        + granted.getOrDefault(member, 0L);
+  }
+
+  /** The network bears charges that were deducted from a member's money. */
+  void grant(String member, long amount) {
+    granted.merge(member, amount, Long::sum);
+  }
+}
