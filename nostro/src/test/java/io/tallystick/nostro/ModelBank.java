@@ -47,7 +47,7 @@ final class ModelBank {
 
   /** An amount below a limit that no other payment has. */
   long unusual(int limit) {
-    long amount = 1 + random.nextInt(limit);
+    long amount = 1L + random.nextInt(limit);
     return amount % 100 != 0 && amounts.add(amount) ? amount : unusual(limit);
   }
 

@@ -3,7 +3,6 @@ package io.tallystick.nostro.message;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * One entry as a bank reports it.
@@ -47,38 +46,6 @@ public record BankEntry(
     references = List.copyOf(references);
     details = List.copyOf(details);
     identifiers = List.copyOf(identifiers);
-  }
-
-  /** An entry that is not a return, identified by the references given. */
-  public BankEntry(
-      Side side,
-      long amount,
-      boolean isBooked,
-      boolean isReversal,
-      Optional<LocalDate> bookingDate,
-      Optional<LocalDate> valueDate,
-      String bankReference,
-      String uetr,
-      List<String> references,
-      Counterparty counterparty,
-      String text,
-      List<BankEntry> details) {
-    this(
-        side,
-        amount,
-        isBooked,
-        isReversal,
-        bookingDate,
-        valueDate,
-        bankReference,
-        uetr,
-        references,
-        counterparty,
-        text,
-        details,
-        References.of(Stream.concat(Stream.of(bankReference, uetr), references.stream()).toList()),
-        /* endToEndId= */ "",
-        /* returnReason= */ Optional.empty());
   }
 
   /** Returns a copy with a UETR that is known from elsewhere. */

@@ -9,12 +9,4 @@ package io.tallystick.nostro.message;
  * @param reason such as {@code AC04}; empty if not stated
  */
 public record OrderReturn(
-    OriginalOrder original, String id, long amount, String currency, long charges, String reason) {
-  public String order() {
-    return original.name();
-  }
-
-  public String uetr() {
-    return original.uetr();
-  }
-}
+    OriginalOrder original, String id, long amount, String currency, long charges, String reason) {}

@@ -22,14 +22,6 @@ public record OrderStatus(OriginalOrder original, String status, List<String> re
         reason.isEmpty() ? List.of() : List.of(reason));
   }
 
-  public String order() {
-    return original.name();
-  }
-
-  public String uetr() {
-    return original.uetr();
-  }
-
   /** The first reason; empty if none is stated. */
   public String reason() {
     return reasons.isEmpty() ? "" : reasons.get(0);
