@@ -21,6 +21,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,11 +100,30 @@ class MemberFolderTest {
     assertThat(serve(ledger)).containsExactly("B 0 file_of_another_member");
   }
 
+  /** A link in a folder that every user may write to. */
+  private Path membersLink(String link, String target) throws IOException {
+    Files.setPosixFilePermissions(
+        at(link).getParent(), PosixFilePermissions.fromString("rwxrwxrwx"));
+    return Files.createSymbolicLink(at(link), at(target));
+  }
+
+  @Test
+  void anOperatorMayLinkMembersFoldersToTheirHomes() throws IOException {
+    for (String side : new String[] {"in", "out"}) {
+      Path home = Files.createDirectories(at("home/A/" + side));
+      Files.delete(at(side + "/A"));
+      Files.createSymbolicLink(at(side + "/A"), home);
+    }
+    Files.write(at("home/A/in/x"), FIRST);
+    assertThat(serve(ledger)).containsExactly("A 1");
+    assertThat(at("home/A/out/A-1.result")).content().contains("\nT|1|0|");
+  }
+
   @Test
   void aFolderThatIsALinkGivesNoAccessToAnotherMembersFiles() throws IOException {
     Files.write(at("in/A/x"), FIRST);
     Files.delete(at("in/B"));
-    Files.createSymbolicLink(at("in/B"), at("in/A"));
+    membersLink("in/B", "in/A");
     assertThatThrownBy(() -> exchange(ledger).clearArrived("B", file -> {}))
         .hasMessageContaining("must not be a link");
     assertThat(at("in/A/x")).exists();
@@ -128,7 +148,7 @@ class MemberFolderTest {
     Files.delete(at("out/B"));
     Path obstacle =
         switch (fault) {
-          case "link" -> Files.createSymbolicLink(at("out/B"), at("elsewhere"));
+          case "link" -> membersLink("out/B", "elsewhere");
           case "file" -> Files.createFile(at("out/B"));
           default -> Files.createDirectories(at("out/B/A-1.tcf"));
         };
@@ -214,7 +234,7 @@ class MemberFolderTest {
     Clearer.clear(ledger, FIRST);
     new WindowClosing(ledger).close("anna");
     Files.delete(at("out/A"));
-    Files.createSymbolicLink(at("out/A"), at("elsewhere"));
+    membersLink("out/A", "elsewhere");
     Files.createDirectories(at("out/B/B-EUR-1.csv"));
     assertThatThrownBy(() -> new Statements(ledger, at("out")).write(1))
         .hasMessageContaining("must not be a link");

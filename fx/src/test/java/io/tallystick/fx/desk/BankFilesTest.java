@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
@@ -81,6 +82,10 @@ class BankFilesTest extends DeskCase {
     Files.createSymbolicLink(folder.resolve("in/A"), folder.resolve("in/B"));
     Files.createSymbolicLink(
         Files.createDirectories(folder.resolve("out")).resolve("B"), elsewhere);
+    for (String side : new String[] {"in", "out"}) {
+      Files.setPosixFilePermissions(
+          folder.resolve(side), PosixFilePermissions.fromString("rwxrwxrwx"));
+    }
     Path file = handIn("B", "day.csv", now.minusSeconds(60));
     assertThat(folders.take())
         .hasSize(2)

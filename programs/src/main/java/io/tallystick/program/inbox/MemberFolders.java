@@ -6,6 +6,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,16 +66,27 @@ public final class MemberFolders<I extends MemberFolders.Inbox> {
   }
 
   /**
-   * A member's folder, which need not exist. Fails if it is a link, which could lead to the folder
-   * of another member or of the program.
+   * A member's folder, which need not exist. Fails if it is a link that a member may have created,
+   * which could lead to the folder of another member or of the program.
    */
   public static Path of(Path parent, String member) throws IOException {
     Path folder = parent.resolve(member);
-    if (Files.isSymbolicLink(folder)) {
+    if (Files.isSymbolicLink(folder) && !isOperatorsLink(parent, folder)) {
       throw new FileSystemException(
-          folder.toString(), null, "a member's folder must not be a link: use a folder or a mount");
+          folder.toString(),
+          null,
+          "a member's folder must not be a link, unless root or the owner of "
+              + parent
+              + " created it and other users cannot write there");
     }
     return folder;
+  }
+
+  private static boolean isOperatorsLink(Path parent, Path link) throws IOException {
+    UserPrincipal creator = Files.getOwner(link, LinkOption.NOFOLLOW_LINKS);
+    PosixFileAttributes around = Files.readAttributes(parent, PosixFileAttributes.class);
+    return (creator.equals(around.owner()) || creator.getName().equals("root"))
+        && !around.permissions().contains(PosixFilePermission.OTHERS_WRITE);
   }
 
   /**
