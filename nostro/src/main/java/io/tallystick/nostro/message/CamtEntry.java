@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Collects the fields of one {@code Ntry}. */
 final class CamtEntry {
@@ -53,6 +54,8 @@ final class CamtEntry {
   /** Sub-families of ISO 20022's bank transaction codes: returned or cancelled payments. */
   private static final Set<String> RETURNS = Set.of("RRTN", "RPCR", "ARET", "AREV", "UPDD");
 
+  private static final Role DEBTOR = new Role("Dbtr");
+  private static final Role CREDITOR = new Role("Cdtr");
   private static final Pattern SEVERAL = Pattern.compile("0*([2-9]|[1-9][0-9]+)");
 
   /** Longest remittance text kept, in characters; {@code Ustrd} may repeat without limit. */
@@ -147,13 +150,13 @@ final class CamtEntry {
         amount,
         isBooked(),
         isReversal,
-        date("BookgDt"),
-        date("ValDt"),
+        date("BookgDt/Dt", "BookgDt/DtTm"),
+        date("ValDt/Dt", "ValDt/DtTm"),
         References.stated(bankReference),
         uetr,
         references(detail, REFERENCES, List.of("NtryRef")),
         // In a reversal, the parties keep their roles from the original payment.
-        counterparty(detail, isReversal ? side.opposite() : side),
+        ((side == Side.CREDIT) != isReversal ? DEBTOR : CREDITOR).in(detail),
         text.isEmpty() ? first(values, "AddtlNtryInf") : text,
         batch,
         references(detail, DETAIL_IDENTIFIERS, ENTRY_IDENTIFIERS),
@@ -182,9 +185,8 @@ final class CamtEntry {
         : Optional.empty();
   }
 
-  private Optional<LocalDate> date(String place) {
-    return MessageDates.iso(
-        values.getOrDefault(place + "/Dt", values.getOrDefault(place + "/DtTm", "")));
+  private Optional<LocalDate> date(String... places) {
+    return MessageDates.iso(first(values, places));
   }
 
   /** Currency of the entry's amount; empty if it does not state one. */
@@ -251,23 +253,38 @@ final class CamtEntry {
     return References.of(references);
   }
 
-  private static Counterparty counterparty(Map<String, String> detail, Side side) {
-    if (detail.isEmpty()) {
-      return Counterparty.UNKNOWN;
+  /** Where a detail states the debtor or the creditor; the first place with a value applies. */
+  private static final class Role {
+    private final String[] account;
+    private final String[] bic;
+    private final String[] name;
+    private final String[] agent;
+
+    private Role(String role) {
+      String party = "RltdPties/" + role;
+      account = places(party + "Acct/Id/", "IBAN", "Othr/Id");
+      bic =
+          places(
+              party + '/',
+              "Agt/FinInstnId/BICFI",
+              "Pty/Id/OrgId/AnyBIC",
+              "Id/OrgId/AnyBIC",
+              "Id/OrgId/BICOrBEI");
+      name = places(party + '/', "Pty/Nm", "Nm", "Agt/FinInstnId/Nm");
+      agent = places("RltdAgts/" + role + "Agt/FinInstnId/", "BICFI", "BIC");
     }
-    String role = side == Side.CREDIT ? "Dbtr" : "Cdtr";
-    String party = "RltdPties/" + role;
-    String agent = "RltdAgts/" + role + "Agt/FinInstnId/";
-    return new Counterparty(
-        first(detail, party + "Acct/Id/IBAN", party + "Acct/Id/Othr/Id").replace(" ", ""),
-        first(
-            detail,
-            party + "/Agt/FinInstnId/BICFI",
-            party + "/Pty/Id/OrgId/AnyBIC",
-            party + "/Id/OrgId/AnyBIC",
-            party + "/Id/OrgId/BICOrBEI"),
-        first(detail, party + "/Pty/Nm", party + "/Nm", party + "/Agt/FinInstnId/Nm"),
-        first(detail, agent + "BICFI", agent + "BIC"));
+
+    private static String[] places(String parent, String... children) {
+      return Stream.of(children).map(parent::concat).toArray(String[]::new);
+    }
+
+    private Counterparty in(Map<String, String> detail) {
+      return new Counterparty(
+          first(detail, account).replace(" ", ""),
+          first(detail, bic),
+          first(detail, name),
+          first(detail, agent));
+    }
   }
 
   private static String first(Map<String, String> part, String... places) {

@@ -23,10 +23,15 @@ final class MessageDates {
   /** The date of an ISO date or time, in the bank's own time zone. */
   static Optional<LocalDate> iso(String text) {
     try {
-      return text.length() < ISO_LENGTH
+      // Much faster than LocalDate.parse, and a statement may have 200,000 dates.
+      return text.length() < ISO_LENGTH || text.charAt(4) != '-' || text.charAt(7) != '-'
           ? Optional.empty()
-          : Optional.of(LocalDate.parse(text.substring(0, ISO_LENGTH)));
-    } catch (DateTimeException malformed) {
+          : Optional.of(
+              LocalDate.of(
+                  Integer.parseInt(text, 0, 4, 10),
+                  Integer.parseInt(text, 5, 7, 10),
+                  Integer.parseInt(text, 8, ISO_LENGTH, 10)));
+    } catch (DateTimeException | NumberFormatException malformed) {
       return Optional.empty();
     }
   }
