@@ -143,4 +143,36 @@ final class LogKeysTest {
         .isEqualTo(200);
     assertThat(witness.get(WitnessPaths.checkpoint("log")).body()).startsWith(note + "— w ");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "log\n3\n",
+        "log\n\n\u2014 log",
+        "other\n3\nAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=\n"
+      })
+  void aWitnessWithDamagedStateNeitherSignsNorStarts(String stored) throws IOException {
+    NoteKey log = NoteKey.create("log", SignatureType.ED25519, new SecureRandom());
+    Path file = Files.writeString(folder.resolve("bG9n"), stored);
+    WitnessFiles files = new WitnessFiles(folder);
+    Path key = folder.resolve("w.key");
+    NoteKey own = files.key(key, "w", Optional.of(SignatureType.COSIGNATURE_ED25519));
+    Witness witness = new Witness(List.of(log.verifier()), List.of(own), files, () -> 1);
+    CheckpointText next = new CheckpointText("log", 3, Hash.ZERO);
+    String note = new SignedNote(next.write(), List.of(log.sign(next, 1))).write();
+
+    assertThat(witness.add(("old 0\n\n" + note).getBytes(StandardCharsets.UTF_8)).status())
+        .isEqualTo(500);
+    assertThat(witness.get(WitnessPaths.checkpoint("log")).status()).isEqualTo(500);
+    CliRun run =
+        CliRun.of(
+            "witness",
+            "--log-key=" + log.verifier(),
+            "--key=" + key,
+            "--state=" + folder,
+            "--listen=nowhere");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
+    assertThat(run.err()).contains(file + " is damaged", "Restore the file");
+  }
 }

@@ -63,6 +63,7 @@ final class ForkedLogTest extends PublicLogCase {
       transfer(node);
       assertThat(node.client("status").out()).contains("log_forked");
       assertThat(signedSize(node)).isEqualTo(6);
+      assertNoReceipt(node, "t4");
     }
     try (TestNode node = start(signing("ledger.example/second", "second.key"))) {
       awaitSigned(node, 2);
@@ -94,6 +95,15 @@ final class ForkedLogTest extends PublicLogCase {
     try (TestNode node = start(Map.of())) {
       assertThat(state(node)).as("without the witness").startsWith("log_forked");
       assertThat(signedSize(node)).isEqualTo(4);
+      assertNoReceipt(node, "t6");
+      TestNode.Ran earlier =
+          node.client("transfer", "t1", "--receipt", folder.resolve("t1").toString());
+      assertThat(earlier.exitCode()).as(earlier.err()).isZero();
+      assertThat(earlier.err()).contains("may contradict", "log_forked");
+      TestNode.Ran monitor =
+          node.client("monitor", "--state", folder.resolve("monitor").toString());
+      assertThat(monitor.exitCode()).as(monitor.err()).isEqualTo(1);
+      assertThat(monitor.out()).contains("NOT INTACT", "log_forked");
       assertThat(node.get("/metrics").body()).contains("\ntallystick_public_log_forked 1.0");
     }
     try (TestNode node = start(signing("ledger.example/second", "second.key"))) {
@@ -131,6 +141,14 @@ final class ForkedLogTest extends PublicLogCase {
     assertThat(check(first, firstPolicy)).isZero();
     assertThat(check(second, secondPolicy)).isZero();
     assertThat(check(first, secondPolicy)).isEqualTo(1);
+  }
+
+  private void assertNoReceipt(TestNode node, String transfer) {
+    Path file = folder.resolve("receipt");
+    TestNode.Ran ran = node.client("transfer", transfer, "--receipt", file.toString());
+    assertThat(ran.exitCode()).as(ran.err()).isEqualTo(1);
+    assertThat(ran.err()).contains("is recorded", "log_forked", "begin a new origin");
+    assertThat(file).doesNotExist();
   }
 
   private static String policy(TestNode node) throws Exception {

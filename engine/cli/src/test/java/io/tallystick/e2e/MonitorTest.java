@@ -14,6 +14,7 @@ import io.tallystick.transparency.note.SignedNote;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,7 +64,24 @@ final class MonitorTest extends PublicLogCase {
       assertThat(found.path("new_records").asInt()).isEqualTo(2);
       assertThat(found.path("signed_records").asInt()).isEqualTo(6);
       assertThat(found.path("intact").asBoolean()).isTrue();
+      assertDamageStopsItUntilRestored(node, found.path("height").asLong());
     }
+  }
+
+  private void assertDamageStopsItUntilRestored(TestNode node, long height) throws Exception {
+    Path newest = folder.resolve("monitor/verified/checkpoint-" + height);
+    byte[] intact = Files.readAllBytes(newest);
+    Files.write(newest, Arrays.copyOf(intact, 20));
+    String[] command = {"monitor", "--state", folder.resolve("monitor").toString()};
+    for (int run = 0; run < 2; run++) {
+      TestNode.Ran ran = node.client(command);
+      assertThat(ran.exitCode()).as(ran.out()).isEqualTo(1);
+      assertThat(ran.err()).contains("to " + height + " would go unnoticed", "Restore the folder");
+    }
+    Files.write(newest, intact);
+    assertThat(monitor(node, 0).path("new_records").asInt()).isZero();
+    Files.writeString(folder.resolve("monitor/log-keys"), "");
+    assertThat(node.client(command).err()).contains("log-keys is damaged", "--log-key");
   }
 
   @Test
@@ -104,6 +122,11 @@ final class MonitorTest extends PublicLogCase {
     try (TestNode node = start()) {
       JsonNode fault = monitor(node, 1).path("fault");
       assertThat(fault.path("code").asText()).isEqualTo("checkpoint_root");
+      assertThat(fault.path("message").asText()).contains("this monitor has verified");
+      Path receipt = folder.resolve("receipt");
+      assertThat(node.client("transfer", "t1", "--receipt", receipt.toString()).exitCode())
+          .isEqualTo(1);
+      assertThat(receipt).as("it would be invalid").doesNotExist();
     }
   }
 }

@@ -57,6 +57,11 @@ async function proves(record, index, path, checkpoint) {
   return last === 0n && equal(hash, checkpoint.root);
 }
 
+/** Without the blank lines before it and the spaces at line ends that copying adds; no signed line has those. */
+function trimmed(text) {
+  return normal(normal(text).replace(/(?<! ) +(?=\n)/g, '').replace(/^\n+/, ''));
+}
+
 function readProof(text) {
   const end = text.indexOf('\n\n');
   const lines = text.slice(0, Math.max(0, end)).split('\n');
@@ -226,7 +231,7 @@ async function checked(receipt, policy) {
     refuse('webcrypto_missing', 'Browsers only verify signatures on pages from a local file or over HTTPS.');
   }
   const trusted = await readPolicy(await textOf(policy));
-  const proof = readProof(normal(await textOf(receipt)));
+  const proof = readProof(trimmed(await textOf(receipt)));
   const checkpoint = readCheckpoint(proof.note.text);
   const {witnesses, isMet} = await vouch(trusted, proof.note, checkpoint);
   const extra = readExtra(proof.extra);
@@ -270,6 +275,13 @@ async function textOf(source) {
 /** Codes that say nothing about the receipt. */
 const UNDECIDED = new Set(['ml_dsa_needed', 'ed25519_missing', 'webcrypto_missing', 'policy_malformed']);
 
+/** Codes that a file may have earned on its way. */
+const GARBLED = new Set(['proof_malformed', 'note_malformed']);
+const REMEDY = ' If a mail program or editor has wrapped lines or replaced dashes, use the original file.';
+
+/** Characters with which a name could break or reorder the message that quotes it. */
+const HIDDEN = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
+
 /**
  * Checks a receipt. Only a valid one has a `payment`, so no page can show what was not verified.
  *
@@ -285,7 +297,8 @@ export async function checkReceipt(receipt, policy) {
   } catch (problem) {
     const isOurs = problem instanceof ReceiptError;
     const verdict = isOurs && !UNDECIDED.has(problem.code) ? 'invalid' : 'undecided';
-    return {verdict, code: isOurs ? problem.code : problem.name, reason: problem.message};
+    const reason = problem.message.replace(HIDDEN, '?') + (GARBLED.has(problem.code) ? REMEDY : '');
+    return {verdict, code: isOurs ? problem.code : problem.name, reason};
   }
 }
 
@@ -298,7 +311,9 @@ function witnessText({name, time}) {
 export function factsOf(payment) {
   return [
     ...(payment.because === null ? [] : [['Because', payment.because]]),
-    ['Transfer', payment.id], ['Payer', payment.payer], ['Payee', payment.payee], ['Amount', payment.amount],
+    ...(payment.outcome === 'no payment' ? [] : [
+      ['Transfer', payment.id], ['Payer', payment.payer], ['Payee', payment.payee], ['Amount', payment.amount],
+    ]),
     ['Time', payment.time], ['Signed by', payment.log],
     ['Witnessed by', payment.witnesses.map(witnessText).join(', ') || 'no verified witness'],
   ];

@@ -159,13 +159,15 @@ async function signaturesOf(key, note) {
 
 // --- policies (c2sp.org/tlog-policy) ---
 
+const OWN_WITNESS = 'a key of the log cannot be its witness';
+
 export async function readPolicy(text) {
   const policy = {logs: [], witnesses: new Map(), groups: new Map(), quorum: null};
   const grouped = new Set();
   for (const [at, line] of normal(text).split('\n').entries()) {
     const words = line.match(/[^ \t]+/g) ?? [];
     try {
-      require(!hasControl(line, '\t') && !line.includes('\x7f'), 'no control characters but tabs');
+      require(!hasControl(line, '\t') && !line.includes('\x7f'), 'it has a control character');
       if (words.length > 0 && !words[0].startsWith('#')) {
         await readLine(policy, words, grouped);
       }
@@ -190,22 +192,24 @@ async function readLine(policy, words, grouped) {
   const isNew = (name) => name !== 'none' && !isDefined(name);
   switch (words[0]) {
     case 'log': {
-      require(words.length === 2 || words.length === 3, 'log VKEY [URL]');
+      require(words.length === 2 || words.length === 3, 'the form is: log VKEY [URL]');
       const key = await readKey(words[1]);
-      require(policy.logs.every((one) => !equal(one.bytes, key.bytes)), "each log's key once");
+      require(policy.logs.every((one) => !equal(one.bytes, key.bytes)), 'this key is listed twice');
+      require([...policy.witnesses.values()].every((one) => !equal(one.bytes, key.bytes)), OWN_WITNESS);
       policy.logs.push(key);
       break;
     }
     case 'witness': {
-      require(words.length === 3 || words.length === 4, 'witness NAME VKEY [URL]');
-      require(isNew(words[1]), 'each name once, and never "none"');
+      require(words.length === 3 || words.length === 4, 'the form is: witness NAME VKEY [URL]');
+      require(isNew(words[1]), 'a name must be new, and not "none"');
       const key = await readKey(words[2]);
-      require([...policy.witnesses.values()].every((one) => !equal(one.bytes, key.bytes)), "each witness's key once");
+      require([...policy.witnesses.values()].every((one) => !equal(one.bytes, key.bytes)), 'this key is listed twice');
+      require(policy.logs.every((one) => !equal(one.bytes, key.bytes)), OWN_WITNESS);
       policy.witnesses.set(words[1], key);
       break;
     }
     case 'group': {
-      require(words.length >= 4 && isNew(words[1]), 'group NAME all|any|NUMBER MEMBER…, each name once');
+      require(words.length >= 4 && isNew(words[1]), 'the form is: group NAME all|any|NUMBER MEMBER…, each name once');
       const members = words.slice(3);
       for (const member of members) {
         require(isDefined(member), `${member} must be defined on an earlier line`);
@@ -214,13 +218,13 @@ async function readLine(policy, words, grouped) {
       }
       const number = /^[1-9][0-9]{0,3}$/.test(words[2]) ? Number(words[2]) : 0;
       const threshold = new Map([['all', members.length], ['any', 1]]).get(words[2]) ?? number;
-      require(threshold >= 1 && threshold <= members.length, `all, any, or 1 to ${members.length}`);
+      require(threshold >= 1 && threshold <= members.length, `a group needs all, any, or 1 to ${members.length}`);
       policy.groups.set(words[1], {threshold, members});
       break;
     }
     case 'quorum':
-      require(words.length === 2 && policy.quorum === null, 'one line: quorum NAME');
-      require(words[1] === 'none' || isDefined(words[1]), 'a name defined on an earlier line');
+      require(words.length === 2 && policy.quorum === null, 'exactly one line must be: quorum NAME');
+      require(words[1] === 'none' || isDefined(words[1]), 'an earlier line must define the name');
       policy.quorum = words[1];
       break;
     default:

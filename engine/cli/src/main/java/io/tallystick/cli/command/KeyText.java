@@ -26,7 +26,7 @@ final class KeyText {
     Table.facts()
         .fact("key id", KeyIds.text(key.id()))
         .fact("public key", PublicKeyText.write(key.publicKey()))
-        .fact("in " + file + "; keep it secret", "in " + file + "; keep it to yourself")
+        .fact("private key", "in " + file + "; keep it secret")
         .print(console.out());
   }
 }

@@ -72,12 +72,8 @@ final class StatusCommand extends ClientCommand {
     long size = Json.number(witness, "signed_size");
     String problem = Json.text(witness, "problem", "");
     return Json.text(witness, "name")
-        + (witness.has("signed_at")
-            ? ": signed "
-                + Quantities.count(size)
-                + " records at "
-                + Json.text(witness, "signed_at")
-            : ": no signature known")
+        + (size > 0 ? ": signed " + Quantities.count(size) + " records" : ": no signature known")
+        + (witness.has("signed_at") ? " at " + Json.text(witness, "signed_at") : "")
         + (problem.isEmpty() ? "" : "; " + problem);
   }
 

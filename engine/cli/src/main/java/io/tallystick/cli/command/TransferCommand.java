@@ -3,8 +3,10 @@ package io.tallystick.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
+import io.tallystick.cli.receipt.LogState;
 import io.tallystick.cli.receipt.ReceiptFetch;
 import io.tallystick.cli.view.Receipt;
 import io.tallystick.cli.view.TransferView;
@@ -106,6 +108,14 @@ final class TransferCommand extends ClientCommand {
               return System.nanoTime() < until;
             });
     Files.writeString(receiptFile, fetch.fetch(path, transfer).write());
+    LogState log = LogState.of(api);
+    if (log.isForked()) {
+      console()
+          .err()
+          .println(
+              "Warning: this receipt may contradict another signed history. "
+                  + TerminalText.of(log.text()));
+    }
     console().err().println("receipt in " + receiptFile);
   }
 }

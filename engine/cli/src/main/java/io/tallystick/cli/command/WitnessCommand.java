@@ -117,12 +117,10 @@ final class WitnessCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     WitnessFiles files = new WitnessFiles(folder);
     NoteKey own = files.key(key, name, Optional.ofNullable(algorithm));
-    Witness witness =
-        new Witness(
-            logKeys.stream().map(VerifierKey::parse).toList(),
-            List.of(own),
-            files,
-            () -> Instant.now().getEpochSecond());
+    List<VerifierKey> logs = logKeys.stream().map(VerifierKey::parse).toList();
+    // Damaged state stops the start, where the witness's operator sees it.
+    logs.forEach(log -> files.newest(log.name()));
+    Witness witness = new Witness(logs, List.of(own), files, () -> Instant.now().getEpochSecond());
     HttpServer server = HttpServer.create(address(), 0);
     server.createContext("/", exchange -> answer(exchange, witness));
     server.start();

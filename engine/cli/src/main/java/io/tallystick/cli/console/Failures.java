@@ -110,6 +110,13 @@ public final class Failures {
       case "port_in_use" ->
           "Stop the program that uses the port, or choose another --port (or http.health-port).";
       case "data_folder_in_use" -> "Stop that process, or choose another folder with --data.";
+      case "monitor_state_damaged" ->
+          "Restore the folder from a copy. Or begin again with another --state, and compare the"
+              + " head that the last run printed with that batch on the server.";
+      case "witness_state_damaged" ->
+          "Restore the file. Without it the witness could sign a second history: if no current"
+              + " copy exists, begin again with a new --key and --state.";
+      case "log_forked" -> "The operator must begin a new origin: see docs/proofs.md.";
       case "answer_not_written" ->
           "Run the same command again with the same ids: nothing settles twice.";
       case "file_not_written" ->

@@ -12,6 +12,7 @@ import io.tallystick.batch.verify.LedgerRecordReplay;
 import io.tallystick.batch.verify.VerifyListener;
 import io.tallystick.batch.verify.VerifyPlan;
 import io.tallystick.batch.verify.VerifyResult;
+import io.tallystick.cli.receipt.LogState;
 import io.tallystick.client.ApiClient;
 import io.tallystick.ledger.Ledger;
 import io.tallystick.protocol.hash.Hash;
@@ -96,7 +97,18 @@ public final class LogMonitor {
       state.ifPresent(chain -> folder.save(ledger, chain));
     }
     return new Findings(
-        signed, state.map(SealState::head), height() - heightBefore, records() - before, fault);
+        signed,
+        state.map(SealState::head),
+        height() - heightBefore,
+        records() - before,
+        fault.or(this::reportedFork));
+  }
+
+  /** A forked log's last checkpoint can match its records; the other history is not on show. */
+  private Optional<Fault> reportedFork() {
+    return Optional.of(LogState.of(api))
+        .filter(LogState::isForked)
+        .map(log -> new Fault(0, "log_forked", "the server reports " + log.text()));
   }
 
   private long records() {
@@ -178,7 +190,7 @@ public final class LogMonitor {
                     + signed.root()
                     + " for "
                     + signed.size()
-                    + " records; those that it shows have "
+                    + " records; those that this monitor has verified have "
                     + root));
   }
 

@@ -13,15 +13,23 @@ import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** State that a monitor keeps between runs: the log's keys, and the verified ledger. */
 public final class MonitorFolder implements AutoCloseable {
+  private static final Pattern SET_ASIDE = Pattern.compile("checkpoint-([0-9]{1,18})\\.bad");
+
+  private final Path verified;
   private final Path keysFile;
   private final List<VerifierKey> keys;
   private final boolean areKeysNew;
@@ -43,18 +51,34 @@ public final class MonitorFolder implements AutoCloseable {
     this.lock = DataFolderLock.take(folder);
     this.keysFile = folder.resolve("log-keys");
     this.areKeysNew = named.isEmpty() && !Files.exists(keysFile);
-    this.checkpoints = Checkpoints.open(folder.resolve("verified"));
+    this.verified = folder.resolve("verified");
+    this.checkpoints = Checkpoints.open(verified);
     if (!named.isEmpty()) {
       keys = List.copyOf(named);
+    } else if (areKeysNew) {
+      keys = shown.get().lines().map(VerifierKey::parse).toList();
     } else {
-      String text = areKeysNew ? shown.get() : Files.readString(keysFile);
-      keys = text.lines().map(VerifierKey::parse).toList();
+      keys = storedKeys(keysFile);
     }
     if (keys.isEmpty()) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE, "log_unsigned", "This server signs no checkpoints; see status");
     }
     Files.writeString(keysFile, keys.stream().map(key -> key + "\n").collect(Collectors.joining()));
+  }
+
+  private static List<VerifierKey> storedKeys(Path file) throws IOException {
+    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    try {
+      // An empty file yields one empty line, which is no key.
+      return Stream.of(text.strip().split("\\s+")).map(VerifierKey::parse).toList();
+    } catch (TallystickException e) {
+      throw TallystickException.of(
+          ErrorKind.INVALID,
+          "log_keys_damaged",
+          file + " is damaged. Name the log's keys with --log-key.",
+          e);
+    }
   }
 
   /**
@@ -86,11 +110,40 @@ public final class MonitorFolder implements AutoCloseable {
                     + keysFile));
   }
 
+  /** Fails if damage has erased verified history: the monitor would accept another in its place. */
   Verified restore() {
     Optional<RecoveredLedger> kept = checkpoints.restore(OfflineVerify.noLookup());
+    long height = kept.map(found -> found.chain().head().height()).orElse(0L);
+    long damaged = damagedHeight();
+    if (damaged > height) {
+      throw TallystickException.of(
+          ErrorKind.DAMAGED,
+          "monitor_state_damaged",
+          "The state in "
+              + verified
+              + " is damaged, so a change to the batches "
+              + (height + 1)
+              + " to "
+              + damaged
+              + " would go unnoticed.");
+    }
     return new Verified(
         kept.map(RecoveredLedger::ledger).orElseGet(OfflineVerify::emptyLedger),
         kept.map(RecoveredLedger::chain));
+  }
+
+  /** Height of the newest state that this or an earlier run found damaged; 0 if there is none. */
+  private long damagedHeight() {
+    try (Stream<Path> files = Files.list(verified)) {
+      return files
+          .map(file -> SET_ASIDE.matcher(file.getFileName().toString()))
+          .filter(Matcher::matches)
+          .mapToLong(name -> Long.parseLong(name.group(1)))
+          .max()
+          .orElse(0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   void save(Ledger ledger, SealState chain) {

@@ -87,7 +87,7 @@ public final class CheckedReceipt {
         .proves(leaf(other.record()));
   }
 
-  private static Hash leaf(byte[] record) {
+  static Hash leaf(byte[] record) {
     return new MerkleHasher().leaf(record, 0, record.length);
   }
 
@@ -197,10 +197,12 @@ public final class CheckedReceipt {
     if (outcome() == Outcome.REFUSED) {
       table.fact("because", TransferResult.of(StoredRecord.result(extra.record(), 0)).wireName());
     }
-    table.fact("transfer", id());
-    table.fact("payer", payer());
-    table.fact("payee", payee());
-    table.fact("amount", amount());
+    if (outcome() != Outcome.NO_PAYMENT) {
+      table.fact("transfer", id());
+      table.fact("payer", payer());
+      table.fact("payee", payee());
+      table.fact("amount", amount());
+    }
     table.fact("time", Times.formatNanos(StoredRecord.timestamp(extra.record(), 0)));
     table.fact("signed by", vouched.log().name());
     table.fact("witnessed by", vouched.witnesses().isEmpty() ? "no witness" : witnesses());
@@ -210,11 +212,13 @@ public final class CheckedReceipt {
   public ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("outcome", outcome().name().toLowerCase(Locale.ROOT));
-    json.put("id", id());
-    json.put("debit_account", payer());
-    json.put("credit_account", payee());
-    json.put("amount", Long.toString(StoredRecord.actualAmount(extra.record(), 0)));
-    json.put("ledger", TransferRequest.ledger(accounts, 0));
+    if (outcome() != Outcome.NO_PAYMENT) {
+      json.put("id", id());
+      json.put("debit_account", payer());
+      json.put("credit_account", payee());
+      json.put("amount", Long.toString(StoredRecord.actualAmount(extra.record(), 0)));
+      json.put("ledger", TransferRequest.ledger(accounts, 0));
+    }
     json.put("timestamp", Long.toString(StoredRecord.timestamp(extra.record(), 0)));
     json.put("log", vouched.log().name());
     ObjectNode witnesses = json.putObject("witnesses");

@@ -64,7 +64,16 @@ public final class ReceiptFetch {
             name(Json.text(shown, "credit_account_id"), participant, RecordIds.credit(accounts)),
             ledger(TransferRequest.ledger(accounts, 0), size),
             hold);
-    return new LogProof(extra.write(), Json.number(proof, "number"), path(proof), checkpoint);
+    LogProof receipt =
+        new LogProof(extra.write(), Json.number(proof, "number"), path(proof), checkpoint);
+    if (!receipt.proves(CheckedReceipt.leaf(record))) {
+      requireSigning();
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "record_not_in_log",
+          "The server's signed checkpoint does not contain the record that it shows.");
+    }
+    return receipt;
   }
 
   /** Empty for a refused transfer that names no ledger, or one that does not exist. */
@@ -90,6 +99,9 @@ public final class ReceiptFetch {
         proof(path, CheckpointText.read(checkpoint.text()).size());
         return checkpoint;
       } catch (TallystickException e) {
+        if (e.kind() != ErrorKind.UNAVAILABLE) {
+          requireSigning();
+        }
         if (e.kind() != ErrorKind.NOT_FOUND) {
           throw e;
         }
@@ -99,9 +111,20 @@ public final class ReceiptFetch {
         throw TallystickException.of(
             ErrorKind.UNAVAILABLE,
             "checkpoint_behind",
-            "No signed checkpoint covers the payment yet: " + missing.getMessage(),
+            "The transfer is recorded, but no signed checkpoint covers it yet.",
             missing);
       }
+    }
+  }
+
+  /** Fails if the log signs nothing more, so that waiting is of no use. */
+  private void requireSigning() {
+    LogState state = LogState.of(api);
+    if (state.isForked() || state.lacksKeys()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          state.isForked() ? "log_forked" : "log_unsigned",
+          "The transfer is recorded, but has no receipt. The public log reports " + state.text());
     }
   }
 

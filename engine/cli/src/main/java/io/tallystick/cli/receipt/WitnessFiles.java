@@ -2,6 +2,7 @@ package io.tallystick.cli.receipt;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
 import io.tallystick.transparency.note.SignedNote;
@@ -74,15 +75,31 @@ public final class WitnessFiles implements Witness.State {
       if (!Files.exists(file)) {
         return Optional.empty();
       }
-      // A file may hold a checkpoint's bare text, which has no empty line.
-      String text = Files.readString(file);
-      return Optional.of(
-          text.contains("\n\n")
-              ? SignedNote.read(text.getBytes(StandardCharsets.UTF_8))
-              : new SignedNote(text, List.of()));
+      return Optional.of(parse(file, origin));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static SignedNote parse(Path file, String origin) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    TallystickException cause = null;
+    try {
+      // A file may hold a checkpoint's bare text, which has no empty line.
+      SignedNote note =
+          text.contains("\n\n") ? SignedNote.read(bytes) : new SignedNote(text, List.of());
+      if (CheckpointText.read(note.text()).origin().equals(origin)) {
+        return note;
+      }
+    } catch (TallystickException malformed) {
+      cause = malformed;
+    }
+    throw TallystickException.of(
+        ErrorKind.DAMAGED,
+        "witness_state_damaged",
+        file + " is damaged: it must hold the last checkpoint of " + origin + ".",
+        cause);
   }
 
   @Override

@@ -220,6 +220,22 @@ final class ReceiptCasesTest {
   }
 
   @Test
+  void aRecordOfAnotherTypeShowsNoPayerOrAmount() throws IOException {
+    byte[] receipt = samples.receipt("log", "record=ledger");
+    byte[] policy = samples.policy(PLAIN);
+    assertThat(command(receipt, policy).out())
+        .contains("no payment")
+        .doesNotContain("payer", "amount");
+    assertThat(command(receipt, policy, "--json").out())
+        .contains("no_payment")
+        .doesNotContain("account", "amount");
+    assertThat(page(receipt, policy, null).fieldNames())
+        .toIterable()
+        .contains("Time")
+        .doesNotContain("Payer", "Amount");
+  }
+
+  @Test
   void aPostReferencesTheDocumentOfItsHold() throws IOException {
     byte[] receipt = samples.receipt("log", "record=post");
     byte[] policy = samples.policy(PLAIN);
@@ -234,7 +250,7 @@ final class ReceiptCasesTest {
   }
 
   @Test
-  void aReceiptCannotWriteToTheTerminal() throws IOException {
+  void aReceiptCannotWriteToTheTerminalOrReorderThePage() throws IOException {
     for (String change :
         List.of(
             "extra.id=\"\\\\u001b[2J\\\\nreceipt:paid\\\\u202e\"",
@@ -243,6 +259,24 @@ final class ReceiptCasesTest {
       CliRun run = command(receipt, samples.policy(PLAIN));
       assertThat(run.out()).isEmpty();
       assertThat(run.err().strip()).contains("2J?").matches("[ -~]+");
+      assertThat(page(receipt, samples.policy(PLAIN), null).path("Reason").asText())
+          .contains("2J?")
+          .matches("[ -~]+");
+    }
+  }
+
+  @Test
+  void aGarbledReceiptIsRefusedWithCauseAndRemedy() throws IOException {
+    byte[] policy = samples.policy(PLAIN);
+    for (String change : List.of("s/(.{76})/$1\\n/", "s/\u2014/-/", "encoding=windows-1252")) {
+      byte[] receipt = samples.receipt("log", change);
+      assertThat(
+              List.of(
+                  command(receipt, policy).err(),
+                  page(receipt, policy, null).path("Reason").asText()))
+          .allSatisfy(
+              text ->
+                  assertThat(text).contains("wrapped lines or replaced dashes, use the original"));
     }
   }
 

@@ -62,6 +62,6 @@ final class DurableFile {
 
   private TallystickException unusable(String what, IOException cause) {
     return TallystickException.of(
-        ErrorKind.INTERNAL, "checkpoint_file", file + " cannot be " + what, cause);
+        ErrorKind.INTERNAL, "checkpoint_file", file + " cannot be " + what + ": " + cause, cause);
   }
 }

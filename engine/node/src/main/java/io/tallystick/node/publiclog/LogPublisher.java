@@ -327,7 +327,11 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
 
   @Override
   public void close() throws InterruptedException {
-    timer.shutdownNow();
-    timer.awaitTermination(2 * INTERVAL_MS, TimeUnit.MILLISECONDS);
+    // An interrupt would close the file that the thread is using, so its turn may finish first.
+    timer.shutdown();
+    if (!timer.awaitTermination(2 * INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      timer.shutdownNow();
+      timer.awaitTermination(INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
   }
 }

@@ -8,10 +8,12 @@ import io.tallystick.node.publiclog.LogPublisher.Terms;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.transparency.note.NoteKey;
+import io.tallystick.transparency.receipt.SavedText;
 import io.tallystick.transparency.receipt.TrustPolicy;
 import io.tallystick.transparency.receipt.TrustPolicy.Witness;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,14 +46,23 @@ public final class PublicLogTerms {
             : LogKeys.read(settings.keys(), origin);
     try {
       Files.createDirectories(folder.publicLog());
-      List<Witness> witnesses =
-          settings.witnesses() == null
-              ? List.of()
-              : TrustPolicy.parse(Files.readString(settings.witnesses())).witnesses();
-      return Optional.of(new Terms(keys, witnesses, settings.hasPublicTiles()));
+    } catch (IOException e) {
+      throw LogKeys.refused(folder.publicLog() + " cannot be created: " + e, e);
+    }
+    List<Witness> witnesses =
+        settings.witnesses() == null ? List.of() : witnesses(settings.witnesses());
+    return Optional.of(new Terms(keys, witnesses, settings.hasPublicTiles()));
+  }
+
+  static List<Witness> witnesses(Path file) {
+    String place = "log.witnesses, file " + file + ": ";
+    try {
+      return TrustPolicy.parseWitnesses(SavedText.read(file));
     } catch (IOException e) {
       throw TallystickException.of(
-          ErrorKind.INVALID, "witnesses_unreadable", "log.witnesses cannot be read", e);
+          ErrorKind.INVALID, "witnesses_unreadable", place + "it cannot be read", e);
+    } catch (TallystickException e) {
+      throw TallystickException.of(e.kind(), e.code(), place + e.getMessage(), e);
     }
   }
 

@@ -228,7 +228,8 @@ final class WitnessCall {
     if (!isShown && known > tree.size()) {
       return dispute(known + " records, more than this history has", CONFLICT, evidence);
     }
-    record.failed("has signed " + known + " records, more than this checkpoint covers", false);
+    record.failed(
+        "has signed " + known + " records, more than the checkpoint that it was sent", false);
     return new Answer(List.of(), evidence);
   }
 

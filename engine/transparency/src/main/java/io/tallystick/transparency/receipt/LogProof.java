@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A file that proves offline that a log contains a record (c2sp.org/tlog-proof).
@@ -23,6 +24,12 @@ public record LogProof(byte[] extra, long index, List<Hash> path, SignedNote che
   private static final String FIRST = "c2sp.org/tlog-proof@v1";
   private static final String EXTRA = "extra ";
   private static final String INDEX = "index ";
+
+  private static final String REMEDY =
+      ". If a mail program or editor has wrapped lines or replaced dashes, use the original file.";
+
+  /** Copying from a page or mail adds them; no line that a node signs ends with a space. */
+  private static final Pattern SPACES_AT_END = Pattern.compile("(?<! ) +(?=\n)");
 
   /** A path has one hash for each level of a tree of 63 bits. */
   private static final int PATH_MAX = 63;
@@ -46,7 +53,15 @@ public record LogProof(byte[] extra, long index, List<Hash> path, SignedNote che
 
   /** Parses a file. Fails with {@code proof_malformed} (INVALID). */
   public static LogProof read(String saved) {
-    String text = SavedText.normal(saved);
+    String lines = SPACES_AT_END.matcher(SavedText.normal(saved)).replaceAll("");
+    try {
+      return parse(SavedText.normal(lines.replaceFirst("^\n+", "")));
+    } catch (TallystickException e) {
+      throw TallystickException.of(e.kind(), e.code(), e.getMessage() + REMEDY, e);
+    }
+  }
+
+  private static LogProof parse(String text) {
     int end = text.indexOf("\n\n");
     if (!text.startsWith(FIRST + '\n') || end < 0) {
       throw malformed("it does not start with " + FIRST + ", or is incomplete");

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  */
 public final class TrustPolicy {
   private static final String NONE = "none";
+  private static final String OWN_WITNESS = "a key of the log cannot be its witness";
   private static final Pattern WORD = Pattern.compile("[^ \t]+");
 
   private final List<LogEntry> logs = new ArrayList<>();
@@ -63,13 +64,32 @@ public final class TrustPolicy {
    * @throws TallystickException {@code policy_malformed} (INVALID), with the line
    */
   public static TrustPolicy parse(String text) {
+    TrustPolicy policy = parseLines(text);
+    if (policy.quorum == null) {
+      throw TallystickException.of(
+          ErrorKind.INVALID, "policy_malformed", "the policy has no line \"quorum …\"");
+    }
+    return policy;
+  }
+
+  /** The witnesses of a file in the format of a policy, which needs no quorum. */
+  public static List<Witness> parseWitnesses(String text) {
+    TrustPolicy policy = parseLines(text);
+    if (policy.witnesses.isEmpty() && policy.quorum == null) {
+      throw TallystickException.of(
+          ErrorKind.INVALID, "policy_malformed", "it has no line \"witness NAME KEY URL\"");
+    }
+    return List.copyOf(policy.witnesses.values());
+  }
+
+  private static TrustPolicy parseLines(String text) {
     TrustPolicy policy = new TrustPolicy();
     Set<String> grouped = new HashSet<>();
     int number = 0;
     for (String line : SavedText.normal(text).split("\n")) {
       number++;
       try {
-        require(line.chars().allMatch(TrustPolicy::isAllowed), "no control characters but tabs");
+        require(line.chars().allMatch(TrustPolicy::isAllowed), "it has a control character");
         String[] words =
             WORD.matcher(line).results().map(MatchResult::group).toArray(String[]::new);
         if (words.length > 0 && !words[0].startsWith("#")) {
@@ -83,10 +103,6 @@ public final class TrustPolicy {
             e);
       }
     }
-    if (policy.quorum == null) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "policy_malformed", "the policy has no line \"quorum …\"");
-    }
     return policy;
   }
 
@@ -97,25 +113,28 @@ public final class TrustPolicy {
   private void read(String[] words, Set<String> grouped) {
     switch (words[0]) {
       case "log" -> {
-        require(words.length == 2 || words.length == 3, "log VKEY [URL]");
+        require(words.length == 2 || words.length == 3, "the form is: log VKEY [URL]");
         VerifierKey key = VerifierKey.parse(words[1]);
-        require(logs.stream().noneMatch(log -> isSame(log.key(), key)), "each log's key once");
+        require(logs.stream().noneMatch(log -> isSame(log.key(), key)), "this key is listed twice");
+        require(witnesses.values().stream().noneMatch(one -> isSame(one.key(), key)), OWN_WITNESS);
         logs.add(new LogEntry(key, words.length == 3 ? words[2] : ""));
       }
       case "witness" -> {
-        require(words.length == 3 || words.length == 4, "witness NAME VKEY [URL]");
+        require(words.length == 3 || words.length == 4, "the form is: witness NAME VKEY [URL]");
         VerifierKey key = VerifierKey.parse(words[2]);
         requireNew(words[1]);
+        require(logs.stream().noneMatch(log -> isSame(log.key(), key)), OWN_WITNESS);
         require(
             witnesses.values().stream().noneMatch(witness -> isSame(witness.key(), key)),
-            "each witness's key once");
+            "this key is listed twice");
         String url = words.length == 4 ? words[3] : "";
         witnesses.put(words[1], new Witness(words[1], key, url));
       }
       case "group" -> readGroup(words, grouped);
       case "quorum" -> {
-        require(words.length == 2 && quorum == null, "one line: quorum NAME");
-        require(words[1].equals(NONE) || isDefined(words[1]), "a name defined on an earlier line");
+        require(words.length == 2 && quorum == null, "exactly one line must be: quorum NAME");
+        require(
+            words[1].equals(NONE) || isDefined(words[1]), "an earlier line must define the name");
         quorum = words[1];
       }
       default -> require(false, "lines start with log, witness, group or quorum");
@@ -123,7 +142,7 @@ public final class TrustPolicy {
   }
 
   private void readGroup(String[] words, Set<String> grouped) {
-    require(words.length >= 4, "group NAME all|any|NUMBER MEMBER…");
+    require(words.length >= 4, "the form is: group NAME all|any|NUMBER MEMBER…");
     requireNew(words[1]);
     List<String> members = List.of(words).subList(3, words.length);
     for (String member : members) {
@@ -136,12 +155,14 @@ public final class TrustPolicy {
           case "any" -> 1;
           default -> words[2].matches("[1-9][0-9]{0,3}") ? Integer.parseInt(words[2]) : 0;
         };
-    require(threshold >= 1 && threshold <= members.size(), "all, any, or 1 to " + members.size());
+    require(
+        threshold >= 1 && threshold <= members.size(),
+        "a group needs all, any, or 1 to " + members.size());
     groups.put(words[1], new Group(threshold, members));
   }
 
   private void requireNew(String name) {
-    require(!name.equals(NONE) && !isDefined(name), "each name once, and never \"none\"");
+    require(!name.equals(NONE) && !isDefined(name), "a name must be new, and not \"none\"");
   }
 
   private boolean isDefined(String name) {

@@ -1,5 +1,6 @@
 package io.tallystick.transparency.witness;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.hash.ConsistencyProof;
 import io.tallystick.protocol.hash.Hash;
@@ -26,6 +27,7 @@ public final class Witness {
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int UNPROCESSABLE = 422;
+  private static final int SERVER_ERROR = 500;
   private static final int PROOF_MAX = 63;
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String SIZE = "text/x.tlog.size";
@@ -40,6 +42,8 @@ public final class Witness {
     /**
      * The newest cosigned checkpoint of a log; empty for a new log. It has no signatures if it was
      * stored as a bare text.
+     *
+     * @throws TallystickException DAMAGED if what is stored is no checkpoint of this log
      */
     Optional<SignedNote> newest(String origin);
 
@@ -75,15 +79,31 @@ public final class Witness {
     try {
       Request request = read(new String(body, StandardCharsets.UTF_8));
       return add(request, CheckpointText.read(request.note().text()));
-    } catch (TallystickException | IllegalArgumentException malformed) {
+    } catch (TallystickException problem) {
+      return failure(problem);
+    } catch (IllegalArgumentException malformed) {
       return Answer.of(BAD_REQUEST, malformed.getMessage());
     }
+  }
+
+  private static Answer failure(TallystickException problem) {
+    return problem.kind() == ErrorKind.DAMAGED
+        ? Answer.of(SERVER_ERROR, "this witness's stored checkpoint is damaged")
+        : Answer.of(BAD_REQUEST, problem.getMessage());
   }
 
   /**
    * Handles a GET: the newest checkpoint of a log, with the log's and this witness's signatures.
    */
   public synchronized Answer get(String path) {
+    try {
+      return newest(path);
+    } catch (TallystickException problem) {
+      return failure(problem);
+    }
+  }
+
+  private Answer newest(String path) {
     return logs.stream()
         .map(VerifierKey::name)
         .filter(origin -> WitnessPaths.checkpoint(origin).equals(path))
