@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,20 @@ final class RefusingWitnessTest extends PublicLogCase {
     assertThat(node.client("status").out()).contains("w: signed " + size + " records at 20");
     assertThat(node.get("/metrics").body().lines())
         .contains("tallystick_witness_signed_size{witness=\"w\"} " + size + ".0");
+  }
+
+  @Test
+  void aSignatureWithoutATimeShowsInTheStatus() throws Exception {
+    witness.answerWith(null, null);
+    witness.signAt(0);
+    try {
+      settleAndSign();
+      await(() -> isSignedBy(node, witness.verifier()));
+      assertThat(node.client("status").out())
+          .contains("w: signed " + signedSize(node) + " records\n");
+    } finally {
+      witness.signAt(1_800_000_000L);
+    }
   }
 
   private void settleAndSign() throws Exception {

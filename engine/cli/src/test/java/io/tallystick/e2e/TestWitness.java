@@ -28,6 +28,7 @@ final class TestWitness implements AutoCloseable {
   private volatile Witness witness;
   private volatile Witness.Answer fixedAdd;
   private volatile Witness.Answer fixedGet;
+  private volatile long seconds = 1_800_000_000L;
   private HttpServer server;
 
   TestWitness(int port) throws IOException {
@@ -51,7 +52,7 @@ final class TestWitness implements AutoCloseable {
                 signed.put(origin, checkpoint);
               }
             },
-            () -> 1_800_000_000L);
+            () -> seconds);
   }
 
   /** The policy with this witness and its URL. */
@@ -67,6 +68,11 @@ final class TestWitness implements AutoCloseable {
   void answerWith(Witness.Answer toAdd, Witness.Answer toGet) {
     fixedGet = toGet;
     fixedAdd = toAdd;
+  }
+
+  /** Sets the time that its signatures state, in seconds since 1970. */
+  void signAt(long newSeconds) {
+    seconds = newSeconds;
   }
 
   /** Sets the executor for its responses. */
