@@ -2,6 +2,7 @@ package io.tallystick.cards.clearing;
 
 import io.tallystick.base.Checks;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Turnover;
 import java.util.List;
 
 /** Outcome of a record's chain, by the ledger's answer. */
@@ -15,7 +16,9 @@ public enum ChainOutcome {
   /** An account is missing. Once it exists, the next attempt uses new ids. */
   ACCOUNT_MISSING,
   /** An account was closed, so the record cannot be cleared. */
-  ACCOUNT_CLOSED;
+  ACCOUNT_CLOSED,
+  /** A position lacks the {@link Turnover} for the record. */
+  ACCOUNT_FULL;
 
   /**
    * The outcome of a chain.
@@ -37,6 +40,9 @@ public enum ChainOutcome {
       }
       if (row.isAccountMissing()) {
         return ACCOUNT_MISSING;
+      }
+      if (Turnover.isExceededBy(row)) {
+        return ACCOUNT_FULL;
       }
       if (row.isBurnt()) {
         return ACCOUNT_CLOSED;

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Turnover;
 import java.util.List;
 
 /** Checks results of transfers that should settle unless accounts are missing. */
@@ -38,7 +39,15 @@ final class Answers {
     }
     return cause.result().equals(NO_POLICY)
         ? refused("approvers_unknown", Ops.POLICY_MISSING)
-        : refused("transfer_refused", "the ledger refused a transfer: " + cause.result());
+        : refused("transfer_refused", "the ledger refused a transfer: " + text(cause));
+  }
+
+  /** A refusal for people. */
+  static String text(RowResult cause) {
+    return cause.result()
+        + (Turnover.isExceededBy(cause)
+            ? " (an account is full: see ./tallystick cards check)"
+            : "");
   }
 
   /** The result of the row that broke a chain. */

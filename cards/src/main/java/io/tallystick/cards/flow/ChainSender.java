@@ -137,6 +137,13 @@ final class ChainSender {
                   Field.CARD,
                   "account_closed",
                   "an account of a member was closed"));
+      case ACCOUNT_FULL ->
+          results.rejected(
+              Rejection.of(
+                  chain.presentment(),
+                  Field.CARD,
+                  "account_full",
+                  "an account of a member can take no more"));
       case ACCOUNT_MISSING -> throw Answers.accountsMissing();
       case NEXT_ATTEMPT -> Checks.that(false, "attempts end with an outcome");
     }

@@ -11,6 +11,7 @@ import io.tallystick.cards.table.Member;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Turnover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -52,8 +53,11 @@ final class FeeSender {
       for (RowResult result : ledger.submit(body.rows()).join()) {
         if (result.result().equals(RowResult.ID_ALREADY_FAILED)) {
           left.add(due.get(fee));
-        } else if (!result.isSettled() && !result.isTakenOtherwise()) {
-          // A different amount with this id is the fee of an earlier run, which remains.
+        } else if (!result.isSettled()
+            && !result.isTakenOtherwise()
+            && !Turnover.isExceededBy(result)) {
+          // A different amount with this id is the fee of an earlier run, which remains. A full
+          // position can never take its fee, and must not keep another member's file unfinished.
           throw Answers.refused(List.of(result));
         }
         fee++;

@@ -126,7 +126,7 @@ public final class WindowDesk {
       StateChange latest, List<RowResult> results, List<Shortfall> unpaid, String who) {
     String why =
         unpaid.isEmpty()
-            ? "the ledger refused the settlement: " + Answers.cause(results).result()
+            ? "the ledger refused the settlement: " + Answers.text(Answers.cause(results))
             : why(unpaid, latest.currency(), who);
     // No new state for the same reason: a lasting refusal would add one in every round.
     return latest.state() == WindowState.HELD && latest.reason().equals(why)

@@ -13,6 +13,7 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
@@ -77,6 +78,23 @@ class FileClearingTest {
     String result = Clearer.clear(ledger, Samples.file("A", 1, List.of(bad, good)));
     assertThat(result).contains("|" + code + "|").contains("\nT|1|1|");
     assertThat(ledger.net("pos:B:EUR")).isEqualTo(-500 + 6);
+  }
+
+  @Test
+  void aRecordThatAFullPositionCannotTakeIsRejectedAlone() {
+    ledger.submitForeign("b", 1, new Movement("@b/1", "pos:A:EUR", Long.MAX_VALUE - 600, "EUR"));
+    List<RecordDraft> records = List.of(Samples.sale(1, "700"), Samples.sale(2, "500"));
+    assertThat(Clearer.clear(ledger, Samples.file("A", 1, records)))
+        .contains("|account_full|", "\nT|1|1|");
+    assertThat(ledger.net("pos:B:EUR")).isEqualTo(-500 + 6);
+  }
+
+  @Test
+  void aSchemeFeeThatAFullPositionCannotTakeLeavesNoFileUnfinished() {
+    ledger.submitForeign("b", 1, new Movement("@b/1", "pos:NETWORK:EUR", Long.MAX_VALUE, "EUR"));
+    assertThat(Clearer.clear(ledger, Samples.file("A", 1, List.of(Samples.sale(1, "12345")))))
+        .contains("\nT|1|0|");
+    assertThat(ledger.net("pos:A:EUR")).isEqualTo(12_315);
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import java.time.Instant;
@@ -354,5 +355,45 @@ class WindowsTest {
         .extracting(member -> ledger.net(account + ':' + member + ":EUR"))
         .containsExactly(a, b, c);
     assertThat(ledger.net(Accounts.MARK)).isZero();
+  }
+
+  /** Leaves room for credits of 0.10. */
+  private void fill(String account) {
+    long credits = ledger.balances(List.of(account), Ledger.NOW).get(account).creditsPosted();
+    long amount = Long.MAX_VALUE - credits - 10;
+    ledger.submitForeign("bank-b", 1, new Movement("@bank-b/" + account, account, amount, "EUR"));
+  }
+
+  @Test
+  void aCreditorWithFullAccountsIsPaidThroughAnotherMember() {
+    fill("set:B:EUR");
+    fill("pos:B:EUR");
+    new Quarantine(ledger).request(ledger.foreign(Ledger.Search.COMPLETE), "anna");
+    assertThat(ledger.approveAll()).containsExactly("created");
+    move("ext:A:EUR", "set:A:EUR", 25_000);
+    assertThat(desk.settle(1, "EUR", "anna").state().reason()).contains("an account is full");
+
+    desk.carry(1, "EUR", "anna");
+    ledger.approveAll();
+    move("pos:B:EUR", "pos:C:EUR", 60_000);
+    closing.close("anna");
+    assertThat(desk.settle(2, "EUR", "anna").state().state()).isEqualTo(WindowState.SETTLED);
+    assertBalances("set", 0, 0, 75_000);
+    assertBalances("pos", 0, 0, 0);
+  }
+
+  @Test
+  void theNetworkCoversADebtorWhosePositionIsFull() {
+    fill("pos:A:EUR");
+    move("set:A:EUR", "ext:A:EUR", 50_000);
+    move("ext:NETWORK:EUR", "set:NETWORK:EUR", 65_000);
+    for (int window = 1; window <= 2; window++) {
+      desk.settle(window, "EUR", "anna");
+      desk.cover(window, "EUR", "anna");
+      ledger.approveAll();
+      assertThat(desk.settle(window, "EUR", "anna").state().state()).isEqualTo(WindowState.SETTLED);
+      assertBalances("set", 0, 60_000, 15_000);
+      closing.close("anna");
+    }
   }
 }

@@ -46,6 +46,11 @@ public final class Accounts {
     return "line:" + member + ':' + currency;
   }
 
+  /** Negative by what a member has spent of money that was then taken back. Keeps no history. */
+  public static String debt(String member, String currency) {
+    return SharedAccounts.debt("fx", member, currency).name();
+  }
+
   /** A member's external account, debited by pay-ins. */
   public static String bank(String member, String currency) {
     return SharedAccounts.outside(member, currency).name();

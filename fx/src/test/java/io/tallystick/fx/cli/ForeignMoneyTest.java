@@ -172,6 +172,27 @@ class ForeignMoneyTest {
   }
 
   @Test
+  void fullAccountsAreQuarantinedAndNamed() throws IOException {
+    try (Network network = Network.of(node, folder, "full")) {
+      long most = Long.MAX_VALUE - 10;
+      for (String account : List.of("set:A:EUR", "set:B:EUR")) {
+        openBalance(network, account, "EUR", 620);
+        String source = "source:" + account;
+        member.createAccounts(List.of(NewAccount.of(source, "EUR", 1)));
+        submit(member, network.credit(member, account, most).debit(source));
+      }
+      network.load();
+
+      assertThat(network.runApproved("cards quarantine")).contains("set:A:EUR is full");
+      assertThat(List.of("quarantine:EUR", "quarantine:EUR:2"))
+          .map(network::net)
+          .containsOnly(most);
+      assertThat(network.run(0, "cards check"))
+          .contains("set:B:EUR is full: it can take only 0.10 EUR more", "#full-accounts");
+    }
+  }
+
+  @Test
   void whatWasSpentBecomesTheMembersDebt() throws IOException {
     try (Network network = Network.of(node, folder, "spent")) {
       openBalance(network, "set:B:EUR", "EUR", 620);
@@ -189,6 +210,10 @@ class ForeignMoneyTest {
       submit(anna, move("fx:B:SGD", "ext:B:SGD", 70_000, "SGD").code(Codes.FX_PAY_OUT));
       submit(anna, move("nostro:SGD", "outside:SGD", 70_000, "SGD").code(Codes.FX_PAY_OUT));
       network.run(1, "cards pay-out B EUR 100 --reference o-1");
+      network.runApproved("fx pay-in B HKD 100.00 --reference in-1");
+      assertThat(network.run(1, "fx pay-out B HKD 100.00 --reference o-1"))
+          .as("at a desk without dollars")
+          .containsPattern("account_value: .* after it USD [0-9.]+ would be missing");
 
       assertThat(network.runApproved("cards quarantine"))
           .containsPattern("1,000.00 EUR +900.00 EUR +cards-owes:B:EUR");
@@ -199,6 +224,8 @@ class ForeignMoneyTest {
       assertThat(List.of("set:B:EUR", "pay:B:EUR", "fx:B:SGD", "nostro:SGD"))
           .map(network::net)
           .containsOnly(0L);
+
+      assertThat(network.run(0, "fx schedule")).containsPattern("B +SGD .* 700.00");
 
       network.runApproved("cards pay-in B EUR 1000 --reference in-1");
       network.run(1, "cards pay-out B EUR 100.01 --reference o-2");

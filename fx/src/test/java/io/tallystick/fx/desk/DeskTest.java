@@ -11,12 +11,19 @@ import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.ScheduleJson;
+import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.fx.risk.RiskTest;
 import io.tallystick.fx.risk.Room;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Quarantine;
+import io.tallystick.protocol.Id;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -271,5 +278,42 @@ class DeskTest extends DeskCase {
         .allMatch(due -> due.amount() == 0);
     ledger.hold("fx:A:EUR", -1);
     assertThat(desk.settle().settled()).hasSize(1);
+  }
+
+  @Test
+  void aDebtIsAShortPositionBeforeAndAfterTheQuarantine() {
+    open("A: all 0", "B: all 0");
+    ledger.submitForeign("bank-b", 1, new Movement("@bank-b/air", "fx:B:EUR", 150_000, "EUR"));
+    Movement spent = new Movement("fx:B:EUR", "ext:B:EUR", 100_000, "EUR");
+    ledger.submit(List.of(Posting.of(new Id(0, 1), Codes.FX_PAY_OUT, spent))).join();
+    payIn("B", "USD", 50_000);
+    settleDay();
+    RiskReport before = desk.risk("B");
+
+    new Quarantine(ledger).request(ledger.foreign(Ledger.Search.COMPLETE), "anna");
+    ledger.approveAll();
+    assertThat(ledger.net("fx-owes:B:EUR")).isEqualTo(-100_000);
+    assertThat(desk.risk("B")).isEqualTo(before);
+    assertThat(before.failure()).contains(new Room(RiskTest.ACCOUNT_VALUE, "USD", -65_500));
+    assertThat(desk.schedule().dues()).map(Due::amount).containsExactly(100_000L);
+    assertThat(desk.closeDay(Samples.VALUE_DATE).shorts())
+        .containsExactly(new DayClose.ShortBank("B", "EUR", 100_000));
+
+    payIn("B", "EUR", 100_000);
+    assertThat(desk.risk("B").failure()).isEmpty();
+    assertThat(desk.closeDay(Samples.VALUE_DATE).isClosed()).isTrue();
+  }
+
+  @Test
+  void aTradeThatAFullAccountCannotTakeKeepsNoOtherWaiting() {
+    open("A: all 0", "B: all 0", "C: all 0");
+    ledger.submitForeign("f", 1, new Movement("@f/air", "fx:B:USD", Long.MAX_VALUE, "USD"));
+    payIn("A", "USD", 220);
+    payIn("B", "EUR", 100);
+    payIn("C", "EUR", 100);
+    capture("A/1 buys EUR 100 from B for USD 110", "A/2 buys EUR 100 from C for USD 110");
+    settleDay();
+    assertThat(desk.settle().waiting()).map(Waiting::trade).containsExactly(id("A/1"));
+    assertThat(List.of(balance("B", "EUR"), balance("C", "USD"))).containsExactly(100L, 110L);
   }
 }

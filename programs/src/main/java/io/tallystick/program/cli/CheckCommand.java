@@ -39,6 +39,7 @@ public final class CheckCommand extends LedgerCommand {
       }
       print("To void the holds and remove the money: " + view.command("quarantine"));
     }
+    view.fullAccounts().forEach(this::warn);
     return view.found().isEmpty() ? DONE : REFUSED;
   }
 }

@@ -8,6 +8,7 @@ import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Turnover;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,19 +18,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The foreign transfers and holds on a program's accounts, as text and as JSON. */
 public final class ForeignView {
   private final Program program;
   private final List<ForeignActivity> found;
+  private final List<ForeignActivity> full;
   private final Map<String, Integer> scales;
 
   /** Searches the ledger. */
   ForeignView(Ledger ledger, Program program, Ledger.Search search) {
     this.program = program;
-    this.found = ledger.foreign(search).stream().filter(one -> one.concerns(program)).toList();
+    List<ForeignActivity> all =
+        ledger.foreign(search).stream().filter(one -> one.concerns(program)).toList();
+    this.found = all.stream().filter(ForeignActivity::needsQuarantine).toList();
+    this.full = all.stream().filter(one -> Turnover.isFull(one.balances())).toList();
     Set<String> currencies =
-        found.stream()
+        all.stream()
             .map(ForeignActivity::ledger)
             .filter(code -> !code.equals(Ops.LEDGER))
             .collect(Collectors.toSet());
@@ -48,9 +54,26 @@ public final class ForeignView {
   /** One line for each account on which foreign activity affects a balance. */
   public static List<String> warnings(Ledger ledger, Program program) {
     ForeignView view = new ForeignView(ledger, program, Ledger.Search.QUICK);
-    return view.found.stream()
-        .filter(one -> one.amount() != 0 || one.isHeld())
-        .map(one -> view.summary(one) + ". See " + view.command("check"))
+    return Stream.concat(
+            view.found.stream()
+                .filter(one -> one.amount() != 0 || one.isHeld())
+                .map(one -> view.summary(one) + ". See " + view.command("check")),
+            view.fullAccounts().stream())
+        .toList();
+  }
+
+  /** One line for each full account, with the remedy. */
+  List<String> fullAccounts() {
+    return full.stream()
+        .map(
+            one ->
+                "%s is full: it can take only %s more in credits and %s in debits. %s: see %s"
+                    .formatted(
+                        one.account(),
+                        amount(Turnover.creditRoom(one.balances()), one.ledger()),
+                        amount(Turnover.debitRoom(one.balances()), one.ledger()),
+                        "Quarantine cannot undo that; move its business to a new account",
+                        "docs/cards.md#full-accounts"))
         .toList();
   }
 

@@ -61,6 +61,11 @@ public final class QuarantineCommand extends LedgerCommand {
     } else if (!result.steps().isEmpty()) {
       print(result, view);
     }
+    view.fullAccounts().forEach(this::warn);
+    for (String account : result.tooFull()) {
+      warn(
+          account + " is too full to move its foreign money, which stays there and is not counted");
+    }
     if (ofOthers > 0 && operatorKey == null) {
       warn(
           "holds that debit other participants' accounts remain: %d. Only an operator can void them:"
@@ -68,25 +73,27 @@ public final class QuarantineCommand extends LedgerCommand {
               + " run this again with --operator-key FILE");
       return REFUSED;
     }
-    return waiting.exitCode(result.outcome());
+    return result.tooFull().isEmpty() ? waiting.exitCode(result.outcome()) : REFUSED;
   }
 
   private Result request(Ledger ledger, List<ForeignActivity> chosen, boolean needsOperator)
       throws IOException {
     if (chosen.isEmpty()) {
-      return new Result(PaymentOutcome.DONE_BEFORE, List.of(), true);
+      return new Result(PaymentOutcome.DONE_BEFORE, List.of(), true, List.of());
     }
     Quarantine quarantine = new Quarantine(ledger);
     if (!needsOperator || operatorKey == null) {
       Result own = quarantine.request(chosen, who());
-      return new Result(own.outcome(), own.steps(), own.isComplete() && !needsOperator);
+      return new Result(
+          own.outcome(), own.steps(), own.isComplete() && !needsOperator, own.tooFull());
     }
     Result voids = quarantine.requestVoids(connection.ledgerAs(operatorKey), chosen, who());
     Result own = quarantine.request(chosen, who());
     return new Result(
         own.outcome() == PaymentOutcome.WAITING ? own.outcome() : voids.outcome(),
         Stream.concat(voids.steps().stream(), own.steps().stream()).toList(),
-        voids.isComplete() && own.isComplete());
+        voids.isComplete() && own.isComplete(),
+        own.tooFull());
   }
 
   private List<ForeignActivity> chosen(ForeignView view) {
@@ -130,6 +137,7 @@ public final class QuarantineCommand extends LedgerCommand {
             .objectNode()
             .put("outcome", result.outcome().name().toLowerCase(Locale.ROOT))
             .put("complete", result.isComplete());
+    result.tooFull().forEach(answer.putArray("too_full")::add);
     ArrayNode steps = answer.putArray("accounts");
     for (Step step : result.steps()) {
       steps

@@ -32,9 +32,14 @@ public record ForeignActivity(
     holds = List.copyOf(holds);
   }
 
-  /** Whether there is nothing to report. Programs hold nothing, so every hold is foreign. */
+  /** Whether there is nothing to report. */
   public boolean isEmpty() {
-    return count == 0 && holds.isEmpty() && !isHeld();
+    return !needsQuarantine() && !Turnover.isFull(balances);
+  }
+
+  /** Whether foreign transfers or holds remain. Programs hold nothing, so every hold is foreign. */
+  public boolean needsQuarantine() {
+    return count > 0 || !holds.isEmpty() || isHeld();
   }
 
   /** Whether a hold reserves an amount on the account, or has closed it. */

@@ -60,7 +60,10 @@ public interface Ledger {
    */
   Map<String, Balances> balances(Collection<String> accounts, long atNs);
 
-  /** The accounts of all programs that have foreign transfers or holds, by name. */
+  /**
+   * The accounts of all programs that have foreign transfers or holds, or are {@linkplain
+   * Turnover#isFull full}, by name.
+   */
   List<ForeignActivity> foreign(Search search);
 
   /**

@@ -2,12 +2,15 @@ package io.tallystick.program.ledger;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +32,9 @@ public final class Quarantine {
 
   private static final String PREFIX = "quarantine:";
 
+  /** The credit account of approvals. */
+  private static final String APPROVED = PREFIX + Ops.LEDGER;
+
   private final Ledger ledger;
   private final KeyedIds ids = new KeyedIds(PREFIX);
 
@@ -47,8 +53,11 @@ public final class Quarantine {
    * A request and its state.
    *
    * @param isComplete false if more remains to be done once it has settled
+   * @param tooFull accounts that keep their foreign money, since they lack the {@link Turnover} to
+   *     move it
    */
-  public record Result(PaymentOutcome outcome, List<Step> steps, boolean isComplete) {}
+  public record Result(
+      PaymentOutcome outcome, List<Step> steps, boolean isComplete, List<String> tooFull) {}
 
   public Quarantine(Ledger ledger) {
     this.ledger = ledger;
@@ -63,8 +72,10 @@ public final class Quarantine {
   public Result request(List<ForeignActivity> found, String who) {
     List<Posting> rows = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
-    Set<AccountDraft> accounts = new LinkedHashSet<>(List.of(draft(Ops.LEDGER)));
+    Set<AccountDraft> accounts = new LinkedHashSet<>(List.of(draft(APPROVED, Ops.LEDGER)));
     Set<PublicId> voided = new LinkedHashSet<>();
+    Map<String, Balances> planned = new HashMap<>();
+    List<String> tooFull = new ArrayList<>();
     boolean isComplete = true;
     for (ForeignActivity activity : found) {
       if (activity.isClosed() && !activity.holdsOfOthers().isEmpty()) {
@@ -88,17 +99,52 @@ public final class Quarantine {
         break;
       }
       Step step = step(activity, holds.size());
-      if (activity.count() > 0 || !holds.isEmpty()) {
+      boolean moves = activity.count() > 0 && hasRoom(activity.balances(), step);
+      if (activity.count() > 0 && !moves) {
+        tooFull.add(activity.account());
+        step = new Step(activity.account(), activity.ledger(), holds.size(), 0, 0, "");
+      }
+      if (moves || !holds.isEmpty()) {
         steps.add(step);
       }
-      if (activity.count() > 0) {
-        rows.addAll(moneyRows(activity, step, who));
-        accounts.add(draft(activity.ledger()));
-        debtAccount(activity).filter(debt -> step.spent() > 0).ifPresent(accounts::add);
+      if (moves) {
+        AccountDraft quarantine = withRoom(step, planned);
+        rows.addAll(moneyRows(activity, step, quarantine.name(), who));
+        accounts.add(quarantine);
+        if (step.spent() > 0) {
+          debtAccount(activity).ifPresent(accounts::add);
+        }
       }
     }
     ledger.open(List.copyOf(accounts));
-    return new Result(submit(rows, "", who), steps, isComplete);
+    return new Result(submit(rows, "", who), steps, isComplete, tooFull);
+  }
+
+  private static boolean hasRoom(Balances actual, Step step) {
+    return step.moved() < 0
+        ? -step.moved() <= Turnover.creditRoom(actual)
+        : step.moved() <= Turnover.debitRoom(actual) && step.spent() <= Turnover.creditRoom(actual);
+  }
+
+  /**
+   * The first of {@code quarantine:C}, {@code quarantine:C:2}, … that has room for a step.
+   *
+   * @param planned their balances after the chain's earlier steps; this step is added
+   */
+  private AccountDraft withRoom(Step step, Map<String, Balances> planned) {
+    long credit = Math.max(0, step.moved());
+    long debit = Math.max(0, -step.moved());
+    for (int number = 1; ; number++) {
+      String name = PREFIX + step.ledger() + (number == 1 ? "" : ":" + number);
+      Balances before =
+          planned.computeIfAbsent(name, one -> ledger.balances(List.of(one), Ledger.NOW).get(one));
+      if (credit <= Turnover.creditRoom(before) && debit <= Turnover.debitRoom(before)) {
+        planned.put(
+            name,
+            new Balances(0, before.debitsPosted() + debit, 0, before.creditsPosted() + credit));
+        return draft(name, step.ledger());
+      }
+    }
   }
 
   /**
@@ -123,9 +169,9 @@ public final class Quarantine {
         steps.add(new Step(activity.account(), activity.ledger(), count, 0, 0, ""));
       }
     }
-    ledger.open(List.of(draft(Ops.LEDGER)));
+    ledger.open(List.of(draft(APPROVED, Ops.LEDGER)));
     String scope = '@' + found.get(0).owner() + '/';
-    return new Result(asOperator.submit(rows, scope, who), steps, isComplete);
+    return new Result(asOperator.submit(rows, scope, who), steps, isComplete, List.of());
   }
 
   /**
@@ -188,7 +234,8 @@ public final class Quarantine {
    * The ids count the account's quarantines, so of two requests for the same transfers only one can
    * settle.
    */
-  private List<Posting> moneyRows(ForeignActivity activity, Step step, String who) {
+  private List<Posting> moneyRows(
+      ForeignActivity activity, Step step, String quarantine, String who) {
     String key = step.account() + '/' + activity.quarantines();
     List<Posting> rows = new ArrayList<>();
     if (step.spent() > 0) {
@@ -199,8 +246,7 @@ public final class Quarantine {
                   new Movement(step.owedOn(), step.account(), step.spent(), step.ledger()))
               .with("foreign money that was spent"));
     }
-    Movement out =
-        new Movement(step.account(), PREFIX + step.ledger(), Math.abs(step.moved()), step.ledger());
+    Movement out = new Movement(step.account(), quarantine, Math.abs(step.moved()), step.ledger());
     long upToNs = activity.transfers().get(activity.transfers().size() - 1).timestampNs();
     rows.add(
         Posting.of(unused("move/" + key), Codes.QUARANTINE, step.moved() > 0 ? out : out.back())
@@ -213,18 +259,12 @@ public final class Quarantine {
   private Posting approval(List<Posting> rows, String scope, String who) {
     String content =
         rows.stream()
-            .map(
-                row ->
-                    KeyedIds.hex(row.id())
-                        + ' '
-                        + row.movement().amount()
-                        + ' '
-                        + row.data().data64())
+            .map(row -> KeyedIds.hex(row.id()) + ' ' + row.movement() + ' ' + row.data().data64())
             .collect(Collectors.joining("\n"));
     return Posting.of(
             unused("control/" + KeyedIds.hex(ids.digest(content))),
             Codes.QUARANTINE_CONTROL,
-            new Movement(scope + Ops.CONTROL, scope + PREFIX + Ops.LEDGER, 1, Ops.LEDGER))
+            new Movement(scope + Ops.CONTROL, scope + APPROVED, 1, Ops.LEDGER))
         .with("quarantine by " + who);
   }
 
@@ -237,8 +277,8 @@ public final class Quarantine {
     return ids.of(key + '/' + attempt);
   }
 
-  private static AccountDraft draft(String ledger) {
-    return new AccountDraft(PREFIX + ledger, ledger, ACCOUNT_CODE, Set.of("history"));
+  private static AccountDraft draft(String name, String ledger) {
+    return new AccountDraft(name, ledger, ACCOUNT_CODE, Set.of("history"));
   }
 
   private static PaymentOutcome outcome(List<RowResult> results) {

@@ -211,6 +211,12 @@ public final class PlainLedger implements Ledger {
       return "credit_account_not_found";
     }
     String debit = row.movement().debit();
+    if (amount(row) > Long.MAX_VALUE - balance(debit, timeNs).debitsPosted()) {
+      return "overflows_debits_posted";
+    }
+    if (amount(row) > Long.MAX_VALUE - balance(row.movement().credit(), timeNs).creditsPosted()) {
+      return "overflows_credits_posted";
+    }
     if (limited.contains(debit) && balance(debit, timeNs).available() < amount(row)) {
       return "exceeds_credits";
     }

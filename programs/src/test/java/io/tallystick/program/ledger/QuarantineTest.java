@@ -45,7 +45,7 @@ class QuarantineTest {
     List<ForeignActivity> found = ledger.foreign(Ledger.Search.COMPLETE);
     List<Step> steps = new Quarantine(ledger).request(found, "anna").steps();
     assertThat(ledger.approveAll()).allMatch("created"::equals);
-    assertThat(ledger.foreign(Ledger.Search.COMPLETE)).isEmpty();
+    assertThat(ledger.foreign(Ledger.Search.COMPLETE)).noneMatch(ForeignActivity::needsQuarantine);
     return steps;
   }
 
@@ -123,5 +123,44 @@ class QuarantineTest {
     assertThat(ledger.net("quarantine:EUR")).isBetween(250L, 255L);
     quarantine();
     assertThat(ledger.net("quarantine:EUR")).isEqualTo(300);
+  }
+
+  @Test
+  void creditsThatOneQuarantineAccountCannotHoldGoToFurtherOnes() {
+    long most = Long.MAX_VALUE - 10;
+    for (String account : List.of("pos:A:EUR", "set:A:EUR", "set:B:EUR", "set:C:EUR")) {
+      open(account);
+    }
+    ledger.submitForeign("bank-b", 1, into("pos:A:EUR", "@bank-b/1", most));
+    ledger.submitForeign("bank-b", 1, into("set:A:EUR", "@bank-b/2", most));
+    ledger.submitForeign("bank-b", 1, into("set:B:EUR", AIR, 10));
+    assertThat(quarantine()).hasSize(3);
+    ledger.submitForeign("bank-b", 1, into("set:C:EUR", AIR, 11));
+    quarantine();
+
+    assertThat(List.of("quarantine:EUR", "quarantine:EUR:2", "quarantine:EUR:3"))
+        .map(ledger::net)
+        .containsExactly(Long.MAX_VALUE, most, 11L);
+    assertThat(ledger.foreign(Ledger.Search.QUICK))
+        .as("still reported as full")
+        .map(ForeignActivity::account)
+        .containsExactly("pos:A:EUR", "set:A:EUR");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pos:A:EUR", "set:A:EUR"})
+  void anAccountTooFullToMoveItsForeignMoneyStopsNoOther(String full) {
+    open(full);
+    open("set:B:EUR");
+    ledger.submitForeign("bank-b", 1, into(full, "@bank-b/1", Long.MAX_VALUE - 10));
+    own(into(full, OUTSIDE, -11));
+    ledger.submitForeign("bank-b", 1, into("set:B:EUR", AIR, 500));
+
+    Quarantine.Result result =
+        new Quarantine(ledger).request(ledger.foreign(Ledger.Search.COMPLETE), "anna");
+    assertThat(result.tooFull()).containsExactly(full);
+    assertThat(ledger.approveAll()).containsExactly("created");
+    assertThat(ledger.net("quarantine:EUR")).isEqualTo(500);
+    assertThat(ledger.balances(List.of(full), Ledger.NOW).get(full).net()).isEqualTo(-11);
   }
 }

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
+import io.tallystick.fx.currency.MinorUnits;
 import io.tallystick.fx.desk.history.History;
 import io.tallystick.fx.desk.position.AmountBound;
 import io.tallystick.fx.desk.position.PositionReader;
@@ -15,6 +16,7 @@ import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TurnNote;
 import io.tallystick.fx.risk.Exposure;
+import io.tallystick.fx.risk.RiskTest;
 import io.tallystick.fx.risk.Room;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -35,6 +37,8 @@ public final class Treasury {
 
   /** Code of a pay-out above the nostro balance in that currency. */
   public static final String NOSTRO_SHORT = "nostro_short";
+
+  private static final int CENTS_PLACES = 2;
 
   private static final Pattern REFERENCE =
       Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._:/ +-]{0,63}");
@@ -146,10 +150,12 @@ public final class Treasury {
     Optional<Room> failure = exposure.report().failure();
     if (failure.isPresent()) {
       Room room = failure.get();
-      throw missing(
-          payment,
-          room.test().code(),
-          "after it " + balances.text(room.currency(), room.missing()) + " would be missing");
+      // The tests across currencies count US cents, even at a desk that settles no dollars.
+      String lacking =
+          room.test() == RiskTest.SHORT_POSITION_LIMIT
+              ? balances.text(room.currency(), room.missing())
+              : room.currency() + ' ' + MinorUnits.format(room.missing(), CENTS_PLACES);
+      throw missing(payment, room.test().code(), "after it " + lacking + " would be missing");
     }
     Balances nostro = balance(Accounts.nostro(currency));
     if (nostro.available() < payment.amount()) {

@@ -30,7 +30,8 @@ public final class Positions {
   }
 
   /**
-   * Reads all balances as of one moment.
+   * Reads all balances as of one moment. Current ones are less the members' debts; the ledger keeps
+   * no history of those.
    *
    * @param atNs nanoseconds since 1970, or {@link Ledger#NOW}
    * @param valuations current valuation of each currency
@@ -48,6 +49,9 @@ public final class Positions {
       for (String currency : currencies) {
         names.add(Accounts.balance(member, currency));
         names.add(Accounts.line(member, currency));
+        if (atNs == Ledger.NOW) {
+          names.add(Accounts.debt(member, currency));
+        }
       }
     }
     Map<String, Balances> balances = ledger.balances(names, atNs);
@@ -64,7 +68,9 @@ public final class Positions {
       for (String currency : currencies) {
         String account = Accounts.balance(member.id(), currency);
         long withLine = amount.applyAsLong(balances.getOrDefault(account, Balances.ZERO));
-        exposure.add(currency, withLine - lines.get(currency));
+        String debt = Accounts.debt(member.id(), currency);
+        long owed = -balances.getOrDefault(debt, Balances.ZERO).net();
+        exposure.add(currency, withLine - lines.get(currency) - owed);
       }
       byMember.put(member.id(), exposure);
     }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Settles payments of the whole queue together, including those that no bank could pay alone. */
 public final class QueueRuns {
@@ -143,6 +144,8 @@ public final class QueueRuns {
             throw Refusals.accountClosed(broken);
           }
           closed.addAll(touched);
+        } else if (answer.outcome() == ChainAnswer.Outcome.ACCOUNT_FULL) {
+          closed.addAll(using(answer.broken().orElseThrow().movement().credit(), due));
         }
         return true;
       }
@@ -163,6 +166,18 @@ public final class QueueRuns {
                     : QueueAccounts.paying(
                             entry.payment().name().payer(), entry.payment().currency())
                         .equals(broken.movement().credit()))
+        .map(Entry::id)
+        .toList();
+  }
+
+  /** Payments from or to an account. Both credit it, since a payer starts with an advance. */
+  private static List<Id> using(String account, List<Entry> due) {
+    return due.stream()
+        .filter(
+            entry ->
+                Stream.of(entry.payment().name().payer(), entry.payment().payee())
+                    .map(bank -> QueueAccounts.paying(bank, entry.payment().currency()))
+                    .anyMatch(account::equals))
         .map(Entry::id)
         .toList();
   }

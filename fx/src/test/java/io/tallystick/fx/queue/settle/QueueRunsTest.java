@@ -15,6 +15,7 @@ import io.tallystick.fx.queue.settle.payment.State;
 import io.tallystick.fx.queue.settle.payment.Step;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.PlainLedger.AnswerLostException;
 import io.tallystick.program.ledger.Posting;
@@ -144,6 +145,19 @@ class QueueRunsTest {
             : super.submit(rows);
       }
     };
+  }
+
+  @Test
+  void paymentsOfAFullAccountKeepNoOthersWaiting() {
+    enterCircle();
+    ledger.submitForeign("f", 1, new Movement("@f/air", "pay:F:EUR", Long.MAX_VALUE, "EUR"));
+    payIn("D", 100);
+    for (int number = 1; number <= 3; number++) {
+      enter("D/" + number, "F", 1, Priority.NORMAL);
+    }
+    run(ledger);
+    assertThat(states(CIRCLE)).containsOnly(State.SETTLED);
+    assertThat(states(List.of("D/1", "D/2", "D/3"))).containsOnly(State.WAITING);
   }
 
   @Test

@@ -23,7 +23,9 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
     /** Nothing moved: an earlier refusal has burnt the id of the refused row. */
     ID_USED_UP,
     /** Nothing moved: a bank's account in the refused row is closed. */
-    ACCOUNT_CLOSED
+    ACCOUNT_CLOSED,
+    /** Nothing moved: the bank's account that the refused row credits can take no more. */
+    ACCOUNT_FULL
   }
 
   /** Code of a refusal that a retry cannot change. */
@@ -57,6 +59,10 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
     boolean isShort = result.equals(FUNDS) && row.code() != QueueCode.LEVEL;
     if (isShort || answer.isSettled() || answer.isTakenOtherwise()) {
       return Outcome.CHANGED;
+    }
+    boolean creditsBank = row.code() == QueueCode.ADVANCE || row.code() == QueueCode.PAID;
+    if (creditsBank && result.startsWith("overflows_credits")) {
+      return Outcome.ACCOUNT_FULL;
     }
     boolean isOwn = row.code() == QueueCode.ADVANCE && result.startsWith(DEBIT_ACCOUNT);
     if (answer.isBurnt() && !result.equals(FUNDS) && !isOwn) {
