@@ -113,8 +113,7 @@ final class BankWeekTest {
         loading.load(message);
       }
       assertThat(balances()).as("members on " + day).isEqualTo(expected);
-      Reconciliation result =
-          new Reconciler(new BankLedger(ledger, money, NOSTRO, MEMBERS)).on(day);
+      Reconciliation result = new Reconciler(new BankLedger(ledger, money, NOSTRO, tables)).on(day);
       assertThat(result.unexplained()).as(result.toString()).isZero();
       assertThat(loading.load(statement).entries()).isEmpty();
     }

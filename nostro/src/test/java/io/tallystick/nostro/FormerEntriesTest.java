@@ -5,10 +5,15 @@ import static io.tallystick.nostro.TestBank.NOSTRO;
 import static io.tallystick.nostro.TestBank.notice;
 import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.client.UserData;
+import io.tallystick.nostro.ledger.ItemDecisions;
+import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.ReportKind;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
@@ -174,5 +179,44 @@ final class FormerEntriesTest {
     bank.load(statement("1", 147, 147));
     bank.approve(bank.decisions().takeBack(KeyedIds.hex(ids.of("entry/a")).substring(0, 12)));
     assertThat(List.of(bank.has("NORTH"), bank.suspense())).containsExactly(0L, 40_00L);
+  }
+
+  private Nostro rename() {
+    line("a", 0, 50, "NORTH");
+    closes(0, 100, 0, 150);
+    Nostro renamed = TestBank.nostro("MAIN", NOSTRO.account(), NOSTRO.openingBalance());
+    bank.tables = TestBank.tables(List.of(renamed), "AT-NORTH");
+    return renamed;
+  }
+
+  @Test
+  void aStatementBookedUnderAFormerNameIsRefusedUntilTheNameIsBack() throws IOException {
+    rename();
+    String longer = statement("0-1", 100, 157, "0 C50 NORTH", "1 C7 SOUTH");
+    for (String file : List.of(statement("0", 100, 150, "0 C50 NORTH"), longer)) {
+      assertThatThrownBy(() -> bank.load(file)).hasMessageContaining("Rename MAIN to EUR1");
+    }
+
+    bank.tables = TestBank.tables(List.of(NOSTRO), "AT-NORTH");
+    bank.load(longer);
+
+    bank.assertReconciled(50_00, 7_00);
+  }
+
+  @Test
+  void aRenamedAccountGoesOnAndItsGapCancelsItsDifference() throws IOException {
+    Nostro renamed = rename();
+    bank.load(statement("0-1", 150, 157, "1 C7 SOUTH"));
+    OpenItems items = new OpenItems(bank.ledger, bank.money, bank.tables, renamed);
+    assertThat(items.list()).extracting(OpenItem::amount).containsExactly(50_00L, -50_00L);
+
+    for (OpenItem item : items.list()) {
+      new ItemDecisions(items, "anna").assign(item.name(), "NETWORK");
+      assertThat(bank.ledger.approveAll()).containsExactly("created");
+    }
+
+    assertThat(items.list()).isEmpty();
+    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("plain-network:MAIN")))
+        .containsExactly(50_00L, 0L);
   }
 }

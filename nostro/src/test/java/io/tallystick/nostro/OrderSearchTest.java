@@ -118,4 +118,20 @@ final class OrderSearchTest {
     assertThat(changed()).isEqualTo(changed);
     assertThat(bank.suspense() != 0).isEqualTo(changed == null);
   }
+
+  @ParameterizedTest
+  @CsvSource({"out.2, 1", "other, 0"})
+  void aReturnWithAnOrdersReferenceButNotItsAmountIsAnAlarm(String endToEnd, int alarms)
+      throws IOException {
+    List<String> raised =
+        bank.load(
+                "<Document><PmtRtr><TxInf>"
+                    + element("OrgnlEndToEndId", endToEnd)
+                    + "<RtrdIntrBkSttlmAmt Ccy=\"EUR\">18.50</RtrdIntrBkSttlmAmt>"
+                    + "</TxInf></PmtRtr></Document>")
+            .alarms();
+
+    assertThat(raised).hasSize(alarms).allMatch(alarm -> alarm.contains("NORTH/EUR/out_2"));
+    assertThat(changed()).isNull();
+  }
 }

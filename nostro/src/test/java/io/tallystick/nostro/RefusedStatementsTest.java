@@ -1,6 +1,5 @@
 package io.tallystick.nostro;
 
-import static io.tallystick.nostro.TestBank.MEMBERS;
 import static io.tallystick.nostro.TestBank.NOSTRO;
 import static io.tallystick.nostro.TestBank.mt940;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +25,7 @@ final class RefusedStatementsTest {
   @ParameterizedTest
   @CsvSource({
     ":25:123, :25:124, nostro_unknown, the account 124 in EUR",
+    ":62F:C2, :62F:C3, statement_date_wrong, ask the bank for a corrected statement",
     "EUR, USD, nostro_unknown, the account 123 in USD",
     "'105,', '106,', statement_sum_wrong, 'opens with 100.00 EUR and its entries add up to 5.00"
         + " EUR, but it closes with 106.00 EUR'",
@@ -48,7 +48,7 @@ final class RefusedStatementsTest {
   void aPayInThatTheBankHasReportedIsNotTyped() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(STATEMENT);
-    BankLedger reported = new BankLedger(bank.ledger, bank.money, NOSTRO, MEMBERS);
+    BankLedger reported = new BankLedger(bank.ledger, bank.money, NOSTRO, bank.tables);
 
     assertThatThrownBy(() -> reported.announcePayIn("NORTH", 5_00, "in-1"))
         .hasMessageContaining("the bank reported this amount on " + TestBank.DAY);
@@ -59,7 +59,8 @@ final class RefusedStatementsTest {
   @Test
   void aCreditWaitsWhileAnEqualPayInIsBeingApproved() throws IOException {
     TestBank bank = new TestBank(folder);
-    new BankLedger(bank.ledger, bank.money, NOSTRO, MEMBERS).announcePayIn("NORTH", 5_00, "in-1");
+    new BankLedger(bank.ledger, bank.money, NOSTRO, bank.tables)
+        .announcePayIn("NORTH", 5_00, "in-1");
     bank.load(STATEMENT);
     bank.money.type("NORTH", 5_00, "EUR", "in-1");
 

@@ -36,18 +36,7 @@ final class TestBank {
   static final List<String> MEMBERS = List.of("NORTH", "SOUTH");
   static final LocalDate DAY =
       LocalDate.ofInstant(Instant.ofEpochSecond(0, PlainLedger.BEGIN_NS), ZoneOffset.UTC);
-  static final Nostro NOSTRO =
-      new Nostro(
-          "EUR1",
-          "EUR",
-          Use.SETTLEMENT,
-          "DEUTDEFF",
-          "123",
-          "TALYDEFF",
-          "",
-          ZoneOffset.UTC,
-          DAY,
-          100_00);
+  static final Nostro NOSTRO = nostro("EUR1", "123", 100_00);
 
   /** Knows transfers by other ids than the program, as with signed requests. */
   final PlainLedger ledger = new PlainLedger(/* scope= */ 1);
@@ -60,6 +49,20 @@ final class TestBank {
 
   TestBank(Path folder) {
     this.folder = folder;
+  }
+
+  static Nostro nostro(String name, String account, long opening) {
+    return new Nostro(
+        name,
+        "EUR",
+        Use.SETTLEMENT,
+        "DEUTDEFF",
+        account,
+        "TALYDEFF",
+        "",
+        ZoneOffset.UTC,
+        DAY,
+        opening);
   }
 
   static BankTables tables(List<Nostro> nostros, String accountOfNorth) {
@@ -109,7 +112,7 @@ final class TestBank {
   }
 
   Reconciliation reconcile() {
-    return new Reconciler(new BankLedger(ledger, money, NOSTRO, MEMBERS)).latest();
+    return new Reconciler(new BankLedger(ledger, money, NOSTRO, tables)).latest();
   }
 
   List<OpenItem> items() {

@@ -63,7 +63,7 @@ public final class CardBank implements BankProgram {
     BankTables tables = tables(ledger);
     for (Nostro nostro : tables.nostros()) {
       if (nostro.currency().equals(payment.currency()) && nostro.use() == use) {
-        new BankLedger(ledger, money(ledger), nostro, tables.members())
+        new BankLedger(ledger, money(ledger), nostro, tables)
             .announcePayIn(payment.member(), payment.amount(), payment.reference());
       }
     }

@@ -64,7 +64,7 @@ public final class DeskBank implements BankProgram {
     BankTables tables = tables(ledger);
     for (Nostro nostro : tables.nostros()) {
       if (nostro.currency().equals(payment.currency())) {
-        new BankLedger(ledger, money(ledger), nostro, tables.members())
+        new BankLedger(ledger, money(ledger), nostro, tables)
             .announcePayIn(payment.bank(), payment.amount(), payment.reference());
       }
     }

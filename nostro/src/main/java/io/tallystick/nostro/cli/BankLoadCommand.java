@@ -164,7 +164,7 @@ public final class BankLoadCommand extends LedgerCommand {
   }
 
   private static String alarm(Debt debt) {
-    return "; alarm: %s owes %s %s: the bank has taken back money that it had spent"
+    return "; alarm: %s owes %s %s: its balance did not cover a debit by the bank"
         .formatted(debt.member(), Money.format(debt.amount(), debt.currency()), debt.currency());
   }
 }

@@ -46,7 +46,7 @@ public final class BankTasks {
               + Money.format(debt.amount(), debt.currency())
               + ' '
               + debt.currency(),
-          "The bank has taken back money that it had spent. Its next pay-ins fill the debt first.",
+          "Its balance did not cover a debit by the bank. Its next pay-ins fill the debt first.",
           command(money) + "reconcile " + debt.currency());
     }
     if (orders > 0) {

@@ -64,7 +64,7 @@ final class ReconcileCommand extends LedgerCommand {
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     for (Nostro nostro : nostros) {
       Reconciler reconciler =
-          new Reconciler(new BankLedger(ledger, program.money(ledger), nostro, tables.members()));
+          new Reconciler(new BankLedger(ledger, program.money(ledger), nostro, tables));
       Reconciliation result;
       try {
         result = day == null ? reconciler.latest() : reconciler.on(day);

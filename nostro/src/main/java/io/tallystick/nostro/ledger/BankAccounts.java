@@ -17,7 +17,11 @@ final class BankAccounts {
 
   /** The nostro account as the bank sees it: its balance is that of the statements. */
   String bank(Nostro nostro) {
-    return program + "-bank:" + nostro.name();
+    return bankPrefix() + nostro.name();
+  }
+
+  String bankPrefix() {
+    return program + "-bank:";
   }
 
   /** Counterpart of {@link #bank}. */

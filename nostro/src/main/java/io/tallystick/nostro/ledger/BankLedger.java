@@ -23,10 +23,16 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The ledger's view of one nostro account. Reads each transfer once. Not thread-safe. */
+/**
+ * The ledger's view of one nostro account. Members' money is not kept by bank account, so it is
+ * compared with all accounts of the currency and use together. Reads each transfer once. Not
+ * thread-safe.
+ */
 public final class BankLedger {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -37,12 +43,22 @@ public final class BankLedger {
   private final Collection<String> members;
   private final Register register;
 
-  public BankLedger(Ledger ledger, MemberMoney money, Nostro nostro, Collection<String> members) {
+  /** The accounts of this currency and use, in the table's order. */
+  private final List<Nostro> pool;
+
+  private final Map<Nostro, Register> others = new HashMap<>();
+
+  public BankLedger(Ledger ledger, MemberMoney money, Nostro nostro, BankTables tables) {
     this.ledger = ledger;
     this.money = money;
     this.nostro = nostro;
     this.accounts = new BankAccounts(money.program());
-    this.members = members;
+    this.members = tables.members();
+    this.pool =
+        tables.nostros().stream()
+            .filter(one -> one.currency().equals(nostro.currency()) && one.use() == nostro.use())
+            .toList();
+    Checks.that(pool.contains(nostro), "the account is in the table");
     this.register = new Register(ledger, money.program(), nostro);
   }
 
@@ -52,6 +68,20 @@ public final class BankLedger {
 
   Register register() {
     return register;
+  }
+
+  /** The register of an account in the pool, read to the same moment as this account's. */
+  private Register register(Nostro one) {
+    return one.equals(nostro)
+        ? register
+        : others
+            .computeIfAbsent(one, other -> new Register(ledger, money.program(), other))
+            .catchUp(register.readToNs());
+  }
+
+  /** How often decisions about any account of this currency and use have used a key. */
+  int uses(String key) {
+    return pool.stream().mapToInt(one -> register(one).uses(key)).sum();
   }
 
   /** The name of a payment in commands. */
@@ -67,16 +97,25 @@ public final class BankLedger {
     List<OrderBook.InFlight> orders = inFlight(atNs);
     List<Typed> typed = new ArrayList<>(unmatched(money.typedPayIns(nostro, firstNs(), atNs)));
     typed.addAll(unmatched(money.draws(nostro, firstNs(), atNs)));
-    long ours =
-        nostro.openingBalance()
-            + membersMoney(atNs)
-            - membersMoney(firstNs())
-            + net(List.of(accounts.network(nostro).name()), atNs);
-    long difference =
-        books.attributed(chain)
-            + orders.stream().mapToLong(OrderBook.InFlight::amount).sum()
-            + typed.stream().mapToLong(Typed::amount).sum()
-            - ours;
+    boolean answersForAll =
+        pool.stream()
+            .takeWhile(one -> !one.equals(nostro))
+            .allMatch(one -> register(one).books().statements().isEmpty());
+    long difference = 0;
+    if (answersForAll) {
+      difference =
+          typed.stream().mapToLong(Typed::amount).sum()
+              - (membersMoney(atNs) - membersMoney(firstNs()));
+      for (Nostro one : pool) {
+        difference +=
+            one.equals(nostro)
+                ? ofMembers(one, chain, orders)
+                : ofMembers(
+                    one,
+                    register(one).books().chain(),
+                    new OrderBook(ledger, money).inFlight(one, atNs));
+      }
+    }
     List<Finding> findings =
         new ArrayList<>(new Findings(books, nostro.name(), register::name).all(chain));
     LocalDate today = day(atNs);
@@ -84,7 +123,7 @@ public final class BankLedger {
         .filter(OrderBook.InFlight::isOpenItem)
         .forEach(order -> findings.add(finding(order)));
     if (difference != 0 && !chain.links().isEmpty()) {
-      String key = nostro.name() + "/difference/" + register.uses("difference") + '/' + difference;
+      String key = nostro.name() + "/difference/" + uses("difference") + '/' + difference;
       String what = "members' money differs from the bank's balance";
       OpenItem item =
           new OpenItem(
@@ -99,7 +138,15 @@ public final class BankLedger {
               true);
       findings.add(new Finding(item, key, Optional.empty(), 0));
     }
-    return new Standing(books, chain, findings, orders, typed, difference, today);
+    return new Standing(books, chain, findings, orders, typed, difference, answersForAll, today);
+  }
+
+  /** What an account has gained for members since its first day, once its orders are booked. */
+  private long ofMembers(Nostro one, StatementChain chain, List<OrderBook.InFlight> orders) {
+    return register(one).books().attributed(chain)
+        + orders.stream().mapToLong(OrderBook.InFlight::amount).sum()
+        - one.openingBalance()
+        - net(List.of(accounts.network(one).name()), register.readToNs());
   }
 
   private Finding finding(OrderBook.InFlight order) {
@@ -115,7 +162,7 @@ public final class BankLedger {
             placed.order().reference(),
             order.what() + ": " + order.payOut(),
             payee.member(),
-            /* isAlarm= */ false);
+            /* isAlarm= */ placed.progress().isRefundInDoubt());
     return new Finding(item, order.payOut(), Optional.empty(), 0);
   }
 
@@ -159,7 +206,7 @@ public final class BankLedger {
             + "), and it is booked. If more has come, load the bank's next statement");
   }
 
-  /** Pay-ins typed from the account's first day until a time, that no entry is matched with. */
+  /** Pay-ins typed from the first day of the pool until a time, that no entry is matched with. */
   public List<Typed> typedPayIns(long atNs) {
     List<Typed> typed = money.typedPayIns(nostro, firstNs(), atNs);
     if (!typed.isEmpty()) {
@@ -169,7 +216,9 @@ public final class BankLedger {
   }
 
   private List<Typed> unmatched(List<Typed> typed) {
-    return typed.stream().filter(one -> !register.isMatched(one)).toList();
+    return typed.stream()
+        .filter(one -> pool.stream().noneMatch(account -> register(account).isMatched(one)))
+        .toList();
   }
 
   private long membersMoney(long atNs) {
@@ -189,6 +238,9 @@ public final class BankLedger {
   }
 
   private long firstNs() {
-    return nostro.from().atStartOfDay(nostro.zone()).toEpochSecond() * NANOS_PER_SECOND;
+    return pool.stream()
+        .mapToLong(one -> one.from().atStartOfDay(one.zone()).toEpochSecond() * NANOS_PER_SECOND)
+        .min()
+        .orElseThrow();
   }
 }

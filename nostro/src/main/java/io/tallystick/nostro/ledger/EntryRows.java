@@ -105,6 +105,7 @@ final class EntryRows {
             .put("opening", head.opening())
             .put("closed", head.closed().toString())
             .put("closing", head.closing())
+            .put("page", head.page())
             .put("count", head.count())
             .put("digest", head.digest())
             .put("split_digest", head.splitDigest());
@@ -115,6 +116,7 @@ final class EntryRows {
   static StatementHead head(JsonNode note) {
     return new StatementHead(
         note.path("name").asText(),
+        note.path("page").asInt(),
         Notes.date(note, "opened").orElseThrow(),
         note.path("opening").asLong(),
         Notes.date(note, "closed").orElseThrow(),
@@ -162,7 +164,8 @@ final class EntryRows {
     ObjectNode note = Notes.object().put("why", EntryNote.line(why, WHY_MAX));
     note.put("type", "use").put("key", key);
     Notes.put(note, "typed", typed);
-    return record(ids.of("use/" + nostro.name() + '/' + key + '/' + number), note);
+    return record(
+        ids.of("use/" + nostro.currency() + '/' + nostro.use() + '/' + key + '/' + number), note);
   }
 
   /** A part of a stored page, from 0. */

@@ -184,24 +184,28 @@ final class FormerEntries {
             });
   }
 
-  /** The note is {@code OPENED OPENING CLOSED CLOSING NAME}. */
   void statement(Settled row) {
+    List<BankPayment> lines =
+        Optional.ofNullable(linesByDay.remove(head(row, 0).closed())).orElse(List.of());
+    Statement statement = books.add(head(row, lines.size()), List.of(), row.timestampNs());
+    lines.forEach(statement::add);
+  }
+
+  /** The note is {@code OPENED OPENING CLOSED CLOSING NAME}. */
+  static StatementHead head(Settled row, int lines) {
     String[] words = row.note().split(" ", 5);
     LocalDate opened = LocalDate.parse(words[0]);
     LocalDate closed = LocalDate.parse(words[2]);
-    List<BankPayment> lines = Optional.ofNullable(linesByDay.remove(closed)).orElse(List.of());
-    StatementHead head =
-        new StatementHead(
-            words[4],
-            opened.isAfter(closed) ? closed : opened,
-            Long.parseLong(words[1]),
-            closed,
-            Long.parseLong(words[3]),
-            lines.size(),
-            0,
-            0);
-    Statement statement = books.add(head, List.of(), row.timestampNs());
-    lines.forEach(statement::add);
+    return new StatementHead(
+        words[4],
+        0,
+        opened.isAfter(closed) ? closed : opened,
+        Long.parseLong(words[1]),
+        closed,
+        Long.parseLong(words[3]),
+        lines,
+        0,
+        0);
   }
 
   /**

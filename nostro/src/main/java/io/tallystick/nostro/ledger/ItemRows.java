@@ -114,12 +114,12 @@ final class ItemRows {
   /** Ends a typed pay-in or draw. */
   void use(Typed typed) {
     String id = typed.id().toString();
-    rows.add(records.use(id, register.uses(id), id, why));
+    rows.add(records.use(id, items.bank().uses(id), id, why));
   }
 
   /** Ends the unexplained difference. */
   void useDifference() {
-    rows.add(records.use("difference", register.uses("difference"), "", why));
+    rows.add(records.use("difference", items.bank().uses("difference"), "", why));
   }
 
   void add(List<Posting> orderRows) {

@@ -44,7 +44,7 @@ public final class NostroFunds {
     }
     if (held < order.amount()) {
       // A slow search, and it can only add.
-      List<Typed> typed = new BankLedger(ledger, money, nostro, tables.members()).typedPayIns(atNs);
+      List<Typed> typed = new BankLedger(ledger, money, nostro, tables).typedPayIns(atNs);
       held += typed.stream().mapToLong(Typed::amount).sum();
     }
     if (held < order.amount()) {

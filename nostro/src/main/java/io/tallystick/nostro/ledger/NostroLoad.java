@@ -13,6 +13,7 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.NoticeRule;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.match.StatementLine;
 import io.tallystick.nostro.match.StatementPlan;
@@ -21,6 +22,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NoteText;
 import io.tallystick.program.ledger.Posting;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,11 +84,8 @@ public final class NostroLoad {
 
   /** Books what is new in a statement; {@code source} reads the entry of a line. */
   public StatementPlan.Kind statement(
-      StatementHead head,
-      boolean isPage,
-      List<StatementLine> lines,
-      IntFunction<ReportedEntry> source) {
-    return attempt(() -> statements.book(head, isPage, lines, source));
+      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
+    return attempt(() -> statements.book(head, lines, source));
   }
 
   /**
@@ -141,6 +140,16 @@ public final class NostroLoad {
       }
     }
     return pages;
+  }
+
+  /** Whether a loaded statement closes on a day, or goes on after it. */
+  public boolean hasStatementOf(LocalDate day) {
+    return register.books().statements().stream()
+        .map(Statement::head)
+        .anyMatch(
+            one ->
+                one.closed().equals(day)
+                    || (one.opened().isBefore(day) && one.closed().isAfter(day)));
   }
 
   /** Whether a page is part of a statement that was loaded. */

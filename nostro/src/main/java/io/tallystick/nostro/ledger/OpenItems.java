@@ -41,7 +41,7 @@ public final class OpenItems {
     this.money = money;
     this.tables = tables;
     this.nostro = nostro;
-    this.bank = new BankLedger(ledger, money, nostro, tables.members());
+    this.bank = new BankLedger(ledger, money, nostro, tables);
   }
 
   /**

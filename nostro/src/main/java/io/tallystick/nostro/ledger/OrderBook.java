@@ -7,6 +7,7 @@ import io.tallystick.nostro.ledger.OrderJournal.Records;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OrderStatus;
+import io.tallystick.nostro.message.OriginalOrder;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.order.OrderEvent;
 import io.tallystick.nostro.order.OrderEvent.Kind;
@@ -195,7 +196,8 @@ public final class OrderBook {
       long amount = progress.unbooked(order.order().amount());
       if (amount != 0) {
         String name = order.name().instruction();
-        all.add(new InFlight(order.payOut(), name, what(progress), amount, progress.isInDoubt()));
+        boolean isOpenItem = progress.isInDoubt() || progress.isRefundInDoubt();
+        all.add(new InFlight(order.payOut(), name, what(progress), amount, isOpenItem));
       }
     }
     return all;
@@ -204,6 +206,9 @@ public final class OrderBook {
   private static String what(OrderProgress progress) {
     if (progress.isInDoubt()) {
       return "order rejected, but possibly paid";
+    }
+    if (progress.isRefundInDoubt()) {
+      return "order refunded, although the bank has paid it";
     }
     return progress.awaitsCredit() ? "return not booked by the bank" : "order not executed";
   }
@@ -319,6 +324,9 @@ public final class OrderBook {
   public OrderAnswer answer(OrderStatus status) {
     List<Placed> orders = search.ofAnswer(status.original(), List.of());
     Optional<OrderEvent> event = OrderEvent.ofStatus(status.status(), status.reasons());
+    if (orders.isEmpty() && status.status().equals("RJCT")) {
+      return unplaced(status.original(), status.status());
+    }
     if (orders.size() != 1 || event.isEmpty()) {
       return unrecorded(orders, status.status());
     }
@@ -329,6 +337,9 @@ public final class OrderBook {
   /** Records a bank's pacs.004. */
   public OrderAnswer answer(OrderReturn returned) {
     List<Placed> orders = search.ofAnswer(returned.original(), OrderSearch.amounts(returned));
+    if (orders.isEmpty()) {
+      return unplaced(returned.original(), "return");
+    }
     if (orders.size() != 1) {
       return unrecorded(orders, "return");
     }
@@ -336,6 +347,16 @@ public final class OrderBook {
     boolean isSameCurrency = returned.currency().equals(order.order().payee().currency());
     OrderEvent event = new OrderEvent(Kind.RETURN, isSameCurrency ? returned.amount() : 0);
     return record(order, event, returned.reason());
+  }
+
+  private OrderAnswer unplaced(OriginalOrder original, String what) {
+    List<String> similar = search.withReferenceOf(original).stream().map(Placed::payOut).toList();
+    return new OrderAnswer(
+        Optional.empty(),
+        similar.isEmpty()
+            ? ""
+            : "the bank's answer (%s) changes nothing: it has the reference, but not the amount of %s"
+                .formatted(what, String.join(", ", similar)));
   }
 
   private static OrderAnswer unrecorded(List<Placed> orders, String what) {

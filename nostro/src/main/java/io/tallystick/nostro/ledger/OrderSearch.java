@@ -129,7 +129,7 @@ final class OrderSearch {
     if (!named.isEmpty()) {
       return named;
     }
-    if (!original.uetr().isEmpty() || OrderName.number(original.instruction()).isPresent()) {
+    if (hasName(original)) {
       // The transaction names an order of someone else, whatever its group says.
       return List.of();
     }
@@ -149,6 +149,15 @@ final class OrderSearch {
             one ->
                 stated.contains(new Amount(one.order().amount(), one.order().payee().currency())))
         .toList();
+  }
+
+  /** The orders with the reference of an answer that names no order, whatever their amounts. */
+  List<Placed> withReferenceOf(OriginalOrder original) {
+    return hasName(original) ? List.of() : withReference(List.of(original.endToEndId()));
+  }
+
+  private static boolean hasName(OriginalOrder original) {
+    return !original.uetr().isEmpty() || OrderName.number(original.instruction()).isPresent();
   }
 
   Optional<Placed> called(String text, Predicate<PaymentOrder> isEligible) {

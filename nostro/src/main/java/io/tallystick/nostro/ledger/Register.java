@@ -57,7 +57,14 @@ final class Register {
 
   /** Reads what the ledger has settled since the last call. */
   Register catchUp() {
-    long nowNs = ledger.newestNs();
+    return catchUp(ledger.newestNs());
+  }
+
+  /** Reads on to a time. */
+  Register catchUp(long nowNs) {
+    if (nowNs <= readToNs) {
+      return this;
+    }
     ledger.transfersOf(accounts.bank(nostro), readToNs + 1, nowNs, this::apply);
     if (former.hasOpenEntries()) {
       ledger.transfersOf(

@@ -38,11 +38,8 @@ final class StatementBook {
    * @param source reads the entry of a line
    */
   StatementPlan.Kind book(
-      StatementHead head,
-      boolean isPage,
-      List<StatementLine> lines,
-      IntFunction<ReportedEntry> source) {
-    StatementPlan plan = new StatementRule(books, head, isPage, lines).decide();
+      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
+    StatementPlan plan = new StatementRule(books, head, lines).decide();
     if (plan.kind() == StatementPlan.Kind.CONFLICT) {
       dispute(conflict(head, plan.others()));
     } else if (plan.kind() == StatementPlan.Kind.BOOK) {

@@ -1,5 +1,8 @@
 package io.tallystick.nostro.load;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.ledger.FormerNames;
 import io.tallystick.nostro.ledger.NostroLoad;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.ReportedEntry;
@@ -33,6 +36,9 @@ import java.util.stream.Stream;
 
 /** Loads the statements and notices that one file has for one nostro account. */
 final class AccountLoading {
+  /** A statement further ahead has a wrong date, and would stand after all true ones. */
+  private static final int DAYS_AHEAD_MAX = 31;
+
   private final NostroLoad load;
   private final Nostro nostro;
   private final PayerRule members;
@@ -65,11 +71,12 @@ final class AccountLoading {
   }
 
   /**
-   * Refuses the file unless each statement adds up.
+   * Refuses the file unless each statement adds up, and is neither misdated nor booked under a
+   * former name of the account.
    *
    * @param amountTexts formats minor units
    */
-  void check(List<Page> statements, LongFunction<String> amountTexts) {
+  void check(List<Page> statements, LongFunction<String> amountTexts, FormerNames names) {
     amounts = amountTexts;
     Map<String, Page> kept = new LinkedHashMap<>();
     if (statements.stream().anyMatch(Page::isPaged)) {
@@ -79,6 +86,26 @@ final class AccountLoading {
     for (Pagination.Joined joined : pages.statements()) {
       Page statement = joined.statement();
       StatementSum.check(statement.name(), statement.balances(), statement.sum(), amounts);
+      checkDate(statement);
+      names.refuseBooked(
+          nostro,
+          statement.balances(),
+          () ->
+              statement.entries().stream()
+                  .map(PackedEntry::unpack)
+                  .mapToLong(entry -> entry.side().signed(entry.amount())),
+          load::hasStatementOf);
+    }
+  }
+
+  private void checkDate(Page statement) {
+    LocalDate day = statement.balances().closing().orElseThrow().date();
+    if (day.isAfter(today.plusDays(DAYS_AHEAD_MAX))) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "statement_date_wrong",
+          "%s closes on %s, but today is %s: ask the bank for a corrected statement"
+              .formatted(statement.name(), day, today));
     }
   }
 
@@ -152,7 +179,6 @@ final class AccountLoading {
     StatementPlan.Kind kind =
         load.statement(
             head(page, early, reports),
-            page.balances().isOpeningIntermediate() || page.balances().isClosingIntermediate(),
             reports,
             at ->
                 ReportedEntry.of(
@@ -192,6 +218,9 @@ final class AccountLoading {
     }
     return StatementHead.of(
         page.name(),
+        balances.isOpeningIntermediate() || balances.isClosingIntermediate()
+            ? Math.max(1, page.head().page())
+            : 0,
         new Balance(opening.amount() + early, opening.currency(), opened),
         new Balance(closing.amount(), closing.currency(), closed),
         lines);

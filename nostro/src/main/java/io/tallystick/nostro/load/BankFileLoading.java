@@ -3,6 +3,7 @@ package io.tallystick.nostro.load;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
+import io.tallystick.nostro.ledger.FormerNames;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.NostroLoad;
 import io.tallystick.nostro.ledger.OrderBook;
@@ -60,6 +61,7 @@ public final class BankFileLoading {
     Set<Nostro> nostros = new LinkedHashSet<>(content.statements().keySet());
     nostros.addAll(content.notices().keySet());
     OrderBook orders = new OrderBook(ledger, money);
+    FormerNames names = new FormerNames(ledger, money, tables);
     List<AccountLoading> accounts = new ArrayList<>();
     for (Nostro nostro : nostros) {
       AccountLoading account =
@@ -72,7 +74,8 @@ public final class BankFileLoading {
               result);
       account.check(
           content.statements().getOrDefault(nostro, List.of()),
-          amount -> text(amount, nostro.currency()));
+          amount -> text(amount, nostro.currency()),
+          names);
       accounts.add(account);
     }
     for (AccountLoading account : accounts) {

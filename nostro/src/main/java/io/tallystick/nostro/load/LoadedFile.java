@@ -53,7 +53,7 @@ public final class LoadedFile {
     if (!answer.alarm().isEmpty()) {
       alarms.add(answer.alarm());
     }
-    if (answer.order().isPresent()) {
+    if (answer.order().isPresent() || !answer.alarm().isEmpty()) {
       answers++;
     } else {
       foreignAnswers++;

@@ -55,6 +55,23 @@ public final class ReferenceSet {
     return bank != 0 && other.bank != 0 && !sharesBankReference(other);
   }
 
+  /** Whether they have a reference in common that is not the bank's. */
+  boolean sharesPayerReference(ReferenceSet other) {
+    return besideBanks(other).anyMatch(other::has);
+  }
+
+  private LongStream besideBanks(ReferenceSet other) {
+    return all().filter(one -> one != bank && one != other.bank);
+  }
+
+  /** Whether they may be two payments of one batch, which has the bank's reference. */
+  boolean sharesOnlyBankReference(ReferenceSet other) {
+    return sharesBankReference(other)
+        && besideBanks(other).findAny().isPresent()
+        && other.besideBanks(this).findAny().isPresent()
+        && !sharesPayerReference(other);
+  }
+
   boolean sharesUetr(ReferenceSet other) {
     return uetr != 0 && uetr == other.uetr;
   }

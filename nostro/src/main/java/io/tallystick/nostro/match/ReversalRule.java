@@ -55,7 +55,13 @@ public final class ReversalRule {
     List<BankPayment> named = byReference.all(reversal).filter(one -> fits(one, reversal)).toList();
     List<BankPayment> byBank =
         named.stream().filter(one -> one.sharesBankReference(reversal)).toList();
-    List<BankPayment> found = byBank.isEmpty() ? named : byBank;
+    // The payments of a batch all have its reference.
+    List<BankPayment> byBoth =
+        byBank.stream()
+            .filter(
+                one -> one.any(it -> it.references().sharesPayerReference(reversal.references())))
+            .toList();
+    List<BankPayment> found = byBank.isEmpty() ? named : byBoth.isEmpty() ? byBank : byBoth;
     if (found.isEmpty()) {
       found = byPayer.all(reversal).filter(one -> fits(one, reversal)).toList();
     }
@@ -88,9 +94,15 @@ public final class ReversalRule {
             .all(report)
             .filter(one -> one.place() == Place.SUSPENSE && one.amount() == -report.amount())
             .filter(one -> !one.any(it -> it.differsInParty(report)))
+            .filter(one -> !mayNameAnother(one.first(), report))
             .filter(one -> one.first().day() >= report.day())
             .toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  }
+
+  private static boolean mayNameAnother(Report reversal, Report payment) {
+    return reversal.payer().identity() == 0
+        && reversal.references().sharesOnlyBankReference(payment.references());
   }
 
   /** The payments that hold the money of one: itself, or the parts of a batch. */

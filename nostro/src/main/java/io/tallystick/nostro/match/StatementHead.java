@@ -9,7 +9,8 @@ import java.util.stream.Stream;
  * A statement without its lines. Entries before the account's first day count as part of the
  * opening balance.
  *
- * @param name for messages; decides nothing
+ * @param name for messages, and common to the pages of one statement
+ * @param page its number if one of its balances is intermediate, else 0
  * @param opened date of the opening balance: the statement's first day, or a day before
  * @param opening minor units
  * @param closing minor units
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  */
 public record StatementHead(
     String name,
+    int page,
     LocalDate opened,
     long opening,
     LocalDate closed,
@@ -30,11 +32,12 @@ public record StatementHead(
 
   /** The head of a statement with these lines. */
   public static StatementHead of(
-      String name, Balance opening, Balance closing, List<StatementLine> lines) {
+      String name, int page, Balance opening, Balance closing, List<StatementLine> lines) {
     long balances =
         Hashes.of(closing.date().toEpochDay(), Hashes.of(opening.amount(), closing.amount()));
     return new StatementHead(
         name,
+        page,
         opening.date().isAfter(closing.date()) ? closing.date() : opening.date(),
         opening.amount(),
         closing.date(),
@@ -61,6 +64,10 @@ public record StatementHead(
 
   boolean hasSameBalances(StatementHead other) {
     return closed.equals(other.closed) && opening == other.opening && closing == other.closing;
+  }
+
+  boolean isOtherPageOf(StatementHead other) {
+    return page != 0 && other.page != 0 && page != other.page && name.equals(other.name);
   }
 
   /** Whether both may have entries of one day. */

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 public final class StatementRule {
   private final NostroBooks books;
   private final StatementHead head;
-  private final boolean isPage;
   private final List<Report> lines;
   private final int firstDay;
   private final int lastDay;
@@ -23,10 +22,7 @@ public final class StatementRule {
   private final List<Statement> near;
   private StatementChain chain;
 
-  /** The rule for a new statement; {@code isPage} if one of its balances is intermediate. */
-  public StatementRule(
-      NostroBooks books, StatementHead head, boolean isPage, List<StatementLine> lines) {
-    this.isPage = isPage;
+  public StatementRule(NostroBooks books, StatementHead head, List<StatementLine> lines) {
     this.books = books;
     this.head = head;
     this.lines = lines.stream().map(StatementLine::report).toList();
@@ -207,8 +203,9 @@ public final class StatementRule {
       return false;
     }
     Pairing pairs = overlap.pairs(other);
-    if (isPage && pairs.paired() == 0) {
-      // A balance may recur between the pages of a day.
+    if ((head.page() != 0 && pairs.paired() == 0)
+        || (head.isOtherPageOf(theirs) && !pairs.anyPair(BankPayment::sharesBankReference))) {
+      // Balances and amounts may recur between the pages of a day.
       return false;
     }
     boolean isAlike =

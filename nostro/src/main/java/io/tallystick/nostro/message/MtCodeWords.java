@@ -45,12 +45,18 @@ final class MtCodeWords {
     String key = "";
     String party = "";
     int from = 0;
+    boolean isPayerFinal = false;
     int at = field.indexOf('/');
     while (at >= 0) {
       int end = field.indexOf('/', at + 1);
       String word = end < 0 ? "" : field.substring(at + 1, end);
-      if (WORDS.contains(word)) {
+      if (WORDS.contains(word) && !(isPayerFinal && namesPayer(word, party))) {
         words.values.putIfAbsent(key, field.substring(from, at));
+        // The payer writes the remittance text, which cannot add to what the bank says of it.
+        isPayerFinal |=
+            word.equals("REMI")
+                && side == Side.CREDIT
+                && !words.party("ORDP").equals(Counterparty.UNKNOWN);
         key = OF_A_PARTY.contains(word) ? party + word : word;
         party = PARTIES.contains(word) ? word : OF_A_PARTY.contains(word) ? party : "";
         from = word.equals("REMI") ? textStart(field, end + 1) : end + 1;
@@ -60,6 +66,12 @@ final class MtCodeWords {
     }
     words.values.putIfAbsent(key, field.substring(from));
     return from == 0 ? Optional.empty() : Optional.of(words.information(side));
+  }
+
+  private static boolean namesPayer(String word, String party) {
+    return word.equals("CNTP")
+        || word.equals("ORDP")
+        || (OF_A_PARTY.contains(word) && party.isEmpty());
   }
 
   private static int textStart(String field, int from) {

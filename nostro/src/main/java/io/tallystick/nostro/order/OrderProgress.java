@@ -64,6 +64,14 @@ public record OrderProgress(OrderState state, long refunded, Set<Fact> facts) {
     return refunded > 0 && !isCredited() && (state == OrderState.RETURNED || isDebited());
   }
 
+  /**
+   * Whether a rejection was refunded although the bank has paid, as releases up to b8628f67 did. No
+   * credit is announced, so the member probably has the money twice.
+   */
+  public boolean isRefundInDoubt() {
+    return state == OrderState.REJECTED && awaitsCredit();
+  }
+
   /** Minor units that the bank has yet to book for an order of this amount; negative for debits. */
   public long unbooked(long amount) {
     return (awaitsCredit() ? refunded : 0) - (awaitsDebit() ? amount : 0);

@@ -163,7 +163,7 @@ public final class Reconciler {
               : "typed pay-in, not reported";
       Line line =
           new Line("", what + ": " + typed.member() + ' ' + typed.reference(), typed.amount());
-      addIf(typed.timestampNs() <= atNs, lines, line);
+      addIf(standing.answersForAll() && typed.timestampNs() <= atNs, lines, line);
     }
     return lines;
   }

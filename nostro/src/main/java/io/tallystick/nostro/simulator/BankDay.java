@@ -80,7 +80,7 @@ public final class BankDay {
   }
 
   private Standing standing(Nostro nostro) {
-    return new BankLedger(ledger, program.money(ledger), nostro, tables.members()).standing();
+    return new BankLedger(ledger, program.money(ledger), nostro, tables).standing();
   }
 
   private long balance(Nostro nostro) {
@@ -152,7 +152,7 @@ public final class BankDay {
       int number = standing(nostro).books().statements().size() + 1;
       CamtFile.statement(file, one.getValue(), number, day, scale(nostro));
       loading.load(file);
-      results.add(new Reconciler(new BankLedger(ledger, money, nostro, tables.members())).on(day));
+      results.add(new Reconciler(new BankLedger(ledger, money, nostro, tables)).on(day));
     }
     return results;
   }

@@ -42,6 +42,10 @@ final class MtPartiesTest {
       /TRTP/SEPA/IBAN/1234567/BIC/NORTATWW/NAME/Bakery/REMI/x | 1234567;;Bakery;NORTATWW | x
       /ORDP/1234567 Bakery/REMI/ABC/in                       | 1234567;;Bakery;         | ABC/in
       /ORDP//NAME/Bakery/BENM//NAME/We/IBAN/999/REMI/x       | ;;Bakery;                | x
+      /ORDP//NAME/Bakery/REMI/see /IBAN/999/                 | ;;Bakery;                | see /IBAN/999
+      /NAME/Bakery/REMI/x/CNTP/999/NORTATWW/North            | ;;Bakery;                | x/CNTP/999/NORTATWW/North
+      /NAME/Bakery/REMI/x/ORDP/NORTATWW/BIC/NORTATWW         | ;;Bakery;                | x/ORDP/NORTATWW/BIC/NORTATWW
+      /REMI/x/ORDP//NAME/Bakery/IBAN/1234567                 | 1234567;;Bakery;         | x
       /ULTD//NAME/Baker/REMI/x                               | ;;;                      | x
       /ORDP/NORTATWW/REMI/ID/in                              | ;NORTATWW;;              | ID/in
       /BIC/NORTATWW/REMI/x                                   | ;NORTATWW;;              | x

@@ -168,4 +168,14 @@ final class OrderRulesTest {
     assertThat(OrderEvent.ofStatus(status, codes).map(OrderEvent::kind).orElse(null))
         .isEqualTo(expected);
   }
+
+  @ParameterizedTest
+  @CsvSource({"REJECTED, DEBITED, true", "REJECTED, SETTLED, false", "RETURNED, DEBITED, false"})
+  void aRefundIsInDoubtIfARejectedOrderWasDebited(
+      OrderState state, OrderProgress.Fact fact, boolean isInDoubt) {
+    OrderProgress refunded = new OrderProgress(state, 100, OrderProgress.NEW.facts()).with(fact);
+
+    assertThat(refunded.isRefundInDoubt()).isEqualTo(isInDoubt);
+    assertThat(refunded.with(OrderProgress.Fact.CREDITED).isRefundInDoubt()).isFalse();
+  }
 }
