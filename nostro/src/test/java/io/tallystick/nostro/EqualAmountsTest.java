@@ -23,8 +23,8 @@ final class EqualAmountsTest {
   @ValueSource(strings = {"123", "132", "213", "231", "312", "321", "3131221"})
   void pagesWithEqualLinesLoadInAnyOrder(String order) throws IOException {
     TestBank bank = new TestBank(folder);
-    for (char digit : order.toCharArray()) {
-      int page = digit - '0';
+    for (int at = 0; at < order.length(); at++) {
+      int page = order.charAt(at) - '0';
       bank.load(
           statement("0", 90 + 10 * page, 100 + 10 * page, "0 C10 NORTH")
               .replace("00000/001", "7/" + page)
