@@ -140,8 +140,8 @@ final class ServeCommand extends LedgerCommand {
   private void log(Taken taken) {
     ObjectNode event = log.event("file").put("file", taken.file().toString());
     if (taken.counts().isEmpty()) {
-      log.log(
-          taken.file() + ": refused, " + taken.refusal(), event.put("message", taken.refusal()));
+      String state = taken.isRetried() ? ": unfinished, " : ": refused, ";
+      log.log(taken.file() + state + taken.refusal(), event.put("message", taken.refusal()));
       return;
     }
     Counts counts = taken.counts().get();

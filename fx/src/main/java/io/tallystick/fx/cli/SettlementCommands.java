@@ -48,7 +48,11 @@ final class SettlementCommands {
       } else {
         print(view.text(run));
         view.table(run.waiting(), dues).ifPresent(table -> table.print(context.out()));
-        if (!run.waiting().isEmpty() && dues.stream().allMatch(due -> due.amount() == 0)) {
+        if (run.waiting().stream().anyMatch(one -> one.reason().startsWith("overflows_"))) {
+          print("An account is full: see ./tallystick fx check");
+        }
+        if (run.waiting().stream().anyMatch(one -> one.missing() > 0)
+            && dues.stream().allMatch(due -> due.amount() == 0)) {
           print(
               "All dues are paid, but trades settle one by one. In between, the banks above need"
                   + " short limits, or temporary extra funding.");

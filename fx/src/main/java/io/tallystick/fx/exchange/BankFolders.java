@@ -46,8 +46,9 @@ public final class BankFolders implements Closeable {
    *
    * @param counts empty if the whole file was refused
    * @param refusal why the file was refused; empty if it was not
+   * @param isRetried whether the file stays for another attempt; its trades may be captured already
    */
-  public record Taken(Path file, Optional<Counts> counts, String refusal) {}
+  public record Taken(Path file, Optional<Counts> counts, String refusal, boolean isRetried) {}
 
   /**
    * Captures files of each bank in turn.

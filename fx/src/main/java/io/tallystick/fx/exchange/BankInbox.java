@@ -146,9 +146,12 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
 
   /** Reports each failure once. Other files are not affected. */
   private void fail(Path file, Exception failure) {
-    String reason = "it could not be read or answered (" + failure + ") and will be retried";
+    String reason =
+        "it could not be read or answered ("
+            + failure
+            + ") and will be retried. Trades that were captured from it stay captured";
     if (retries.failed(file, reason)) {
-      taken.accept(new Taken(file, Optional.empty(), reason));
+      taken.accept(new Taken(file, Optional.empty(), reason, /* isRetried= */ true));
     }
   }
 
@@ -176,7 +179,7 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
       }
       try (CapturedFile outcome = running.finish()) {
         outcome.write(result(file));
-        taken = new Taken(file, Optional.of(outcome.counts()), "");
+        taken = new Taken(file, Optional.of(outcome.counts()), "", /* isRetried= */ false);
       }
       Files.deleteIfExists(refusal(file));
     } catch (TallystickException refused) {
@@ -186,7 +189,7 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
       String text = refused.code() + ": " + TerminalText.of(Failures.text(refused));
       WholeFile.write(
           refusal(file), stream -> stream.write((text + '\n').getBytes(StandardCharsets.UTF_8)));
-      taken = new Taken(file, Optional.empty(), text);
+      taken = new Taken(file, Optional.empty(), text, /* isRetried= */ false);
       Files.deleteIfExists(result(file));
     }
     moveToDone(file);

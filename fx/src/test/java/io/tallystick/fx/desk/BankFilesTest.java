@@ -53,6 +53,7 @@ class BankFilesTest extends DeskCase {
     List<Taken> taken = folders.take();
     assertThat(taken).extracting(one -> one.counts().isPresent()).containsExactly(false, true);
     assertThat(taken.get(0).refusal()).contains("will be retried");
+    assertThat(taken).extracting(Taken::isRetried).containsExactly(true, false);
     assertThat(folders.take()).isEmpty();
   }
 

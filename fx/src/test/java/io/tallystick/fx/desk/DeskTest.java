@@ -313,7 +313,9 @@ class DeskTest extends DeskCase {
     payIn("C", "EUR", 100);
     capture("A/1 buys EUR 100 from B for USD 110", "A/2 buys EUR 100 from C for USD 110");
     settleDay();
-    assertThat(desk.settle().waiting()).map(Waiting::trade).containsExactly(id("A/1"));
+    assertThat(desk.settle().waiting())
+        .containsExactly(
+            new Waiting(id("A/1"), id("B/1"), "B", "overflows_credits_posted", "USD", 0));
     assertThat(List.of(balance("B", "EUR"), balance("C", "USD"))).containsExactly(100L, 110L);
   }
 }

@@ -96,9 +96,13 @@ public final class Settlement {
     }
     if (payer == null || !refusal.result().equals(RowResult.ID_ALREADY_FAILED)) {
       Trade side = payer == null ? trade.first() : payer;
+      String currency = side.paidCurrency();
+      if (refusal.result().startsWith("overflows_credits")) {
+        // The full account is the payee's.
+        side = side.equals(trade.first()) ? trade.second() : trade.first();
+      }
       refused.put(
-          trade.first().id(),
-          SettlementQueue.waiting(trade, side, refusal.result(), side.paidCurrency(), 0));
+          trade.first().id(), SettlementQueue.waiting(trade, side, refusal.result(), currency, 0));
     }
   }
 
