@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "check",
     description =
-        "List foreign transfers and holds on the program's accounts. Ends with 1 if there are any.")
+        "List foreign transfers and holds on the program's accounts. Exits with 1 if there are any.")
 public final class CheckCommand extends LedgerCommand {
   private final Program program;
 
