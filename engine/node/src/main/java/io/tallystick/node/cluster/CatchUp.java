@@ -8,6 +8,7 @@ import io.tallystick.node.StartProgress;
 import io.tallystick.node.store.LocalStore;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.raft.LogStart;
+import io.tallystick.ordering.raft.Membership;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.restore.BatchWalk;
@@ -15,7 +16,9 @@ import io.tallystick.restore.SegmentReplay;
 import io.tallystick.restore.StoreRestorer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -58,18 +61,26 @@ public final class CatchUp {
   /**
    * Fetches and applies the batches. Once they are durable, starts a new log after them.
    *
+   * @param declines whether to decline an offer with these members
    * @param installed see {@link Ordering#installed}; awaited
-   * @return the ledger at the start of the log
+   * @return the ledger at the start of the log; empty if the offer was declined, which changes
+   *     nothing
    * @throws TallystickException UNAVAILABLE as {@link HistoryOffers#await}, or if no node supplies
    *     the batches; DAMAGED ({@code peer_chain_differs}, {@code segments_damaged}) if the batches
    *     do not continue the local ones
    */
-  RecoveredLedger run(ToLongFunction<LogStart> installed, StartProgress progress) {
+  Optional<RecoveredLedger> run(
+      Predicate<Membership> declines, ToLongFunction<LogStart> installed, StartProgress progress) {
+    MemberMessage.StartAt start = offers.await(progress);
+    if (declines.test(start.start().membership())) {
+      LOG.warn(
+          "node {} leads and does not list this replica: its history is not fetched", start.from());
+      return Optional.empty();
+    }
     SealedBatchStore segments = store.store();
     // The ledger's checkpoint may be older than the last stored batch.
     store.replayStored(store.newest().logIndex());
     RecoveredLedger from = store.newest();
-    MemberMessage.StartAt start = offers.await(progress);
     int leader = start.from();
     List<Integer> peers = new ArrayList<>(nodes.get());
     peers.removeAll(List.of(self, leader));
@@ -92,8 +103,8 @@ public final class CatchUp {
         height,
         leader,
         index);
-    return new RecoveredLedger(
-        from.ledger(), end, index, SegmentReplay.unitOpenAt(segments, height));
+    return Optional.of(
+        new RecoveredLedger(from.ledger(), end, index, SegmentReplay.unitOpenAt(segments, height)));
   }
 
   /**

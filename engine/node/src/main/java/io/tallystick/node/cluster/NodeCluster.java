@@ -262,7 +262,7 @@ public final class NodeCluster implements AutoCloseable {
    * restored.
    *
    * @param force whether the leader has reported the gap, in which case its offer is awaited
-   * @return the ledger at the start of the log; empty if the log contains everything missing
+   * @return the ledger at the start of the log; empty if the log is kept
    * @throws TallystickException as {@link CatchUp#run}
    */
   public Optional<RecoveredLedger> catchUp(
@@ -270,20 +270,21 @@ public final class NodeCluster implements AutoCloseable {
     // A leader offers its history only to members. Once the log has been restarted, this is the
     // only evidence.
     belonged = belonged || force;
-    boolean needed = force || store.store().lastHeight() < identity.restoredHeight();
+    boolean lacksRestored = store.store().lastHeight() < identity.restoredHeight();
     HistoryOffers offers = historyOffers();
-    if (!needed && !offers.isBehind(ordering.status().lastIndex())) {
+    if (!force && !lacksRestored && !offers.isBehind(ordering.status().lastIndex())) {
       return Optional.empty();
     }
-    RecoveredLedger restored =
+    Optional<RecoveredLedger> restored =
         new CatchUp(store, link, place.node(), offers, () -> directory.all().keySet())
             .run(
+                them -> !lacksRestored && MembershipManager.mustKeepLog(replica(), ordering, them),
                 start ->
                     NodeFutures.await(
                         ordering.installed(start), INSTALL_S_MAX, "the log's restart"),
                 progress);
-    store.checkpointNow(restored);
-    return Optional.of(restored);
+    restored.ifPresent(store::checkpointNow);
+    return restored;
   }
 
   private HistoryOffers historyOffers() {

@@ -46,11 +46,13 @@ class OlderOfferTest {
       RecoveredLedger restored =
           new CatchUp(store, null, SELF.node(), offers, () -> Set.of(1, 2))
               .run(
+                  members -> false,
                   start -> {
                     installed.add(start);
                     return BEFORE_LOG;
                   },
-                  steps::add);
+                  steps::add)
+              .orElseThrow();
       assertThat(restored.logIndex()).isEqualTo(BEFORE_LOG);
       assertThat(restored.chain().head().height()).isEqualTo(store.store().lastHeight());
     }

@@ -69,9 +69,26 @@ public final class MembershipManager {
 
   /** Whether a replica is or was a member: leaders send messages and entries only to members. */
   public static boolean belongs(ReplicaId self, Membership members, OrderingStatus status) {
-    return members.contains(self)
-        || status.leader() != null
-        || status.lastIndex() >= status.firstIndex();
+    return status.leader() != null || logShowsAdmission(self, members, status);
+  }
+
+  private static boolean logShowsAdmission(
+      ReplicaId self, Membership members, OrderingStatus status) {
+    return members.contains(self) || status.lastIndex() >= status.firstIndex();
+  }
+
+  /**
+   * Whether a replica that lacks history must decline a leader's offer and keep its log. Where the
+   * group could not store a removal, that log may be the last record of it: with an empty one the
+   * replica would announce itself as new after a restart. It keeps announcing itself as a member
+   * instead, and the leader tells it to stop, or repeats the offer if it is one after all.
+   *
+   * @param offered the members with which the new log would start
+   */
+  public static boolean mustKeepLog(ReplicaId self, Ordering ordering, Membership offered) {
+    return !offered.contains(self)
+        && !offered.hasLeft(self)
+        && logShowsAdmission(self, ordering.membership(), ordering.status());
   }
 
   /**

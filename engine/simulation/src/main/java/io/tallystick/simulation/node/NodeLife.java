@@ -161,12 +161,24 @@ final class NodeLife {
     order.listen(new LeaderWatch());
     belonged = belonged || behind;
     if (behind || isLeftBehind()) {
-      new SimulatedCatchUp(place, machine, stores, replica, this::caughtUp).ask();
+      new SimulatedCatchUp(
+              place,
+              machine,
+              stores,
+              replica,
+              offered -> MembershipManager.mustKeepLog(self, replica, offered),
+              this::openOwnLog,
+              this::caughtUp)
+          .ask();
     } else {
-      open(stores.restored(replica.store().firstIndex()));
+      openOwnLog();
     }
     replica.start(machine.clock().nanoTime());
     tick();
+  }
+
+  private void openOwnLog() {
+    open(stores.restored(replica.store().firstIndex()));
   }
 
   private Void failed(Throwable problem) {

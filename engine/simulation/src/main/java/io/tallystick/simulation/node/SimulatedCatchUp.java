@@ -7,6 +7,7 @@ import io.tallystick.batch.verify.SealedBatchSource;
 import io.tallystick.batch.verify.SourcedBatch;
 import io.tallystick.ordering.SteppedReplica;
 import io.tallystick.ordering.raft.LogStart;
+import io.tallystick.ordering.raft.Membership;
 import io.tallystick.persistence.segment.BatchCursor;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.RecoveredLedger;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Updates a replica that lacks entries no longer in the leader's log, using the leader's sealed
@@ -44,9 +46,13 @@ final class SimulatedCatchUp {
   private final NodeStores stores;
   private final SteppedReplica replica;
   private final BiConsumer<RecoveredLedger, Throwable> done;
+  private final Predicate<Membership> declines;
+  private final Runnable declined;
   private boolean taken;
 
   /**
+   * @param declines whether to decline an offer with these members
+   * @param declined runs instead of {@code done} in that case
    * @param done receives the ledger's position once the start of the log is durable, or the failure
    */
   SimulatedCatchUp(
@@ -54,11 +60,15 @@ final class SimulatedCatchUp {
       Machine machine,
       NodeStores stores,
       SteppedReplica replica,
+      Predicate<Membership> declines,
+      Runnable declined,
       BiConsumer<RecoveredLedger, Throwable> done) {
     this.place = place;
     this.machine = machine;
     this.stores = stores;
     this.replica = replica;
+    this.declines = declines;
+    this.declined = declined;
     this.done = done;
   }
 
@@ -94,6 +104,10 @@ final class SimulatedCatchUp {
       return;
     }
     taken = true;
+    if (declines.test(history.start().membership())) {
+      declined.run();
+      return;
+    }
     RecoveredLedger from = stores.replayStored();
     SealState end =
         BatchWalk.to(

@@ -96,6 +96,22 @@ class MembershipManagerTest {
   }
 
   @Test
+  void aLogIsKeptIfItIsTheLastRecordOfAnAdmission() {
+    ReplicaId three = new ReplicaId(3, 1);
+    Membership silent = members;
+    Membership listing = silent.withLearner(three);
+    Membership recording = listing.without(three);
+    assertThat(MembershipManager.mustKeepLog(three, ordering, silent)).as("new").isFalse();
+    members = listing;
+    assertThat(MembershipManager.mustKeepLog(three, ordering, silent)).as("named").isTrue();
+    members = silent;
+    status = new OrderingStatus(Role.FOLLOWER, 4, null, 9, 9, 9, 1, 9, List.of());
+    assertThat(MembershipManager.mustKeepLog(three, ordering, silent)).as("has entries").isTrue();
+    assertThat(MembershipManager.mustKeepLog(three, ordering, listing)).as("member").isFalse();
+    assertThat(MembershipManager.mustKeepLog(three, ordering, recording)).as("stored").isFalse();
+  }
+
+  @Test
   void nobodyIsToldOfARemovalThatIsNotSettled() {
     List<Present> present = List.of(new Present(TWO, true, true));
     MembershipManager manager =
