@@ -14,17 +14,16 @@
   </licenses>
 
   <modules>
+    <module>support</module>
     <module>persistence/cassandra-child</module>
     <module>persistence</module>
     <module>cluster-config</module>
     <module>engine</module>
     <module>programs</module>
-    <module>nostro</module>
-    <module>cards</module>
-    <module>fx</module>
     <module>load-tests</module>
     <module>gatling</module>
     <module>dist</module>
+    <module>system-tests/generated-client</module>
   </modules>
 
   <properties>
@@ -105,6 +104,9 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-nostro</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cards</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queue</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-transparency</artifactId><version>${project.version}</version></dependency>
@@ -114,13 +116,21 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-simulation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId><version>${project.version}</version></dependency>

@@ -6,21 +6,18 @@
   <packaging>pom</packaging>
   <name>Tallystick: the settlement engine</name>
   <modules>
-    <module>base</module>
-    <module>tables</module>
-    <module>charts</module>
-    <module>baseline</module>
-    <module>console</module>
-    <module>protocol</module>
-    <module>transparency</module>
-    <module>ledger</module>
-    <module>ordering</module>
-    <module>client</module>
-    <module>options</module>
+    <module>api</module>
+    <module>accounts</module>
     <module>pipeline</module>
-    <module>simulation</module>
+    <module>ordering</module>
+    <module>ledger</module>
+    <module>cluster</module>
+    <module>transparency</module>
     <module>node</module>
-    <module>generated-client</module>
+    <module>simulation</module>
+    <module>protocol</module>
+    <module>client</module>
+    <module>console</module>
     <module>cli</module>
   </modules>
   <!-- Here and not in the parent: Cassandra and Gatling have a Netty of their own. -->

@@ -1,33 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../pom.xml</relativePath></parent>
-  <artifactId>tallystick-programs</artifactId>
-  <name>Tallystick: what programs beside the ledger share</name>
-  <dependencies>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-console</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-baseline</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.opengamma.strata</groupId><artifactId>strata-basics</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-  </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <!-- The programs' tests use the plain ledger. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><id>test-classes</id><goals><goal>test-jar</goal></goals></execution></executions>
-      </plugin>
-    </plugins>
-  </build>
+  <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>tallystick-programs-parent</artifactId>
+  <packaging>pom</packaging>
+  <name>Tallystick: programs beside the ledger</name>
+  <modules>
+    <module>common</module>
+    <module>nostro</module>
+    <module>cards</module>
+    <module>queue</module>
+    <module>fx</module>
+  </modules>
 </project>

@@ -3,16 +3,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-pipeline</artifactId>
-  <name>Tallystick: the pipelines of a node, queries, forwarding and the actors of accounts</name>
+  <name>Tallystick: the Disruptor rings of a node, queries and replay</name>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-persistence</artifactId></dependency>
-    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId></dependency>
     <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
@@ -20,7 +18,6 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

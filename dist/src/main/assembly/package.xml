@@ -34,23 +34,23 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/cards/target/lib</directory>
+      <directory>${root}/programs/cards/target/lib</directory>
       <outputDirectory>lib/cards</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/cards/target</directory>
+      <directory>${root}/programs/cards/target</directory>
       <includes><include>tallystick-cards-${project.version}.jar</include></includes>
       <outputDirectory>lib/cards</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/fx/target/lib</directory>
+      <directory>${root}/programs/fx/target/lib</directory>
       <outputDirectory>lib/fx</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/fx/target</directory>
+      <directory>${root}/programs/fx/target</directory>
       <includes><include>tallystick-fx-${project.version}.jar</include></includes>
       <outputDirectory>lib/fx</outputDirectory>
       <fileMode>0644</fileMode>

@@ -174,7 +174,7 @@ run_command() {
       ;;
     lsm)
       shift
-      run_program fx io.tallystick.fx.queue.cli.LsmMain "$@"
+      run_program fx io.tallystick.queue.cli.LsmMain "$@"
       ;;
     start | demo)
       options="$server_options $(archive_option "$server_archive") -Xlog:cds=off"

@@ -50,8 +50,8 @@ class NothingDeadTest {
       List.of(
           "engine/client/",
           "gatling" + MAIN + "io/tallystick/gatling/",
-          "nostro" + MAIN + "io/tallystick/nostro/simulator/",
-          "programs" + MAIN + "io/tallystick/program/console/");
+          "programs/nostro" + MAIN + "io/tallystick/nostro/simulator/",
+          "programs/common" + MAIN + "io/tallystick/program/console/");
 
   private static final Pattern OPTION =
       Pattern.compile("@Option\\(((?:[^()\"]|\"(?:\\\\.|[^\"\\\\])*+\"|\\([^()]*+\\))*+)\\)");

@@ -1,8 +1,0 @@
-/**
- * An upper bound of what any selection can settle. Uses {@code base} and {@code fx.queue.payments}.
- * Pure.
- *
- * <p>Invariant: the bound holds whatever the multipliers are, since it is evaluated exactly for
- * those that were found.
- */
-package io.tallystick.fx.queue.bound;

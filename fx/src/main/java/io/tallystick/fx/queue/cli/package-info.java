@@ -1,6 +1,0 @@
-/**
- * The commands {@code lsm solve}, {@code lsm generate} and {@code lsm chart}. Uses all of {@code
- * fx.queue}; nothing uses it. The only place that reads files, writes to the terminal and asks the
- * clock.
- */
-package io.tallystick.fx.queue.cli;

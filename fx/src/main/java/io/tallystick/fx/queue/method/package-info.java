@@ -1,8 +1,0 @@
-/**
- * The methods that need no solver: first in, first out; pairs of banks; all banks with the order
- * kept. Uses {@code base} and {@code fx.queue.payments}. Pure.
- *
- * <p>Invariant: each method leaves no bank short, and with {@link
- * io.tallystick.fx.queue.payments.Order#KEPT} no bank's payment settles before an earlier one.
- */
-package io.tallystick.fx.queue.method;

@@ -1,9 +1,0 @@
-package io.tallystick.fx.queue.payments;
-
-/** Whether a bank's later payment may settle while an earlier one waits. */
-public enum Order {
-  /** It may. */
-  FREE,
-  /** It must wait. */
-  KEPT
-}

@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.tallystick</groupId><artifactId>tallystick-programs-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>tallystick-fx</artifactId>
+  <name>Tallystick: payment versus payment</name>
+  <dependencies>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-nostro</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queue</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- All programs on one ledger. -->
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cards</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,123 @@
+package io.tallystick.fx.cli;
+
+import io.tallystick.baseline.Kind;
+import io.tallystick.baseline.Metric;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.fx.cli.DeskFolder.Loaded;
+import io.tallystick.fx.demo.DemoClock;
+import io.tallystick.fx.demo.DemoDesk;
+import io.tallystick.fx.demo.DemoMarket;
+import io.tallystick.fx.demo.DemoRun;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.tables.SharedTables;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.load.TableFiles;
+import io.tallystick.queue.settle.chain.QueueCode;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ConsoleServer;
+import io.tallystick.program.demo.ServerDemo;
+import io.tallystick.program.remote.ControlPolicy;
+import io.tallystick.program.remote.RemoteLedger;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Random;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** {@code demo}. */
+@Command(
+    name = "demo",
+    description = {
+      "Settle a simulated value date: six banks, five currencies, one bank that funds late.",
+      "Starts its own server unless --url names one (never one with real money). Each further run"
+          + " adds a value date."
+    })
+final class DemoCommand extends ServerDemo {
+  private static final int TRADES_MAX = 1_000_000;
+
+  /** Rates are valid from the first run. */
+  private static final LocalDate RATES_FROM = LocalDate.of(2026, 1, 1);
+
+  @Option(
+      names = "--trades",
+      paramLabel = "N",
+      defaultValue = "20000",
+      description = "Number of trades (default: ${DEFAULT-VALUE}).")
+  int trades;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      defaultValue = "data",
+      description = "The server's folder; the desk's is DIR/fx (default: ${DEFAULT-VALUE}).")
+  Path data;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Seed of the generated trades (default: ${DEFAULT-VALUE}).")
+  long seed;
+
+  DemoCommand(ProgramContext context) {
+    super(context);
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (trades < 2 || trades > TRADES_MAX) {
+      throw new ParameterException(spec.commandLine(), "--trades takes 2 to " + TRADES_MAX);
+    }
+    return runOn(
+        data,
+        new Kind(
+            "fx demo", Map.of("trades", Integer.toString(trades), "seed", Long.toString(seed))));
+  }
+
+  @Override
+  protected void run(ClientOptions options, Map<Metric, Double> figures) throws IOException {
+    try (LedgerClient client = LedgerClient.connect(options.inFlight(FxMain.BODIES_IN_FLIGHT))) {
+      RemoteLedger ledger = new RemoteLedger(client, Code::isOurs);
+      DeskFolder place = new DeskFolder(data.resolve("fx"));
+      Path files = place.folder.resolve("demo");
+      DemoMarket.writeTables(files, RATES_FROM);
+      if (!new SharedTables(ledger).inForce().byTable().containsKey(TableFiles.NOSTROS)) {
+        DemoMarket.writeBankTables(files, context.clock().instant());
+      }
+      Loaded loaded = place.read(ledger, files, TableFiles.PLAIN);
+      DeskRules rules = loaded.rules();
+      DemoClock clock = new DemoClock(rules.matching().zone(), context.clock().instant());
+      Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
+      ControlPolicy.askNobody(client);
+      desk.load(loaded.tables());
+      DemoRun run =
+          new DemoRun(
+              new DemoDesk(ledger, desk, rules, place.bank()),
+              clock,
+              context.clock(),
+              context.out());
+      run.capture(trades, new Random(seed), files);
+      run.settle(place.reports());
+      figures.put(Metric.rate("captured_trades_per_s", true), run.capturedPerSecond());
+      figures.put(Metric.rate("settled_trades_per_s", true), run.settledPerSecond());
+      run.close();
+      run.payOut();
+    }
+  }
+
+  @Override
+  protected ConsoleServer pages(ClientOptions options) {
+    FxPages pages =
+        new FxPages(
+            new RemoteLedger(LedgerClient.connect(options), Code::isOurs),
+            () -> new RemoteLedger(LedgerClient.connect(options), QueueCode::isOurs),
+            new DeskFolder(data.resolve("fx")),
+            context.clock());
+    return ConsoleServer.start(0, FxPages.TITLE, pages.all(), options);
+  }
+}

@@ -1,0 +1,95 @@
+package io.tallystick.fx.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import org.junit.jupiter.api.Test;
+
+/** Permitted dependencies between the packages of {@code fx}. */
+class FxRoomsTest {
+  private static final JavaClasses CLASSES =
+      new ClassFileImporter()
+          .withImportOption(new DoNotIncludeTests())
+          .importPackages("io.tallystick.fx");
+
+  @Test
+  void packagesHaveNoCycles() {
+    slices().matching("io.tallystick.fx.(**)").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  @Test
+  void theQueueKnowsNothingOfTrades() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.tallystick.queue..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.tallystick.fx.currency..",
+            "io.tallystick.fx.calendar..",
+            "io.tallystick.fx.trade..",
+            "io.tallystick.fx.net..",
+            "io.tallystick.fx.risk..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theDeskSpeaksToThePortOfTheLedgerAlone() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.tallystick.fx.desk..",
+            "io.tallystick.fx.ledger..",
+            "io.tallystick.fx.trade..",
+            "io.tallystick.fx.net..",
+            "io.tallystick.fx.risk..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.tallystick.program.remote..",
+            "io.tallystick.program.cli..",
+            "io.tallystick.fx.cli..")
+        .orShould()
+        .dependOnClassesThat()
+        .haveNameMatching("io[.]tallystick[.]client[.](LedgerClient|ApiClient|ClientOptions)")
+        .check(CLASSES);
+  }
+
+  @Test
+  void rulesOfTradesNetsAndRiskKnowNoLedger() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.tallystick.fx.currency..",
+            "io.tallystick.fx.calendar..",
+            "io.tallystick.fx.trade..",
+            "io.tallystick.fx.net..",
+            "io.tallystick.fx.risk..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.tallystick.client..",
+            "io.tallystick.program.ledger..",
+            "io.tallystick.program.remote..",
+            "io.tallystick.program.cli..",
+            "io.tallystick.fx.ledger..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheCommandLineAsksTheClockOrWritesToTheTerminal() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.tallystick.queue.cli", "io.tallystick.fx.cli")
+        .should()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .orShould()
+        .accessField(System.class, "out")
+        .check(CLASSES);
+  }
+}

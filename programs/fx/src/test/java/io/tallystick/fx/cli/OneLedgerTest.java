@@ -1,0 +1,106 @@
+package io.tallystick.fx.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.NodeOptions;
+import io.tallystick.node.RunningNode;
+import io.tallystick.node.launch.EmbeddedLauncher;
+import io.tallystick.program.cli.ProgramContext;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Card clearing, the currency desk and the liquidity queue share one ledger. */
+class OneLedgerTest {
+  private static final Path STORED =
+      Path.of("../../../shared/data/stored/collided-6c003f9e.tar.xz").toAbsolutePath().normalize();
+
+  @TempDir Path folder;
+  private String url;
+
+  /** Runs one command and returns its output. */
+  private String run(String program, String line) {
+    StringWriter written = new StringWriter();
+    PrintWriter out = new PrintWriter(written, true);
+    List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
+    arguments.addAll(List.of("--url", url));
+    Map<String, String> environment = Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "secret");
+    String[] all = arguments.toArray(String[]::new);
+    ProgramContext cards =
+        new ProgramContext(
+            out, out, at -> at.ledger(1, Code::isOurs), Clock.systemUTC(), environment);
+    int exitCode =
+        program.equals("cards")
+            ? CardsCommandLine.create(cards, all).execute(all)
+            : FxMain.create(out, out, environment).execute(all);
+    assertThat(exitCode).as(line + "\n" + written).isZero();
+    return written.toString();
+  }
+
+  private void begin(String program) {
+    switch (program) {
+      case "cards" -> run("cards", "demo --presentments 100 --data " + folder.resolve("c"));
+      case "fx" -> run("fx", "demo --trades 10 --data " + folder.resolve("f"));
+      default ->
+          assertThat(run("fx", "queue submit ALPHA BRAVO EUR 10 --reference 1"))
+              .contains("ALPHA/1 waiting: 10.00 EUR to BRAVO");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cards fx queue", "queue fx cards"})
+  void programsWorkInAnyOrder(String order) throws Exception {
+    try (RunningNode node = start(folder.resolve("ledger"))) {
+      url = node.url().toString();
+      for (String program : order.split(" ")) {
+        begin(program);
+      }
+      assertThat(run("cards", "window list")).contains("SETTLED");
+      assertThat(run("fx", "trades --folder " + folder.resolve("f/fx"))).contains("SETTLED");
+      assertThat(run("fx", "queue list")).containsPattern("ALPHA/1 +BRAVO +10.00 +EUR");
+      assertThat(run("fx", "queue submit BRAVO ALPHA EUR 10 --reference 1"))
+          .contains("BRAVO/1 settled");
+    }
+  }
+
+  /** On this ledger the desk's tables and the queue's payments used the same code. */
+  @Test
+  void aLedgerOnWhichCodesCollidedOpensAgain() throws Exception {
+    assumeTrue(Files.exists(STORED), "skipped: the data of ../shared/data/stored is not here");
+    Path data = Files.createDirectories(folder.resolve("stored"));
+    Process tar =
+        new ProcessBuilder("tar", "-C", data.toString(), "-xJf", STORED.toString())
+            .inheritIO()
+            .start();
+    assertThat(tar.waitFor()).isZero();
+    try (RunningNode node = start(data)) {
+      url = node.url().toString();
+      String desk = " --folder " + folder.resolve("desk");
+      run("fx", "schedule" + desk);
+      run("fx", "trades" + desk);
+      assertThat(run("fx", "queue submit ALPHA BRAVO EUR 10 --reference new"))
+          .contains("ALPHA/new waiting: 10.00 EUR to BRAVO");
+      assertThat(run("fx", "queue list"))
+          .containsPattern("ALPHA/new +BRAVO +10.00 +EUR")
+          .containsPattern("A/P1 +B +10.00 +SGD");
+    }
+  }
+
+  private static RunningNode start(Path data) throws Exception {
+    NodeOptions options = NodeOptions.single(data, "127.0.0.1", 0, CassandraChoice.none(), false);
+    return new EmbeddedLauncher().start(options, step -> {});
+  }
+}

@@ -1,0 +1,108 @@
+package io.tallystick.queue;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.queue.bound.Bound;
+import io.tallystick.queue.method.Bilateral;
+import io.tallystick.queue.method.Fifo;
+import io.tallystick.queue.method.Multilateral;
+import io.tallystick.queue.payments.Order;
+import io.tallystick.queue.payments.PaymentQueue;
+import io.tallystick.queue.payments.Selection;
+import io.tallystick.queue.sat.CpSat;
+import io.tallystick.queue.sat.Exact;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Selects the payments of a queue that settle together. */
+public final class LiquiditySaving {
+  /** Code of a mode whose solver is missing on this platform. */
+  public static final String SOLVER_MISSING = "solver_missing";
+
+  /** Code of a queue that is too large to be solved as a whole. */
+  public static final String TOO_MANY_PAYMENTS = "too_many_payments";
+
+  /** Share of an exact run's time spent on finding a good start. */
+  private static final int START_PART = 20;
+
+  private static final long START_MAX_MS = 50;
+
+  private final Settings settings;
+  private final Optional<CpSat> solver;
+  private final LongSupplier nanoTime;
+
+  /**
+   * @param solver empty where the platform has none: then {@link Mode#EXACT} is refused
+   * @param nanoTime a clock that never goes back, in nanoseconds
+   */
+  public LiquiditySaving(Settings settings, Optional<CpSat> solver, LongSupplier nanoTime) {
+    this.settings = settings;
+    this.solver = solver;
+    this.nanoTime = nanoTime;
+  }
+
+  /** Solves a queue and checks the result. */
+  public Solution settle(PaymentQueue queue) {
+    long started = nanoTime.getAsLong();
+    long bound = Bound.of(queue);
+    Exact.Found found = choose(queue, bound, started);
+    Selection selection = found.selection().check();
+    boolean optimal = found.optimal() || selection.value() == bound;
+    return new Solution(selection, bound, optimal, elapsedMs(started));
+  }
+
+  private Exact.Found choose(PaymentQueue queue, long bound, long started) {
+    Order order = settings.order();
+    return switch (settings.mode()) {
+      case FIFO -> new Exact.Found(Fifo.settle(queue, order), false);
+      case BILATERAL -> new Exact.Found(Bilateral.settle(queue, order), false);
+      case MULTILATERAL -> inOrder(queue);
+      case EXACT -> order == Order.KEPT ? inOrder(queue) : exact(queue, bound, started);
+      case LARGE -> order == Order.KEPT ? inOrder(queue) : large(queue, bound, started);
+    };
+  }
+
+  /** With the order kept, the multilateral method is optimal. */
+  private Exact.Found inOrder(PaymentQueue queue) {
+    return new Exact.Found(Multilateral.settle(queue), settings.order() == Order.KEPT);
+  }
+
+  private Exact.Found exact(PaymentQueue queue, long bound, long started) {
+    if (queue.size() > Exact.PAYMENTS_MAX) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          TOO_MANY_PAYMENTS,
+          "%d payments: exact accepts up to %d, large any number"
+              .formatted(queue.size(), Exact.PAYMENTS_MAX));
+    }
+    CpSat cpSat =
+        solver.orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.UNSUPPORTED,
+                    SOLVER_MISSING,
+                    "OR-Tools has no library for this platform; all other modes work"));
+    long limitMs = settings.timeLimitMs(queue.size());
+    long startMs = Math.min(START_MAX_MS, limitMs / START_PART);
+    Selection start = large(queue, bound, () -> startMs - elapsedMs(started)).startOften();
+    return new SmallQueue(cpSat, bound, () -> limitMs - elapsedMs(started)).solve(start);
+  }
+
+  private Exact.Found large(PaymentQueue queue, long bound, long started) {
+    if (queue.size() <= Exact.PAYMENTS_MAX && solver.isPresent()) {
+      return exact(queue, bound, started);
+    }
+    long limitMs = settings.timeLimitMs(queue.size());
+    LargeQueue large = large(queue, bound, () -> limitMs - elapsedMs(started));
+    return new Exact.Found(large.search(large.start(), solver), false);
+  }
+
+  private LargeQueue large(PaymentQueue queue, long bound, LongSupplier leftMs) {
+    return new LargeQueue(queue, bound, leftMs, settings.seed());
+  }
+
+  private long elapsedMs(long started) {
+    return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - started);
+  }
+}

@@ -1,0 +1,103 @@
+package io.tallystick.queue.cli;
+
+import io.tallystick.queue.file.Scenario;
+import io.tallystick.queue.file.ScenarioWriter;
+import io.tallystick.queue.generate.QueueGenerator;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code lsm generate}. */
+@Command(
+    name = "generate",
+    description = {
+      "Generate a large queue for lsm solve: a few banks have most of the links, and a few payments"
+          + " most of the value.",
+      "The same options generate the same queue."
+    },
+    footer = {
+      "",
+      "Example:",
+      "  ./tallystick lsm generate --payments 10000 --banks 100 --seed 7 > queue.json"
+    })
+final class GenerateCommand implements Callable<Integer> {
+  private static final int PAYMENTS_MAX = 1_000_000;
+  private static final double EXPONENT_MIN = 0.5;
+  private static final double EXPONENT_MAX = 10;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  boolean help;
+
+  @Option(
+      names = "--payments",
+      defaultValue = "10000",
+      paramLabel = "N",
+      description = "Number of payments (default: ${DEFAULT-VALUE}).")
+  int payments;
+
+  @Option(
+      names = "--banks",
+      defaultValue = "100",
+      paramLabel = "N",
+      description = "How many banks (default: ${DEFAULT-VALUE}).")
+  int banks;
+
+  @Option(
+      names = "--liquidity",
+      defaultValue = "10",
+      paramLabel = "PERCENT",
+      description =
+          "Each bank's balance in percent of its outgoing payments (default: ${DEFAULT-VALUE}).")
+  int liquidityPercent;
+
+  @Option(
+      names = "--exponent",
+      defaultValue = "2",
+      paramLabel = "E",
+      description =
+          "Exponent of the power law for amounts (default: ${DEFAULT-VALUE}). A lower one"
+              + " concentrates the value in fewer payments.")
+  double exponent;
+
+  @Option(
+      names = "--seed",
+      defaultValue = "1",
+      paramLabel = "S",
+      description = "Seed of the random numbers (default: ${DEFAULT-VALUE}).")
+  long seed;
+
+  @Spec CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException {
+    require(payments >= 1 && payments <= PAYMENTS_MAX, "--payments takes 1 to " + PAYMENTS_MAX);
+    require(banks >= 2 && banks <= PAYMENTS_MAX, "--banks takes 2 to " + PAYMENTS_MAX);
+    require(liquidityPercent >= 0 && liquidityPercent <= 100, "--liquidity takes 0 to 100");
+    require(exponent >= EXPONENT_MIN && exponent <= EXPONENT_MAX, "--exponent takes 0.5 to 10");
+    String name =
+        "%d payments of %d banks, liquidity %d %%, seed %d"
+            .formatted(payments, banks, liquidityPercent, seed);
+    PrintWriter out = spec.commandLine().getOut();
+    ScenarioWriter.write(
+        new Scenario(
+            name,
+            QueueGenerator.make(
+                new QueueGenerator.Settings(payments, banks, liquidityPercent, exponent, seed))),
+        out);
+    return 0;
+  }
+
+  private void require(boolean holds, String rule) {
+    if (!holds) {
+      throw new ParameterException(spec.commandLine(), rule);
+    }
+  }
+}

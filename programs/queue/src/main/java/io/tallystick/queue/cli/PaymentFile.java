@@ -1,0 +1,77 @@
+package io.tallystick.queue.cli;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.queue.settle.payment.Payment;
+import io.tallystick.queue.settle.payment.PaymentName;
+import io.tallystick.program.cli.Money;
+import io.tallystick.tables.Column;
+import io.tallystick.tables.ReadOptions;
+import io.tallystick.tables.Row;
+import io.tallystick.tables.TableReader;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Reads payments from a table. */
+final class PaymentFile {
+  /** Code of a payment repeated within a file. */
+  static final String REPEATED = "payment_repeated";
+
+  private static final List<Column> COLUMNS =
+      List.of(
+          Column.name("payer"),
+          Column.name("reference"),
+          Column.name("payee"),
+          Column.currency("currency"),
+          Column.amount("amount", "currency", Money::scale),
+          Column.text("priority").optional(),
+          Column.text("not_before").optional(),
+          Column.text("not_after").optional());
+
+  private PaymentFile() {}
+
+  /** Reads all payments; fails at the first invalid row. */
+  static List<Payment> read(Path file, ReadOptions form) throws IOException {
+    List<Payment> payments = new ArrayList<>();
+    Set<PaymentName> known = new HashSet<>();
+    try (TableReader table = TableReader.open(file, COLUMNS, form)) {
+      for (Row row = table.next(); row != null; row = table.next()) {
+        Payment payment = payment(row);
+        if (!known.add(payment.name())) {
+          throw refused(row, REPEATED, payment.name() + " is in the file twice");
+        }
+        payments.add(payment);
+      }
+    }
+    return payments;
+  }
+
+  private static Payment payment(Row row) {
+    try {
+      String currency = row.required("currency");
+      BigDecimal amount = new BigDecimal(row.required("amount"));
+      return new Payment(
+          new PaymentName(
+              row.required("payer").toUpperCase(Locale.ROOT), row.required("reference")),
+          row.required("payee").toUpperCase(Locale.ROOT),
+          amount.movePointRight(Money.scale(currency)).longValueExact(),
+          currency,
+          PaymentTexts.priority(row.text("priority")),
+          PaymentTexts.times(row.text("not_before"), row.text("not_after")));
+    } catch (TallystickException e) {
+      throw e.getMessage().startsWith("line ") ? e : refused(row, e.code(), e.getMessage());
+    } catch (ArithmeticException | IllegalArgumentException e) {
+      throw refused(row, PaymentTexts.INVALID, "no amount or currency: " + row.raw());
+    }
+  }
+
+  private static TallystickException refused(Row row, String code, String message) {
+    return TallystickException.of(ErrorKind.INVALID, code, "line " + row.line() + ": " + message);
+  }
+}

@@ -1,0 +1,114 @@
+package io.tallystick.queue.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.queue.settle.QueueDesk;
+import io.tallystick.queue.settle.payment.Entry;
+import io.tallystick.queue.settle.payment.PaymentName;
+import io.tallystick.queue.settle.payment.Step;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Ledger;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code queue priority}, {@code hold}, {@code release} and {@code cancel}. */
+final class QueueChangeCommands {
+  private QueueChangeCommands() {}
+
+  private abstract static class Change extends LedgerCommand {
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "PAYER/R",
+        description = "The payments, by payer and reference.")
+    List<String> payments;
+
+    Change(ProgramContext context) {
+      super(context);
+    }
+
+    abstract Step step();
+
+    @Override
+    protected final int run(Ledger ledger) {
+      Step step = step();
+      List<PaymentName> names =
+          PaymentTexts.typed(spec, () -> payments.stream().map(PaymentName::parse).toList());
+      QueueDesk desk = new QueueDesk(ledger, context.clock());
+      ArrayNode answer = JsonNodeFactory.instance.arrayNode();
+      for (PaymentName name : names) {
+        Entry entry = desk.change(name, step, who());
+        if (connection.isJson()) {
+          answer.add(EntryView.json(entry));
+        } else {
+          print(EntryView.line(entry));
+        }
+      }
+      if (connection.isJson()) {
+        print(answer);
+      }
+      return DONE;
+    }
+  }
+
+  @Command(
+      name = "priority",
+      description = "Change the priority of payments. They keep their time of entry.")
+  static final class SetPriority extends Change {
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "P",
+        description = "urgent, high or normal.")
+    String priority;
+
+    SetPriority(ProgramContext context) {
+      super(context);
+    }
+
+    @Override
+    Step step() {
+      return PaymentTexts.typed(spec, () -> Step.to(PaymentTexts.priority(priority)));
+    }
+  }
+
+  @Command(name = "hold", description = "Hold payments until they are released.")
+  static final class Hold extends Change {
+    Hold(ProgramContext context) {
+      super(context);
+    }
+
+    @Override
+    Step step() {
+      return Step.HOLD;
+    }
+  }
+
+  @Command(name = "release", description = "Release held payments for settlement.")
+  static final class Release extends Change {
+    Release(ProgramContext context) {
+      super(context);
+    }
+
+    @Override
+    Step step() {
+      return Step.RELEASE;
+    }
+  }
+
+  @Command(
+      name = "cancel",
+      description = "Cancel payments that have not settled. This cannot be undone.")
+  static final class Cancel extends Change {
+    Cancel(ProgramContext context) {
+      super(context);
+    }
+
+    @Override
+    Step step() {
+      return Step.CANCEL;
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.tallystick.queue.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.queue.settle.QueueDesk;
+import io.tallystick.queue.settle.QueueRuns;
+import io.tallystick.queue.settle.RunFigures;
+import io.tallystick.queue.settle.payment.Payment;
+import io.tallystick.program.cli.FormOptions;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code queue load}. */
+@Command(
+    name = "load",
+    description = {
+      "Queue the payments of a file, then settle what can settle. One invalid row rejects the"
+          + " file.",
+      "Columns: payer, reference, payee, currency, amount; optional: priority, not_before,"
+          + " not_after.",
+      "Loading the same file again has no effect."
+    })
+final class QueueLoadCommand extends LedgerCommand {
+  @Parameters(paramLabel = "FILE", description = "CSV or a spreadsheet (.xlsx).")
+  Path file;
+
+  @Mixin final SolverOptions solver = new SolverOptions();
+  @Mixin final FormOptions form = new FormOptions();
+
+  QueueLoadCommand(ProgramContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(Ledger ledger) throws IOException {
+    List<Payment> payments = PaymentFile.read(file, form.get());
+    new QueueDesk(ledger, context.clock()).enterAll(payments);
+    QueueRuns runs = new QueueRuns(ledger, solver.choice(), context.clock());
+    List<RunFigures> figures = new ArrayList<>();
+    runs.run(payments.stream().map(Payment::currency).distinct().sorted().toList(), figures::add);
+    if (connection.isJson()) {
+      ObjectNode answer = JsonNodeFactory.instance.objectNode().put("entered", payments.size());
+      ArrayNode all = answer.putArray("runs");
+      figures.forEach(run -> all.add(run.toJson()));
+      print(answer);
+    } else {
+      print(payments.size() + " payments entered");
+      figures.forEach(run -> RunView.lines(run).forEach(this::print));
+    }
+    return DONE;
+  }
+}

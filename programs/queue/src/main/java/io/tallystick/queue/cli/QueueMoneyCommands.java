@@ -1,0 +1,105 @@
+package io.tallystick.queue.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.queue.settle.Treasury;
+import io.tallystick.queue.settle.payment.PaymentName;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.WaitingOption;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code queue pay-in} and {@code queue pay-out}. */
+final class QueueMoneyCommands {
+  private QueueMoneyCommands() {}
+
+  private abstract static class Move extends LedgerCommand {
+    @Parameters(index = "0", paramLabel = "BANK", description = "The bank's short name.")
+    String bank;
+
+    @Parameters(index = "1", paramLabel = "CURRENCY", description = "Such as EUR.")
+    String currency;
+
+    @Parameters(index = "2", paramLabel = "AMOUNT", description = "Such as 12.50.")
+    String amount;
+
+    @Option(
+        names = "--reference",
+        required = true,
+        paramLabel = "R",
+        description =
+            "The bank's reference, or your own. A repeat with the same reference has no effect.")
+    String reference;
+
+    Move(ProgramContext context) {
+      super(context);
+    }
+
+    abstract PaymentOutcome move(Treasury treasury, Treasury.Money money);
+
+    @Override
+    protected final int run(Ledger ledger) {
+      String code = currency(currency);
+      long minorUnits = amount(amount, code);
+      PaymentName name =
+          PaymentTexts.typed(spec, () -> new PaymentName(bank.toUpperCase(Locale.ROOT), reference));
+      PaymentOutcome outcome =
+          move(new Treasury(ledger), new Treasury.Money(name, code, minorUnits));
+      if (connection.isJson()) {
+        print(
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("reference", reference)
+                .put("outcome", outcome.name().toLowerCase(Locale.ROOT)));
+      } else {
+        print(sentence(outcome, Money.format(minorUnits, code) + ' ' + code));
+      }
+      return exitCode(outcome);
+    }
+
+    /** The exit code of an accepted payment. */
+    int exitCode(PaymentOutcome outcome) {
+      return DONE;
+    }
+  }
+
+  @Command(
+      name = "pay-in",
+      description =
+          "Record a funding payment into the queue. The policy of control says who approves it.")
+  static final class PayIn extends Move {
+    @Mixin final WaitingOption waiting = new WaitingOption();
+
+    PayIn(ProgramContext context) {
+      super(context);
+    }
+
+    @Override
+    PaymentOutcome move(Treasury treasury, Treasury.Money money) {
+      return treasury.payIn(money, who());
+    }
+
+    @Override
+    int exitCode(PaymentOutcome outcome) {
+      return waiting.exitCode(outcome);
+    }
+  }
+
+  @Command(name = "pay-out", description = "Pay out a bank's balance in the queue.")
+  static final class PayOut extends Move {
+    PayOut(ProgramContext context) {
+      super(context);
+    }
+
+    @Override
+    PaymentOutcome move(Treasury treasury, Treasury.Money money) {
+      return treasury.payOut(money, who());
+    }
+  }
+}

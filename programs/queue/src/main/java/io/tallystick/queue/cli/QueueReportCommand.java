@@ -1,0 +1,84 @@
+package io.tallystick.queue.cli;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.queue.settle.QueueReport;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code queue report}. */
+@Command(
+    name = "report",
+    description = {
+      "Write a page that charts payment delay against liquidity for one day.",
+      "It shows the actual day, and the delay with more or less liquidity."
+    })
+final class QueueReportCommand extends LedgerCommand {
+  /** Code of a day without payments. */
+  static final String NO_PAYMENTS = "no_payments";
+
+  @Parameters(paramLabel = "CURRENCY", description = "Such as EUR.")
+  String currency;
+
+  @Option(
+      names = "--day",
+      paramLabel = "DAY",
+      description = "Such as 2027-01-04, in UTC (default: today).")
+  String day;
+
+  @Option(
+      names = "--output",
+      paramLabel = "FILE.html",
+      defaultValue = "queue.html",
+      description = "The page to write (default: ${DEFAULT-VALUE}).")
+  Path output;
+
+  QueueReportCommand(ProgramContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(Ledger ledger) throws IOException {
+    String code = currency(currency);
+    LocalDate date = day();
+    Instant from = date.atStartOfDay(ZoneOffset.UTC).toInstant();
+    Instant end = date.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant();
+    // The current day ends now. Allows for a ledger clock that is slightly ahead.
+    Instant now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2);
+    QueueReport report = QueueReport.read(ledger, code, from, now.isBefore(end) ? now : end);
+    if (report.isEmpty()) {
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND, NO_PAYMENTS, "no payment was entered in " + code + " on " + date);
+    }
+    if (connection.isJson()) {
+      print(report.toJson());
+    } else {
+      Files.writeString(output, report.html(amount -> Money.format(amount, code)));
+      print("The report is " + output + ".");
+    }
+    return DONE;
+  }
+
+  private LocalDate day() {
+    try {
+      return day == null
+          ? context.clock().instant().atZone(ZoneOffset.UTC).toLocalDate()
+          : LocalDate.parse(day);
+    } catch (DateTimeParseException e) {
+      throw usage("\"" + day + "\" is not a day such as 2027-01-04");
+    }
+  }
+}

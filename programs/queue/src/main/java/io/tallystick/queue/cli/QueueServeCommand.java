@@ -1,0 +1,93 @@
+package io.tallystick.queue.cli;
+
+import io.tallystick.queue.settle.QueueRounds;
+import io.tallystick.queue.settle.QueueRounds.When;
+import io.tallystick.queue.settle.QueueRuns;
+import io.tallystick.queue.settle.RunFigures;
+import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.ledger.Ledger;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code queue serve}. */
+@Command(
+    name = "serve",
+    description = {
+      "Settle waiting payments at regular intervals.",
+      "Runs until stopped. It is safe to kill, and safe to run more than once."
+    })
+final class QueueServeCommand extends LedgerCommand {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** Decimal places of the option {@code --rise}, whatever the currency has. */
+  private static final int RISE_PLACES = 2;
+
+  @Option(
+      names = "--every",
+      paramLabel = "SECONDS",
+      defaultValue = "30",
+      description = "Time between two runs (default: ${DEFAULT-VALUE}).")
+  int everySeconds;
+
+  @Option(
+      names = "--rise",
+      paramLabel = "AMOUNT",
+      description = "Also run when a bank's balance has risen by this amount, such as 5000.00.")
+  String rise;
+
+  @Mixin final SolverOptions solver = new SolverOptions();
+
+  QueueServeCommand(ProgramContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(Ledger ledger) throws InterruptedException {
+    if (everySeconds < 1) {
+      throw usage("--every takes 1 second or more");
+    }
+    QueueRuns runs = new QueueRuns(ledger, solver.choice(), context.clock());
+    QueueRounds rounds =
+        new QueueRounds(
+            ledger, runs, context.clock(), new When(Duration.ofSeconds(everySeconds), risen()));
+    ServerLog log = new ServerLog(context, "queue", connection.isJson());
+    if (!connection.isJson()) {
+      log.log("a run every " + everySeconds + " s", log.event("started"));
+    }
+    try (ServerTasks tasks = new ServerTasks(1, log::failure)) {
+      tasks.every(PAUSE, new Attempts(() -> rounds.turn(run -> log(run, log)), log::failure));
+      return tasks.await();
+    }
+  }
+
+  /** The rise in minor units of each currency, rounded up. */
+  private Optional<ToLongFunction<String>> risen() {
+    if (rise == null) {
+      return Optional.empty();
+    }
+    BigDecimal amount = BigDecimal.valueOf(amount(rise, "", RISE_PLACES), RISE_PLACES);
+    return Optional.of(
+        currency ->
+            amount
+                .setScale(Money.scale(currency), RoundingMode.CEILING)
+                .unscaledValue()
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue());
+  }
+
+  private static void log(RunFigures run, ServerLog log) {
+    log.log(String.join("; ", RunView.lines(run)), log.event("run").setAll(run.toJson()));
+  }
+}

@@ -1,0 +1,16 @@
+package io.tallystick.queue.cli;
+
+import io.tallystick.queue.settle.QueueDesk;
+import io.tallystick.program.cli.TextTable;
+import io.tallystick.program.ledger.Ledger;
+import java.time.InstantSource;
+
+/** The liquidity-saving queue as a table, as {@code queue list} prints it. */
+public final class QueueTable {
+  private QueueTable() {}
+
+  /** Payments that wait or are held, in the order in which they are to settle. */
+  public static TextTable open(Ledger ledger, InstantSource clock) {
+    return EntryView.table(new QueueDesk(ledger, clock).open());
+  }
+}

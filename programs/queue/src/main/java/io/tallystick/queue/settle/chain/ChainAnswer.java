@@ -1,0 +1,84 @@
+package io.tallystick.queue.settle.chain;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Posting;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The ledger's answer to a chain.
+ *
+ * @param outcome determines what the program does next
+ * @param broken the row that broke the chain; empty if it settled
+ */
+public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
+  /** Outcomes of a chain. */
+  public enum Outcome {
+    /** The chain has settled, now or before. */
+    SETTLED,
+    /** Nothing moved: a payment or a balance has changed since it was read. */
+    CHANGED,
+    /** Nothing moved: an earlier refusal has burnt the id of the refused row. */
+    ID_USED_UP,
+    /** Nothing moved: a bank's account in the refused row is closed. */
+    ACCOUNT_CLOSED,
+    /** Nothing moved: the bank's account that the refused row credits can take no more. */
+    ACCOUNT_FULL
+  }
+
+  /** Code of a refusal that a retry cannot change. */
+  public static final String REFUSED = "settlement_refused";
+
+  private static final String FUNDS = "exceeds_credits";
+
+  /** Prefix of results about the debited account, which for an advance is the queue's own. */
+  private static final String DEBIT_ACCOUNT = "debit_account";
+
+  /** Interprets the results of a chain's rows. */
+  public static ChainAnswer of(List<Posting> rows, List<RowResult> results) {
+    // In a chain that settled before, possibly only the first row reports it.
+    if (results.get(0).isSettled()) {
+      return new ChainAnswer(Outcome.SETTLED, Optional.empty());
+    }
+    for (int at = 0; at < rows.size(); at++) {
+      RowResult result = results.get(at);
+      if (!result.result().equals(RowResult.LINKED_EVENT_FAILED)) {
+        return new ChainAnswer(outcome(rows.get(at), result.result()), Optional.of(rows.get(at)));
+      }
+    }
+    return new ChainAnswer(Outcome.CHANGED, Optional.empty());
+  }
+
+  private static Outcome outcome(Posting row, String result) {
+    RowResult answer = RowResult.of(result);
+    if (result.equals(RowResult.ID_ALREADY_FAILED)) {
+      return Outcome.ID_USED_UP;
+    }
+    boolean isShort = result.equals(FUNDS) && row.code() != QueueCode.LEVEL;
+    if (isShort || answer.isSettled() || answer.isTakenOtherwise()) {
+      return Outcome.CHANGED;
+    }
+    boolean creditsBank = row.code() == QueueCode.ADVANCE || row.code() == QueueCode.PAID;
+    if (creditsBank && result.startsWith("overflows_credits")) {
+      return Outcome.ACCOUNT_FULL;
+    }
+    boolean isOwn = row.code() == QueueCode.ADVANCE && result.startsWith(DEBIT_ACCOUNT);
+    if (answer.isBurnt() && !result.equals(FUNDS) && !isOwn) {
+      return Outcome.ACCOUNT_CLOSED;
+    }
+    throw TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        REFUSED,
+        row.code() == QueueCode.LEVEL
+            ? row.movement().credit()
+                + " is below zero, so other programs use it: restore it to zero, then run again"
+            : "the ledger refused to pay from "
+                + row.movement().debit()
+                + " to "
+                + row.movement().credit()
+                + ": "
+                + result);
+  }
+}

@@ -1,0 +1,133 @@
+package io.tallystick.queue.settle.payment;
+
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Payments with their states, derived from their transfers. Immutable. */
+public final class Book {
+  private static final Comparator<Entry> ORDER =
+      Comparator.comparing(Entry::priority).thenComparingLong(Entry::enteredNs);
+
+  private final List<Entry> entries;
+
+  private Book(List<Entry> entries) {
+    this.entries = entries;
+  }
+
+  /**
+   * Builds a book from transfers. Steps of other payments are ignored.
+   *
+   * @param entered entries of payments, oldest first
+   * @param steps transfers that move no money, in any order
+   * @param paid transfers that move the money
+   * @param ids the program's own id of a payment's entry, by which steps name it
+   */
+  public static Book of(
+      List<Settled> entered,
+      List<Settled> steps,
+      List<Settled> paid,
+      Function<PaymentName, Id> ids) {
+    Map<Id, List<Settled>> changes = new HashMap<>();
+    for (Settled step : steps) {
+      changes.computeIfAbsent(payment(step), id -> new ArrayList<>()).add(step);
+    }
+    Map<Id, Settled> payments = new HashMap<>();
+    paid.forEach(one -> payments.put(payment(one), one));
+    List<Entry> entries = new ArrayList<>(entered.size());
+    for (Settled one : entered) {
+      Payment payment = PaymentNote.read(one.note());
+      Entry entry = Entry.of(payment, ids.apply(payment.name()), one.timestampNs());
+      List<Settled> own = changes.getOrDefault(entry.id(), new ArrayList<>());
+      own.sort(Comparator.comparingLong(Book::number));
+      for (Settled step : own) {
+        entry = entry.after(Step.of(step.data().data32()), (int) number(step), step.timestampNs());
+      }
+      Settled money = payments.get(entry.id());
+      entries.add(
+          money == null
+              ? entry
+              : entry.settled((int) number(money), money.timestampNs(), money.data().data32()));
+    }
+    return new Book(List.copyOf(entries));
+  }
+
+  private static Id payment(Settled step) {
+    return step.data().data128();
+  }
+
+  private static long number(Settled step) {
+    return step.data().data64();
+  }
+
+  /** All payments in order of entry. */
+  public List<Entry> all() {
+    return entries;
+  }
+
+  /** Waiting and held payments of a currency, in settlement order. */
+  public List<Entry> open(String currency) {
+    return entries.stream()
+        .filter(entry -> !entry.state().isLast())
+        .filter(entry -> entry.payment().currency().equals(currency))
+        .sorted(ORDER)
+        .toList();
+  }
+
+  /** Payments of a currency that may settle now, in settlement order. */
+  public List<Entry> due(String currency, Instant now) {
+    return open(currency).stream().filter(entry -> entry.isDue(now)).toList();
+  }
+
+  /** Unsettled payments of a currency past their latest time. */
+  public List<Entry> over(String currency, Instant now) {
+    return open(currency).stream().filter(entry -> entry.isOver(now)).toList();
+  }
+
+  /**
+   * The entry time of the oldest open payment. If none is open, that of the newest payment; 0 if
+   * the book is empty.
+   */
+  public long firstOpenNs() {
+    return entries.stream()
+        .filter(entry -> !entry.state().isLast())
+        .findFirst()
+        .or(
+            () ->
+                entries.isEmpty() ? Optional.empty() : Optional.of(entries.get(entries.size() - 1)))
+        .map(Entry::enteredNs)
+        .orElse(0L);
+  }
+
+  /** Number of ended payments before the first open one. */
+  public int endedFirst() {
+    int count = 0;
+    while (count < entries.size() && entries.get(count).state().isLast()) {
+      count++;
+    }
+    return count;
+  }
+
+  /** Currencies of waiting and held payments. */
+  public List<String> currencies() {
+    return entries.stream()
+        .filter(entry -> !entry.state().isLast())
+        .map(entry -> entry.payment().currency())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Total of some payments in minor units. */
+  public static long value(Collection<Entry> entries) {
+    return entries.stream().mapToLong(entry -> entry.payment().amount()).sum();
+  }
+}

@@ -1,0 +1,134 @@
+package io.tallystick.queue.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.program.cli.Failures;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.PlainLedger;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Payments from entry to settlement, using banks' commands. */
+class QueueCommandTest {
+  private static final Instant NOW = Instant.ofEpochSecond(PlainLedger.BEGIN_NS / 1_000_000_000);
+
+  @TempDir Path folder;
+  private final PlainLedger ledger = new PlainLedger();
+  private final StringWriter text = new StringWriter();
+
+  private int run(String line) {
+    text.getBuffer().setLength(0);
+    PrintWriter out = new PrintWriter(text, true);
+    CommandLine queue =
+        QueueCommand.create(
+            new ProgramContext(out, out, any -> ledger, () -> NOW, Map.of("USER", "anna")));
+    queue.setOut(out);
+    queue.setErr(out);
+    queue.setCaseInsensitiveEnumValuesAllowed(true);
+    Failures.tell(queue, "fx", out);
+    return queue.execute(line.split(" "));
+  }
+
+  private void tells(String line, String answer) {
+    assertThat(run(line)).as(text.toString()).isZero();
+    assertThat(text.toString()).contains(answer);
+  }
+
+  private void refuses(String line, int exitCode, String answer) {
+    assertThat(run(line)).as(line).isEqualTo(exitCode);
+    assertThat(text.toString()).contains(answer);
+  }
+
+  @Test
+  void aDayAtTheQueue() throws IOException {
+    tells("pay-in b eur 4 --reference 1", "waits for a second person");
+    refuses("pay-in b eur 4 --reference 1 --fail-if-waiting", 4, "waits for a second person");
+    ledger.approveAll();
+    tells("pay-in B EUR 4 --reference 1", "was done before");
+    tells("submit a b eur 10 --reference P1", "A/P1 waiting: 10.00 EUR to B, normal");
+    tells("submit A B EUR 3 --reference P2 --priority high", "A/P2 waiting: 3.00 EUR to B, high");
+    tells("hold a/P2", "A/P2 held");
+    tells("submit B A EUR 6 --reference P3", "B/P3 waiting");
+    tells("release A/P2", "A/P2 waiting");
+    tells("run", "EUR: 3 (19.00) submitted, 2 (9.00) settled; waiting: normal 1 (10.00)");
+    assertThat(text.toString().lines()).anyMatch(line -> line.startsWith("liquidity used "));
+    tells("list A/P2 B/P3", "settled");
+    tells("priority A/P1 --to urgent", "A/P1 waiting: 10.00 EUR to B, urgent");
+    tells("list --currency EUR --bank A --json", "\"priority\" : \"urgent\"");
+    tells("cancel A/P1", "A/P1 cancelled");
+    tells("list", "no payment waits");
+    tells("pay-out B EUR 1 --reference 1", "done: 1.00 EUR");
+    Path page = folder.resolve("queue.html");
+    tells("report EUR --output " + page, "The report is ");
+    assertThat(page).content().contains("Delay against liquidity").contains("<polyline");
+  }
+
+  /** Thousands separators as saved by Excel in Germany. */
+  @Test
+  void pointsForThousandsNeedAWord() throws IOException {
+    Path file = folder.resolve("thousands.csv");
+    Files.writeString(file, "payer;reference;payee;currency;amount\nNORTH;1;SOUTH;EUR;250.000\n");
+    refuses("load " + file, 1, "--decimal comma");
+    tells("load " + file + " --decimal comma", "1 payments entered");
+    tells("list NORTH/1", "250,000.00");
+  }
+
+  @Test
+  void aFileIsReadAsItsOptionsSay() throws IOException {
+    Path file = folder.resolve("colons.csv");
+    Files.writeString(file, "payer:reference:payee:currency:amount\nA:1:B:EUR:2.50\n");
+    refuses("load " + file, 1, "--separator");
+    tells("load " + file + " --separator :", "1 payments entered");
+    tells("list A/1", "2.50");
+  }
+
+  @Test
+  void aFileIsEnteredWholeOrNotAtAll() throws IOException {
+    Path file = folder.resolve("payments.csv");
+    Files.writeString(
+        file,
+        "Payer;Reference;Payee;Currency;Amount;Priority\n"
+            + "A;1;B;EUR;12,50;urgent\n"
+            + "B;1;A;EUR;12,50;\n");
+    tells("load " + file, "2 payments entered");
+    tells("list A/1 B/1", "settled");
+    tells("load " + file, "EUR: 0 (0.00) submitted");
+    Files.writeString(
+        file, "payer,reference,payee,currency,amount\nA,2,B,EUR,1.00\nA,3,A,EUR,1.00\n");
+    refuses("load " + file, 1, "line 3: A cannot pay itself");
+    refuses("list A/2", 1, "payment_not_found");
+    Files.writeString(file, "payer,reference,payee,currency,amount\nA,2,B,EUR,\n");
+    refuses("load " + file, 1, "line 2, amount \"\": a value is required");
+    Files.writeString(
+        file,
+        "payer,reference,payee,currency,amount,not_before\nA,2,B,EUR,1,2100-01-01 09:00:00Z\n");
+    tells("load " + file, "1 payments entered");
+    tells("list A/2", "2100-01-01T09:00:00Z");
+  }
+
+  @Test
+  void wrongUsageAndRefusalsSayWhatToDo() {
+    refuses("submit A B EUR 1.234 --reference 1", 2, "at most 2 decimal places");
+    refuses("submit A B EUR 1.000 --reference 1", 2, "1000 or 1.00");
+    refuses("pay-in A EUR 1.000 --reference 1", 2, "1000 or 1.00");
+    refuses("serve --rise 1.000", 2, "1000 or 1.00");
+    refuses("submit A A EUR 1 --reference 1", 2, "A cannot pay itself");
+    refuses("submit A B EUR 1 --reference 1 --priority soon", 2, "urgent, high or normal");
+    refuses("submit A B EUR 1 --reference 1 --not-before noon", 2, "no time with its zone");
+    refuses("hold P1", 2, "the payer, a slash and its reference");
+    refuses("hold A/P1", 1, "there is no payment A/P1");
+    refuses("pay-out A EUR 1 --reference 1", 1, "A has insufficient funds");
+    tells("submit A B EUR 1 --reference 1", "waiting");
+    refuses("submit A B EUR 2 --reference 1", 1, "A/1 exists with different values");
+    tells("cancel A/1", "cancelled");
+    refuses("release A/1", 1, "A/1 is cancelled: it cannot be released any more");
+  }
+}

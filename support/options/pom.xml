@@ -1,0 +1,12 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.tallystick</groupId><artifactId>tallystick-support</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>tallystick-options</artifactId>
+  <name>Tallystick: options that all command lines share</name>
+  <dependencies>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+  </dependencies>
+</project>
