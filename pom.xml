@@ -24,6 +24,7 @@
     <module>gatling</module>
     <module>dist</module>
     <module>system-tests/generated-client</module>
+    <module>system-tests</module>
   </modules>
 
   <properties>

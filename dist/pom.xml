@@ -32,8 +32,6 @@
       <groupId>io.tallystick</groupId><artifactId>tallystick-cassandra-child</artifactId><version>${project.version}</version><type>pom</type>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -96,20 +94,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- The tests look at the finished package. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions><execution><id>tests</id><phase>pre-integration-test</phase><goals><goal>testCompile</goal></goals></execution></executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions><execution><id>tests</id><phase>integration-test</phase><goals><goal>test</goal></goals></execution></executions>
-        <configuration>
-          <systemPropertyVariables><package>${project.build.directory}/tallystick-${project.version}.tar.gz</package></systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

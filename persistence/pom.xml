@@ -4,10 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-persistence</artifactId>
   <name>Tallystick: durable stores</name>
-  <properties>
-    <!-- One more than elsewhere: these tests wait for Cassandra. -->
-    <test.jvms>3</test.jvms>
-  </properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_${scala.binary}</artifactId></dependency>
@@ -23,12 +19,6 @@
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- The tests start a Cassandra from its jars. -->
-    <dependency>
-      <groupId>io.tallystick</groupId><artifactId>tallystick-cassandra-child</artifactId><version>${project.version}</version><type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

@@ -4,10 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-cli</artifactId>
   <name>Tallystick: the command line</name>
-  <properties>
-    <!-- One more than elsewhere: what these tests wait for leaves a third of two processors idle. -->
-    <test.jvms>3</test.jvms>
-  </properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId></dependency>
@@ -43,6 +39,12 @@
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+      <plugin>
+        <!-- Tests of modules above use some of this module's test classes. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>test-classes</id><goals><goal>test-jar</goal></goals></execution></executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -1,13 +1,13 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.bank.DeskBank;
-import io.tallystick.queue.cli.QueueCommand;
 import io.tallystick.nostro.cli.BankCommands;
 import io.tallystick.program.cli.CheckCommand;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.QuarantineCommand;
 import io.tallystick.program.ledger.AccountKind.Program;
+import io.tallystick.queue.cli.QueueCommand;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;

@@ -1,9 +1,9 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.options.InternalErrors;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;

@@ -2,9 +2,9 @@ package io.tallystick.queue.cli;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.cli.Money;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.PaymentName;
-import io.tallystick.program.cli.Money;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;

@@ -2,13 +2,13 @@ package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.queue.settle.payment.Step;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.ledger.Ledger;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

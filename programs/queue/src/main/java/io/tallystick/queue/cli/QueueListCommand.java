@@ -2,12 +2,12 @@ package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.queue.settle.QueueDesk;
-import io.tallystick.queue.settle.payment.Entry;
-import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.settle.QueueDesk;
+import io.tallystick.queue.settle.payment.Entry;
+import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;

@@ -1,14 +1,14 @@
 package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.queue.settle.Treasury;
-import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.queue.settle.Treasury;
+import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

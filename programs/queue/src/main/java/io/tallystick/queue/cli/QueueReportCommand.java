@@ -2,11 +2,11 @@ package io.tallystick.queue.cli;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.queue.settle.QueueReport;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.settle.QueueReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

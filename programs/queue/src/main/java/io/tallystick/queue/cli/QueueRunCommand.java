@@ -2,11 +2,11 @@ package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.queue.settle.QueueRuns;
-import io.tallystick.queue.settle.RunFigures;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.settle.QueueRuns;
+import io.tallystick.queue.settle.RunFigures;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,9 +1,5 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.queue.settle.QueueRounds;
-import io.tallystick.queue.settle.QueueRounds.When;
-import io.tallystick.queue.settle.QueueRuns;
-import io.tallystick.queue.settle.RunFigures;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
@@ -11,6 +7,10 @@ import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.settle.QueueRounds;
+import io.tallystick.queue.settle.QueueRounds.When;
+import io.tallystick.queue.settle.QueueRuns;
+import io.tallystick.queue.settle.RunFigures;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

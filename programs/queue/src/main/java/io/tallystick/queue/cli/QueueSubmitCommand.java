@@ -1,12 +1,12 @@
 package io.tallystick.queue.cli;
 
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.PaymentName;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.ledger.Ledger;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

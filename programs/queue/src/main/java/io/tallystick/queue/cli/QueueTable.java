@@ -1,8 +1,8 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.program.cli.TextTable;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.settle.QueueDesk;
 import java.time.InstantSource;
 
 /** The liquidity-saving queue as a table, as {@code queue list} prints it. */

@@ -1,12 +1,12 @@
 package io.tallystick.queue.settle;
 
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.method.Bilateral;
 import io.tallystick.queue.payments.Order;
 import io.tallystick.queue.settle.chain.ChainAnswer.Outcome;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
-import io.tallystick.program.ledger.Ledger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

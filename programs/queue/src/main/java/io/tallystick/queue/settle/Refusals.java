@@ -3,9 +3,9 @@ package io.tallystick.queue.settle;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
-import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.List;
 
 /** Refusals by the ledger that end a command. */

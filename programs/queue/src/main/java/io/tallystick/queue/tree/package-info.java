@@ -1,6 +1,6 @@
 /**
- * Branch and bound for small queues. Uses {@code queue.payments}, {@code bound} and {@code
- * search}. Pure; randomness is that of a fixed seed, and the end of time comes in as an argument.
+ * Branch and bound for small queues. Uses {@code queue.payments}, {@code bound} and {@code search}.
+ * Pure; randomness is that of a fixed seed, and the end of time comes in as an argument.
  *
  * <p>Every selection settles the bound of the relaxation less its <em>loss</em>: what banks leave
  * of their balances, times their multipliers, and the payments that are decided against their

@@ -2,6 +2,7 @@ package io.tallystick.queue.settle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.queue.settle.QueueRounds.When;
 import io.tallystick.queue.settle.Treasury.Money;
 import io.tallystick.queue.settle.choice.Choice;
@@ -9,7 +10,6 @@ import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
 import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.queue.settle.payment.Priority;
-import io.tallystick.program.ledger.PlainLedger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.queue.settle.NaiveQueue.Item;
 import io.tallystick.queue.settle.Treasury.Money;
 import io.tallystick.queue.settle.choice.Choice;
@@ -13,7 +14,6 @@ import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.queue.settle.payment.Priority;
 import io.tallystick.queue.settle.payment.State;
 import io.tallystick.queue.settle.payment.Step;
-import io.tallystick.program.ledger.PlainLedger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,8 @@ package io.tallystick.queue.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.ledger.Posting;
 import io.tallystick.queue.settle.chain.ChainAnswer;
 import io.tallystick.queue.settle.chain.ChainAnswer.Outcome;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -13,8 +15,6 @@ import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
 import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.queue.settle.payment.Priority;
-import io.tallystick.program.ledger.PlainLedger;
-import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

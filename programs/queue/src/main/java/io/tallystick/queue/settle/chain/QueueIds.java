@@ -1,8 +1,8 @@
 package io.tallystick.queue.settle.chain;
 
-import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
+import io.tallystick.queue.settle.payment.PaymentName;
 
 /** Ids of the queue's transfers. Not thread-safe. */
 public final class QueueIds {

@@ -2,13 +2,13 @@ package io.tallystick.queue.settle.chain;
 
 import io.tallystick.base.Checks;
 import io.tallystick.client.UserData;
-import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
+import io.tallystick.queue.settle.payment.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * features.
  */
 class StoredFoldersTest {
-  private static final Path STORED = Path.of("../../../shared/data/stored");
+  private static final Path STORED = Path.of("../../shared/data/stored");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PAYMENT =
 """

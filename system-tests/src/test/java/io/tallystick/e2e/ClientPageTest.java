@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example in docs/client.md compiles, and behaves as described. */
 class ClientPageTest {
-  private static final Path PAGE = Path.of("..", "..", "docs", "client.md");
+  private static final Path PAGE = Path.of("..", "docs", "client.md");
 
   @TempDir Path folder;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A year of real bank data, imported through a real server and journalled in a real Cassandra. */
 class CzechBankYearTest {
-  private static final Path DATA = Path.of("../../../shared/data/czech-bank");
+  private static final Path DATA = Path.of("../../shared/data/czech-bank");
 
   @TempDir Path folder;
 

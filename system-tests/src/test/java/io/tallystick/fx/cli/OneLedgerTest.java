@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Card clearing, the currency desk and the liquidity queue share one ledger. */
 class OneLedgerTest {
   private static final Path STORED =
-      Path.of("../../../shared/data/stored/collided-6c003f9e.tar.xz").toAbsolutePath().normalize();
+      Path.of("../../shared/data/stored/collided-6c003f9e.tar.xz").toAbsolutePath().normalize();
 
   @TempDir Path folder;
   private String url;

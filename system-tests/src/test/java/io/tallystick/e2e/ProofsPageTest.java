@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example in docs/proofs.md runs as written; only the server's address is replaced. */
 final class ProofsPageTest {
-  private static final Path PAGE = Path.of("..", "..", "docs", "proofs.md");
+  private static final Path PAGE = Path.of("..", "docs", "proofs.md");
   private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
   private static final long SCRIPT_S_MAX = 300;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tests run commands with all libraries present.
  */
 final class LaunchedCommandsTest extends PublicLogCase {
-  private static final Path LAUNCHER = Path.of("../../dist/src/main/launcher").toAbsolutePath();
+  private static final Path LAUNCHER = Path.of("../dist/src/main/launcher").toAbsolutePath();
 
   @TempDir static Path folder;
   private static TestNode node;

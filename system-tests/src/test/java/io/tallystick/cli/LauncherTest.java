@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * programs.
  */
 final class LauncherTest {
-  private static final Path SCRIPT = Path.of("..", "..", "tallystick").toAbsolutePath().normalize();
+  private static final Path SCRIPT = Path.of("..", "tallystick").toAbsolutePath().normalize();
 
   /** The file shared with the package's launcher. */
   private static final String COMMANDS = "dist/src/main/launcher/commands.sh";
