@@ -3,7 +3,7 @@
  * engine.
  *
  * <p>Each single transfer passes an actor of the account that it debits. Most accounts have a thin
- * actor, which only limits the number of transfers in flight ({@code door}). A guarded account has
+ * actor, which only limits the number of transfers in flight ({@code actor}). A guarded account has
  * a single actor in the whole cluster, which grants debits according to the account's policy
  * ({@code guard}).
  *

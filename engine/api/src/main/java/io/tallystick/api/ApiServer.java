@@ -6,7 +6,7 @@ import akka.stream.Materializer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.EventLoopGroup;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.auth.PassedGate;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.endpoint.Activity;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.WaitingCursor;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;

@@ -12,9 +12,9 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
-import io.tallystick.account.door.AccountSettings;
-import io.tallystick.account.door.Accounts;
-import io.tallystick.account.door.NodeAccounts;
+import io.tallystick.account.actor.AccountSettings;
+import io.tallystick.account.actor.Accounts;
+import io.tallystick.account.actor.NodeAccounts;
 import io.tallystick.account.guard.ApprovedChains;
 import io.tallystick.account.guard.GuardSettings;
 import io.tallystick.account.guard.GuardedAccount;
@@ -56,7 +56,7 @@ public final class ShardedAccounts {
                     .withStopMessage(new AccountCommand.Stop())
                     .withRole(ROLE));
     PendingReplies replies = new PendingReplies(system);
-    ActorRef<GuardedRouter.Message> door =
+    ActorRef<GuardedRouter.Message> router =
         system.systemActorOf(
             GuardedRouter.create(shards, region, replies), "guarded-door", Props.empty());
     NodeAccounts node =
@@ -64,7 +64,7 @@ public final class ShardedAccounts {
             system,
             engine,
             journal,
-            (account, command) -> door.tell(new GuardedRouter.Deliver(account, command)),
+            (account, command) -> router.tell(new GuardedRouter.Deliver(account, command)),
             replies::next,
             settings,
             stats);

@@ -11,7 +11,7 @@ public interface ApprovedChains {
    *
    * @param deadlineNanos {@link System#nanoTime()}
    * @return the ledger's result, or a document with the accounts whose approvals are missing; fails
-   *     as {@link io.tallystick.account.door.Accounts#submit}
+   *     as {@link io.tallystick.account.actor.Accounts#submit}
    */
   CompletionStage<AccountAnswer> submit(Body chain, long deadlineNanos);
 

@@ -3,7 +3,7 @@ package io.tallystick.account.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.account.TestLedger;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;

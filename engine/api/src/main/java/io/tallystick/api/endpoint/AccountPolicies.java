@@ -2,7 +2,7 @@ package io.tallystick.api.endpoint;
 
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.WaitingCursor;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.decode.ApprovalOrder;
 import io.tallystick.api.decode.PolicyOrder;
 import io.tallystick.api.http.Answer;

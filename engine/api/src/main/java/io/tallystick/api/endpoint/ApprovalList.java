@@ -2,7 +2,7 @@ package io.tallystick.api.endpoint;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.account.AccountAnswer;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.encode.ActorDocument;
 import io.tallystick.api.encode.IdText;
 import io.tallystick.api.http.Answer;

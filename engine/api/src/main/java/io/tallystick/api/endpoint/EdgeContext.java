@@ -2,7 +2,7 @@ package io.tallystick.api.endpoint;
 
 import akka.actor.ActorSystem;
 import akka.stream.Materializer;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.encode.LedgerText;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;

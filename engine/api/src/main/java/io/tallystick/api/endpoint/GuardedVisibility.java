@@ -2,7 +2,7 @@ package io.tallystick.api.endpoint;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.participant.Submitter;

@@ -1,7 +1,7 @@
 package io.tallystick.api.endpoint;
 
 import io.tallystick.account.AccountAnswer;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.decode.DecodedRows;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiSettings;

@@ -6,7 +6,7 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.model.headers.RawHeader;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.decode.AnnotatedTransfers;
 import io.tallystick.api.decode.BinaryTransfers;
 import io.tallystick.api.decode.DecodedRows;

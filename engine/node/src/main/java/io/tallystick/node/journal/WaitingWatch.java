@@ -1,7 +1,7 @@
 package io.tallystick.node.journal;
 
 import akka.actor.typed.ActorSystem;
-import io.tallystick.account.door.Accounts;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.List;

@@ -99,27 +99,27 @@ final class NodeMeters {
         () -> journal.isOn() ? 1 : 0);
   }
 
-  static void bind(MeterRegistry registry, AccountActorStats doors) {
+  static void bind(MeterRegistry registry, AccountActorStats actors) {
     gauge(
         registry,
         "tallystick.accounts.doors",
         "actors of unguarded accounts in memory",
-        doors::active);
+        actors::active);
     gauge(
         registry,
         "tallystick.accounts.passed",
         "single-transfer requests passed on by them",
-        doors::passed);
+        actors::passed);
     gauge(
         registry,
         "tallystick.accounts.guarded",
         "single-transfer requests to guarded accounts",
-        doors::guarded);
+        actors::guarded);
     gauge(
         registry,
         "tallystick.accounts.refused",
         "single-transfer requests refused because their account had too many in flight",
-        doors::refused);
+        actors::refused);
   }
 
   /**

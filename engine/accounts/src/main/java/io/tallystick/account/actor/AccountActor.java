@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -14,45 +14,45 @@ import java.util.ArrayDeque;
 
 /**
  * The thin actor of an account on one node. It determines once who owns the account and whether it
- * is guarded, and opens the {@linkplain AccountDoor door} that routes its single transfers. It
- * grants and claims nothing.
+ * is guarded, and registers the {@linkplain TransferRouter router} that routes its single
+ * transfers. It grants and claims nothing.
  */
-final class ThinAccount extends AbstractBehavior<AccountCommand> {
+final class AccountActor extends AbstractBehavior<AccountCommand> {
   /** The account's properties; null if it is not known yet. */
   private record Learned(Debtor debtor) implements AccountCommand {}
 
   private final Id account;
   private final AccountEngine engine;
-  private final OpenDoors doors;
-  private final AccountDoor door;
+  private final TransferRouters routers;
+  private final TransferRouter router;
 
   /** Transfers that wait for the account's properties; null if none are being looked up. */
   private ArrayDeque<AccountCommand.Submit> waiting;
 
-  private ThinAccount(
+  private AccountActor(
       ActorContext<AccountCommand> context,
       Id account,
       AccountEngine engine,
-      OpenDoors doors,
-      AccountDoor door) {
+      TransferRouters routers,
+      TransferRouter router) {
     super(context);
     this.account = account;
     this.engine = engine;
-    this.doors = doors;
-    this.door = door;
+    this.routers = routers;
+    this.router = router;
   }
 
   /**
    * Creates the actor.
    *
-   * @param doors where it opens the account's door
+   * @param routers where it registers the account's router
    */
   static Behavior<AccountCommand> create(
-      Id account, AccountEngine engine, OpenDoors doors, AccountDoor door) {
+      Id account, AccountEngine engine, TransferRouters routers, TransferRouter router) {
     return Behaviors.setup(
         context -> {
-          doors.open(account, door);
-          return new ThinAccount(context, account, engine, doors, door);
+          routers.register(account, router);
+          return new AccountActor(context, account, engine, routers, router);
         });
   }
 
@@ -67,16 +67,16 @@ final class ThinAccount extends AbstractBehavior<AccountCommand> {
   }
 
   private Behavior<AccountCommand> onStopped() {
-    doors.close(account, door);
+    routers.remove(account, router);
     return this;
   }
 
   private Behavior<AccountCommand> onSubmit(AccountCommand.Submit submit) {
-    if (door.pass(submit)) {
+    if (router.pass(submit)) {
       return this;
     }
-    if (!door.takePlace()) {
-      door.refuse(submit);
+    if (!router.takePlace()) {
+      router.refuse(submit);
       return this;
     }
     if (waiting == null) {
@@ -98,12 +98,12 @@ final class ThinAccount extends AbstractBehavior<AccountCommand> {
   }
 
   private Behavior<AccountCommand> onLearned(Learned learned) {
-    door.know(learned.debtor);
+    router.know(learned.debtor);
     ArrayDeque<AccountCommand.Submit> all = waiting;
     waiting = null;
     for (AccountCommand.Submit submit : all) {
-      door.leavePlace();
-      door.route(submit);
+      router.leavePlace();
+      router.route(submit);
     }
     return this;
   }

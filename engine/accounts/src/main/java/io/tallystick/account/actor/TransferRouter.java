@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountCommand;
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Routes the single transfers of one account on their callers' threads, and limits the number in
- * flight. The account's actor opens it and supplies what it knows about the account.
+ * flight. The account's actor registers it and supplies what it knows about the account.
  *
  * <p>A message to the actor for each transfer would change the actor's memory each time. With
  * thousands of active accounts, the collector then scans them all in every pause, which took 8 of
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * They do not count towards the limit and never reach the actor of a guarded account, so that
  * others cannot exhaust the owner's limits.
  */
-final class AccountDoor {
+final class TransferRouter {
   private static final long RETRY_AFTER_MS = 200;
 
   private final AccountEngine engine;
@@ -40,7 +40,7 @@ final class AccountDoor {
    * @param guard receives the account's transfers if it is guarded
    * @param inFlightMax maximum number of transfers in flight; further ones get 429
    */
-  AccountDoor(
+  TransferRouter(
       AccountEngine engine,
       Consumer<AccountCommand.Submit> guard,
       AccountActorStats stats,

@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Limits of an unguarded account, and the lifetime of its actor. */
-class AccountDoorTest {
+class TransferRouterTest {
   private static final int IN_FLIGHT_MAX = 2;
 
   private final ActorTestKit kit = ActorTestKit.create();
@@ -66,7 +66,7 @@ class AccountDoorTest {
   }
 
   @Test
-  void anActorStaysAsLongAsItsDoorIsUsed() {
+  void anActorStaysAsLongAsItsRouterIsUsed() {
     AtomicLong unusedNanos = new AtomicLong();
     List<Integer> active = new CopyOnWriteArrayList<>();
     ActorRef<LocalAccounts.Message> actors =

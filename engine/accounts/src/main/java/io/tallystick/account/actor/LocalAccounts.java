@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;

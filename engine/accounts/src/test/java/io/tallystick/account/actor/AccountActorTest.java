@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Submitters who do not own an account cannot use up its window or its limit of requests in
  * progress.
  */
-class ThinAccountTest {
+class AccountActorTest {
   private static final Submitter STRANGER =
       new Submitter("bank-x", 9, 9, 77, new Id(1, 1), Roles.SUBMIT);
 
@@ -95,7 +95,7 @@ class ThinAccountTest {
   }
 
   @Test
-  void whatOthersSubmitTakesNoPlaceAtTheDoor() throws Exception {
+  void whatOthersSubmitIsNotCountedAsInFlight() throws Exception {
     assertThat(besideAStranger(TestLedger.DESK))
         .as("the ledger was asked: the desk has no euros")
         .isEqualTo("accounts_must_have_the_same_ledger");

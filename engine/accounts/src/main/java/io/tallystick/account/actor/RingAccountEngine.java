@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.Debtor;

@@ -1,4 +1,4 @@
-package io.tallystick.account.door;
+package io.tallystick.account.actor;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -35,12 +35,12 @@ import java.util.function.Supplier;
  * actor in the whole cluster. This node also collects the grants of chains that it receives.
  */
 public final class NodeAccounts implements Accounts {
-  private static final String DOORS = "tallystick.accounts.doors-dispatcher";
+  private static final String DISPATCHER = "tallystick.accounts.doors-dispatcher";
 
   private final AccountEngine engine;
   private final EntityJournal journal;
   private final ActorRef<LocalAccounts.Message> actors;
-  private final OpenDoors doors;
+  private final TransferRouters routers;
   private final ChainIntake chains;
   private final BiConsumer<Id, AccountCommand.Sent> guards;
   private final Supplier<FutureReply> replies;
@@ -49,14 +49,14 @@ public final class NodeAccounts implements Accounts {
       AccountEngine engine,
       EntityJournal journal,
       ActorRef<LocalAccounts.Message> actors,
-      OpenDoors doors,
+      TransferRouters routers,
       ChainIntake chains,
       BiConsumer<Id, AccountCommand.Sent> guards,
       Supplier<FutureReply> replies) {
     this.engine = engine;
     this.journal = journal;
     this.actors = actors;
-    this.doors = doors;
+    this.routers = routers;
     this.chains = chains;
     this.guards = guards;
     this.replies = replies;
@@ -105,32 +105,32 @@ public final class NodeAccounts implements Accounts {
       Supplier<FutureReply> replies,
       AccountSettings settings,
       AccountActorStats stats) {
-    OpenDoors doors = new OpenDoors();
+    TransferRouters routers = new TransferRouters();
     ActorRef<LocalAccounts.Message> actors =
         system.systemActorOf(
             LocalAccounts.thin(
                 account ->
-                    ThinAccount.create(
+                    AccountActor.create(
                         account,
                         engine,
-                        doors,
-                        new AccountDoor(
+                        routers,
+                        new TransferRouter(
                             engine,
                             submit -> guards.accept(account, submit),
                             stats,
                             settings.inFlightMax())),
-                doors::usedAtNanos,
+                routers::usedAtNanos,
                 settings.idleMs(),
                 stats::active),
             "account-doors",
-            DispatcherSelector.fromConfig(DOORS));
+            DispatcherSelector.fromConfig(DISPATCHER));
     ActorRef<ChainSubmitter.Message> chains =
         system.systemActorOf(
             ChainSubmitter.create(engine, guards, replies, settings.chainsMax()),
             "guarded-chains",
             Props.empty());
     return new NodeAccounts(
-        engine, journal, actors, doors, new ChainIntake(engine, chains, guards), guards, replies);
+        engine, journal, actors, routers, new ChainIntake(engine, chains, guards), guards, replies);
   }
 
   /**
@@ -157,7 +157,7 @@ public final class NodeAccounts implements Accounts {
     FutureReply reply = replies.get();
     Id account = Chain.debtor(row, 0);
     AccountCommand.Submit submit = new AccountCommand.Submit(body, deadlineNanos, reply);
-    if (!doors.pass(account, submit)) {
+    if (!routers.pass(account, submit)) {
       actors.tell(new LocalAccounts.Deliver(account, submit));
     }
     return reply.answer();
