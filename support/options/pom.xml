@@ -3,10 +3,13 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-support</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-options</artifactId>
-  <name>Tallystick: options that all command lines share</name>
+  <name>Tallystick: options, tables and failure reports that all command lines share</name>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

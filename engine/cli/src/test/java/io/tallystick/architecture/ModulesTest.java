@@ -250,7 +250,11 @@ class ModulesTest {
   @Test
   void sharedOptionsBringNoServer() {
     knowsOnly(
-        "io.tallystick.options..", "io.tallystick.client..", "io.tallystick.config.tls..", BASE);
+        "io.tallystick.options..",
+        "io.tallystick.client..",
+        "io.tallystick.config.tls..",
+        "io.tallystick.tables..",
+        BASE);
   }
 
   private static void knowsOnly(String module, String... others) {

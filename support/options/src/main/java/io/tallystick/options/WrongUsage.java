@@ -2,7 +2,6 @@ package io.tallystick.options;
 
 import java.io.PrintWriter;
 import picocli.CommandLine;
-import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -20,12 +19,12 @@ public final class WrongUsage {
   }
 
   private static int report(ParameterException problem) {
-    CommandLine command = problem.getCommandLine();
-    PrintWriter err = command.getErr();
-    err.println(problem.getMessage());
+    PrintWriter err = problem.getCommandLine().getErr();
+    Failure usage = Failure.usage(problem);
+    err.println(usage.message());
     UnmatchedArgumentException.printSuggestions(problem, err);
-    err.println("See: ./" + command.getCommandSpec().qualifiedName() + " --help");
+    err.println(usage.next());
     err.flush();
-    return ExitCode.USAGE;
+    return usage.exitCode();
   }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.options.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,8 +93,8 @@ public final class ImportJob {
       return json;
     }
 
-    public Table toTable() {
-      Table table = Table.titled("", ">rows", ">created", ">existing", ">rejected");
+    public TextTable toTable() {
+      TextTable table = TextTable.titled("", ">rows", ">created", ">existing", ">rejected");
       addTo(table, "accounts", accounts);
       addTo(table, "transfers", transfers);
       return table;
@@ -109,7 +109,7 @@ public final class ImportJob {
       return elapsedNanos;
     }
 
-    private static void addTo(Table table, String what, Counts counts) {
+    private static void addTo(TextTable table, String what, Counts counts) {
       table.row(
           what,
           Quantities.count(counts.rows()),

@@ -2,7 +2,6 @@ package io.tallystick.cli.bulk;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.client.Account;
 import io.tallystick.client.AccountQuery;
@@ -13,6 +12,7 @@ import io.tallystick.client.Ledgers;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferFlag;
+import io.tallystick.options.TextTable;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -102,8 +102,8 @@ public final class InterbankNet {
     return List.copyOf(undated);
   }
 
-  public Table toTable() {
-    Table table = Table.titled("month", "bank", ">net received " + ledger.code());
+  public TextTable toTable() {
+    TextTable table = TextTable.titled("month", "bank", ">net received " + ledger.code());
     nets.forEach((key, net) -> table.row(Times.formatMonth(key.month), key.bank, amount(net)));
     return table;
   }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.options.TextTable;
 import java.io.PrintWriter;
 import java.util.Locale;
 
@@ -25,8 +25,8 @@ public final class ClusterStatusText {
 
   /** Prints the nodes as a table, followed by any problems. */
   public void print(PrintWriter out) {
-    Table table =
-        Table.titled(
+    TextTable table =
+        TextTable.titled(
             ">node",
             "url",
             ">pid",

@@ -2,8 +2,8 @@ package io.tallystick.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.Json;
+import io.tallystick.options.TextTable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,8 @@ public record Members(JsonNode json) {
   }
 
   public void print(PrintWriter out) {
-    Table table = Table.titled(">node", "role", "vote", "address", "url", ">log up to", "answers");
+    TextTable table =
+        TextTable.titled(">node", "role", "vote", "address", "url", ">log up to", "answers");
     for (JsonNode node : json.path("nodes")) {
       table.row(
           Json.text(node, "node"),

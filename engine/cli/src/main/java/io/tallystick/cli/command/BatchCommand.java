@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.cli.view.TransferView;
 import io.tallystick.client.ApiClient;
@@ -14,6 +13,7 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.options.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -76,8 +76,8 @@ final class BatchCommand extends ClientCommand {
     return rows;
   }
 
-  private static Table header(JsonNode batch) {
-    Table table = Table.facts();
+  private static TextTable header(JsonNode batch) {
+    TextTable table = TextTable.facts();
     table.fact("batch", Json.text(batch, "height"));
     table.fact("records", Json.text(batch, "count"));
     table.fact("first record", Json.text(batch, "first_number"));
@@ -93,9 +93,9 @@ final class BatchCommand extends ClientCommand {
     return table;
   }
 
-  private static Table table(List<JsonNode> rows, Ledgers ledgers) {
-    Table table =
-        Table.titled(">record", "debit account", "credit account", ">amount", "", "what", "id");
+  private static TextTable table(List<JsonNode> rows, Ledgers ledgers) {
+    TextTable table =
+        TextTable.titled(">record", "debit account", "credit account", ">amount", "", "what", "id");
     for (JsonNode row : rows) {
       LedgerInfo ledger = ledgers.ofAnswer(row);
       table.row(

@@ -18,13 +18,13 @@ import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.demo.DemoPlan;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.view.VerifyView;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyReport;
+import io.tallystick.options.TextTable;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -182,7 +182,7 @@ final class ClusterDemoCommand extends ClusterWork {
 
   private void print(DemoOutcome outcome, Map<Integer, VerifyReport> reports, boolean good) {
     PrintWriter out = console().out();
-    Table table = Table.titled(">node", ">height", ">records", "head", "verified");
+    TextTable table = TextTable.titled(">node", ">height", ">records", "head", "verified");
     reports.forEach(
         (node, report) ->
             table.row(

@@ -13,7 +13,7 @@ import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
+import io.tallystick.options.TextTable;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,7 +85,7 @@ final class ClusterStartCommand extends ClusterWork {
       return;
     }
     ClusterFolder folder = control.folder();
-    Table table = Table.titled(">node", "url", "role", "data");
+    TextTable table = TextTable.titled(">node", "url", "role", "data");
     for (NodeView node : view.nodes()) {
       table.row(node.node(), node.url(), node.role(), folder.node(node.node()));
     }

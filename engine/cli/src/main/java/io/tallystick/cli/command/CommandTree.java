@@ -1,13 +1,11 @@
 package io.tallystick.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
-import io.tallystick.cli.console.Failures;
-import io.tallystick.client.Json;
+import io.tallystick.cli.console.Remedies;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeLauncher;
+import io.tallystick.options.Failure;
 import io.tallystick.options.InternalErrors;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -177,17 +175,16 @@ public final class CommandTree {
   }
 
   private static int tellUsage(Console console, ParameterException failure, String[] arguments) {
-    String command = failure.getCommandLine().getCommandSpec().qualifiedName();
-    String next = "See: ./" + command + " --help";
+    Failure usage = Failure.usage(failure);
     // Parsing may have failed before the option was read.
     if (List.of(arguments).contains(JSON)) {
-      Failures.Told told = new Failures.Told(ExitCode.USAGE, "usage", message(failure), next);
-      console.err().println(Json.pretty(told.toJson()));
-      return told.exitCode();
+      return usage
+          .withText(message(failure), usage.next())
+          .print(console.err(), /* asJson= */ true);
     }
     console.err().println("tallystick: " + message(failure));
     UnmatchedArgumentException.printSuggestions(failure, console.err());
-    console.err().println(next);
+    console.err().println(usage.next());
     return ExitCode.USAGE;
   }
 
@@ -208,20 +205,11 @@ public final class CommandTree {
   }
 
   private static int tellFailure(Console console, Exception failure, ParseResult parsed) {
-    Failures.Told told = Failures.tell(failure);
-    if (wantsJson(parsed)) {
-      JsonNode json = told.toJson();
-      console.err().println(Json.pretty(json));
-    } else {
-      console.err().println("tallystick: " + TerminalText.ofLines(told.message()));
-      if (!told.next().isEmpty()) {
-        console.err().println(told.next());
-      }
-    }
+    int exitCode = Remedies.explain(failure).print(console.err(), wantsJson(parsed));
     if ("1".equals(System.getenv(TRACE_VARIABLE))) {
       failure.printStackTrace(console.err());
     }
-    return told.exitCode();
+    return exitCode;
   }
 
   private static boolean wantsJson(ParseResult parsed) {

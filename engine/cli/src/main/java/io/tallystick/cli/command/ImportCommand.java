@@ -9,6 +9,7 @@ import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
 import io.tallystick.cli.format.Sentence;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.options.ReadingOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.tallystick.cli.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.console.Console;
-import io.tallystick.cli.format.Table;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
@@ -23,7 +23,7 @@ final class KeyText {
       output.print(console, json);
       return;
     }
-    Table.facts()
+    TextTable.facts()
         .fact("key id", KeyIds.text(key.id()))
         .fact("public key", PublicKeyText.write(key.publicKey()))
         .fact("private key", "in " + file + "; keep it secret")

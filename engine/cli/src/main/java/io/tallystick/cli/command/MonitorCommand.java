@@ -10,13 +10,13 @@ import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.monitor.LogMonitor;
 import io.tallystick.cli.monitor.LogMonitor.Fault;
 import io.tallystick.cli.monitor.LogMonitor.Findings;
 import io.tallystick.cli.monitor.MonitorFolder;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.options.TextTable;
 import io.tallystick.transparency.note.VerifierKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +138,7 @@ final class MonitorCommand extends ClientCommand {
   }
 
   private void print(Findings found) {
-    Table table = Table.facts();
+    TextTable table = TextTable.facts();
     table.fact("log", found.signed().origin());
     table.fact("signed", Quantities.count(found.signed().size()) + " records");
     table.fact("root", found.signed().root().toString());

@@ -1,9 +1,10 @@
 package io.tallystick.cli.command;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cli.console.Failures;
+import io.tallystick.cli.console.Remedies;
 import io.tallystick.client.ApiClient;
 import io.tallystick.node.KnownBatch;
+import io.tallystick.options.Failure;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -42,8 +43,8 @@ record StatedHead(KnownBatch head, String problem) {
       if (failure.code().equals("unreachable") && !expected) {
         return NOT_ASKED;
       }
-      Failures.Told told = Failures.tell(failure);
-      String why = (told.message() + " " + told.next()).strip();
+      Failure explained = Remedies.explain(failure);
+      String why = (explained.message() + " " + explained.next()).strip();
       return new StatedHead(
           null,
           "missing batches at the end may go unnoticed, since the server at "

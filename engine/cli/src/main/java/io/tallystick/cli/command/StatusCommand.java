@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.options.TextTable;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
@@ -35,8 +35,8 @@ final class StatusCommand extends ClientCommand {
     return ExitCode.DONE;
   }
 
-  private static Table table(ApiClient api, JsonNode status) {
-    Table table = Table.facts();
+  private static TextTable table(ApiClient api, JsonNode status) {
+    TextTable table = TextTable.facts();
     table.fact("server", api.base());
     table.fact(
         "ready",

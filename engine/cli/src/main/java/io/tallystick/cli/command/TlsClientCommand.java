@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
-import io.tallystick.cli.format.Table;
 import io.tallystick.config.tls.DevCertificates;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyInfo;
 import io.tallystick.protocol.key.SigningKey;
@@ -73,7 +73,7 @@ final class TlsClientCommand implements Callable<Integer> {
       json.put("certificate", certificate.toString()).put("key_id", KeyIds.text(key.id()));
       output.print(console, json);
     } else {
-      Table.facts()
+      TextTable.facts()
           .fact("certificate", certificate.toString())
           .fact("key id", KeyIds.text(key.id()))
           .fact("valid for", DevCertificates.VALID.toDays() + " days")

@@ -1,20 +1,22 @@
 package io.tallystick.cli.console;
 
+import io.tallystick.options.Failure;
+
 /** Exit codes of the process. Scripts rely on these numbers. */
 public final class ExitCode {
   /** Success. */
   public static final int DONE = 0;
 
   /** Refused by a rule: a result other than created, a rejected row, damaged data, or not found. */
-  public static final int REFUSED = 1;
+  public static final int REFUSED = Failure.REFUSED;
 
   /** Invalid command line; nothing was sent. */
-  public static final int USAGE = 2;
+  public static final int USAGE = Failure.USAGE;
 
   /**
    * Unreachable, temporarily unavailable, or unknown outcome. Running the command again is safe.
    */
-  public static final int UNREACHABLE = 3;
+  public static final int UNREACHABLE = Failure.UNREACHABLE;
 
   /**
    * Done, but the reader of the output, such as {@code head}, stopped early. Shells report this

@@ -1,5 +1,5 @@
 /**
- * Formats text for users: tables, quantities, times, progress lines, and explanations of refusals.
+ * Formats text for users: quantities, times, progress lines, and explanations of refusals.
  *
  * <p>Uses {@code base} and {@code cli.console}.
  */

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.cli.receipt.ReceiptExtra.Proved;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
@@ -191,8 +191,8 @@ public final class CheckedReceipt {
         : " at " + Times.formatNanos(seconds * SECOND_NANOS);
   }
 
-  public Table facts() {
-    Table table = Table.facts();
+  public TextTable facts() {
+    TextTable table = TextTable.facts();
     table.fact("receipt", outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '));
     if (outcome() == Outcome.REFUSED) {
       table.fact("because", TransferResult.of(StoredRecord.result(extra.record(), 0)).wireName());

@@ -1,11 +1,11 @@
 package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.options.TextTable;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -14,11 +14,11 @@ import java.util.Map;
 public final class AccountView {
   private AccountView() {}
 
-  public static Table facts(JsonNode account, Ledgers ledgers) {
+  public static TextTable facts(JsonNode account, Ledgers ledgers) {
     LedgerInfo ledger = ledgers.ofAnswer(account);
     String debits = Json.text(account, "debits_posted");
     String credits = Json.text(account, "credits_posted");
-    Table table = Table.facts();
+    TextTable table = TextTable.facts();
     table.fact("account", Json.text(account, "id"));
     table.fact("ledger", ledger.code());
     table.fact("code", Json.text(account, "code"));
@@ -51,7 +51,7 @@ public final class AccountView {
    *
    * @param balances its balances after transfers, if recorded
    */
-  public static Table history(
+  public static TextTable history(
       JsonNode account, List<JsonNode> transfers, List<JsonNode> balances, Ledgers ledgers) {
     LedgerInfo ledger = ledgers.ofAnswer(account);
     String id = Json.text(account, "id");
@@ -61,8 +61,8 @@ public final class AccountView {
           Json.text(row, "timestamp"),
           balance(Json.text(row, "debits_posted"), Json.text(row, "credits_posted"), ledger));
     }
-    Table table =
-        Table.titled(
+    TextTable table =
+        TextTable.titled(
             "time",
             "counterparty",
             ">debit",

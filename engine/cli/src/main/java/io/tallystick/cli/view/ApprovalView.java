@@ -2,13 +2,13 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.account.chain.Chain;
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.AccountNames;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
@@ -95,24 +95,24 @@ public final class ApprovalView {
   }
 
   /** The scope of an approval, decoded from the bytes to be signed. */
-  private Table subject(JsonNode waiting) {
+  private TextTable subject(JsonNode waiting) {
     ApprovalStatement statement = ApprovalStatement.of(waiting);
     names.learn(waiting);
     return statement.isOfPolicy() ? policy(waiting, statement) : transfers(statement);
   }
 
-  private Table policy(JsonNode waiting, ApprovalStatement statement) {
+  private TextTable policy(JsonNode waiting, ApprovalStatement statement) {
     PresentPolicy now = PresentPolicy.ask(api, statement.account(), names);
     LedgerInfo ledger = ledgers.ofAccount(statement.account().toHex());
-    Table table = PolicyComparison.table(statement, now, ledger, names);
+    TextTable table = PolicyComparison.table(statement, now, ledger, names);
     if (waiting.has("proposed_by")) {
       table.row("proposed by", Json.text(waiting, "proposed_by"), "");
     }
     return table;
   }
 
-  private Table transfers(ApprovalStatement statement) {
-    Table table = Table.titled("from", "to", ">amount", "", ">code", "flags");
+  private TextTable transfers(ApprovalStatement statement) {
+    TextTable table = TextTable.titled("from", "to", ">amount", "", ">code", "flags");
     byte[] rows = statement.subject();
     for (int at = 0; at < rows.length; at += TransferRequest.BYTES) {
       LedgerInfo ledger = ledgers.ofNumber(TransferRequest.ledger(rows, at));
@@ -140,7 +140,7 @@ public final class ApprovalView {
     }
     out.println();
     out.println("The chain settles once these accounts have their approvals:");
-    Table table = Table.titled("account", ">approved", "expires");
+    TextTable table = TextTable.titled("account", ">approved", "expires");
     for (JsonNode one : accounts) {
       boolean asked = Json.text(one, "state").equals("waiting");
       table.row(

@@ -2,10 +2,10 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.node.VerifyReport;
+import io.tallystick.options.TextTable;
 import java.util.List;
 
 /** Totals by ledger: debits, credits, and whether they are equal. */
@@ -13,9 +13,9 @@ public final class LedgerTotals {
   private LedgerTotals() {}
 
   /** From a server's list of ledgers. */
-  public static Table table(JsonNode ledgers) {
-    Table table =
-        Table.titled(
+  public static TextTable table(JsonNode ledgers) {
+    TextTable table =
+        TextTable.titled(
             "ledger",
             ">number",
             ">scale",
@@ -49,9 +49,9 @@ public final class LedgerTotals {
   }
 
   /** From totals recomputed by {@code verify}. */
-  public static Table table(List<VerifyReport.LedgerTotals> totals) {
-    Table table =
-        Table.titled(
+  public static TextTable table(List<VerifyReport.LedgerTotals> totals) {
+    TextTable table =
+        TextTable.titled(
             "ledger",
             ">debits posted",
             ">credits posted",

@@ -1,9 +1,9 @@
 package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.client.Json;
+import io.tallystick.options.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,8 +11,8 @@ import java.util.List;
 public final class MemberView {
   private MemberView() {}
 
-  public static Table facts(JsonNode participant) {
-    return Table.facts()
+  public static TextTable facts(JsonNode participant) {
+    return TextTable.facts()
         .fact("code", Json.text(participant, "code"))
         .fact("name", Json.text(participant, "name"))
         .fact("roles", list(participant.path("roles")))
@@ -26,8 +26,8 @@ public final class MemberView {
     return quorum == 0 ? "none" : "by " + quorum + " officers";
   }
 
-  public static Table participants(Iterable<JsonNode> rows) {
-    Table table = Table.titled("code", "name", "roles", ">recovery", "");
+  public static TextTable participants(Iterable<JsonNode> rows) {
+    TextTable table = TextTable.titled("code", "name", "roles", ">recovery", "");
     for (JsonNode row : rows) {
       table.row(
           Json.text(row, "code"),
@@ -39,8 +39,8 @@ public final class MemberView {
     return table;
   }
 
-  public static Table keys(JsonNode keys) {
-    Table table = Table.titled("key id", "state", "roles", "valid from", "valid until");
+  public static TextTable keys(JsonNode keys) {
+    TextTable table = TextTable.titled("key id", "state", "roles", "valid from", "valid until");
     for (JsonNode key : keys) {
       table.row(
           Json.text(key, "id"),

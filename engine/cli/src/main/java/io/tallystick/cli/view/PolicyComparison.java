@@ -1,9 +1,9 @@
 package io.tallystick.cli.view;
 
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.AccountNames;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.LedgerInfo;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
@@ -17,10 +17,10 @@ final class PolicyComparison {
   private static final String SAME = "same";
   private static final String NOT_THERE = "-";
 
-  private final Table table;
+  private final TextTable table;
   private final LedgerInfo ledger;
 
-  private PolicyComparison(Table table, LedgerInfo ledger) {
+  private PolicyComparison(TextTable table, LedgerInfo ledger) {
     this.table = table;
     this.ledger = ledger;
   }
@@ -31,15 +31,15 @@ final class PolicyComparison {
    * @param now the current policy, or null if the caller may not see it
    * @param ledger of the account
    */
-  static Table table(
+  static TextTable table(
       ApprovalStatement statement, PresentPolicy now, LedgerInfo ledger, AccountNames names) {
     Policy next = statement.policy();
     Policy old = now == null ? next : now.policy();
     long oldVersion = now == null ? statement.policyVersion() : now.version();
-    Table table =
+    TextTable table =
         now == null
-            ? Table.titled("policy", "proposed")
-            : Table.titled("policy", "proposed", "now");
+            ? TextTable.titled("policy", "proposed")
+            : TextTable.titled("policy", "proposed", "now");
     PolicyComparison change = new PolicyComparison(table, ledger);
     String account = names.of(statement.account());
     change.row("account", account, account);

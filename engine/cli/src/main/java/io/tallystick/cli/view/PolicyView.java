@@ -1,11 +1,11 @@
 package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.TransferRequest;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -32,9 +32,9 @@ public final class PolicyView {
     }
   }
 
-  private static Table facts(JsonNode document, LedgerInfo ledger) {
+  private static TextTable facts(JsonNode document, LedgerInfo ledger) {
     JsonNode policy = document.path("policy");
-    Table table = Table.facts().fact("version", document.path("version").asLong());
+    TextTable table = TextTable.facts().fact("version", document.path("version").asLong());
     if (policy.isMissingNode()) {
       return table.fact("policy", "none: debits are refused");
     }
@@ -84,8 +84,8 @@ public final class PolicyView {
   }
 
   /** Waiting requests, one per line. */
-  public Table list(JsonNode waiting) {
-    Table table = Table.titled("waits", "kind", ">amount", ">approved", "expires");
+  public TextTable list(JsonNode waiting) {
+    TextTable table = TextTable.titled("waits", "kind", ">amount", ">approved", "expires");
     for (JsonNode one : waiting) {
       table.row(
           Json.text(one, "id"),
@@ -113,8 +113,8 @@ public final class PolicyView {
   }
 
   /** A waiting request, or its result. */
-  public Table waiting(JsonNode one) {
-    Table table = Table.facts();
+  public TextTable waiting(JsonNode one) {
+    TextTable table = TextTable.facts();
     if (one.has("policy")) {
       return table.fact("state", "the policy is set").fact("version", one.path("version").asLong());
     }

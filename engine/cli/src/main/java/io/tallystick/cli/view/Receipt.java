@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
-import io.tallystick.cli.format.Table;
 import io.tallystick.client.Json;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.hash.Hash;
@@ -134,8 +134,8 @@ public final class Receipt {
         : "valid: verified here, from the bytes";
   }
 
-  public Table facts() {
-    Table table = Table.facts();
+  public TextTable facts() {
+    TextTable table = TextTable.facts();
     table.fact("receipt", finding());
     table.fact("record", proof.index() + " of " + proof.size());
     table.fact("leaf hash", new MerkleHasher().leaf(record, 0, record.length));

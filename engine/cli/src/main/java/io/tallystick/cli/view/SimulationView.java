@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.format.Table;
+import io.tallystick.options.TextTable;
 import io.tallystick.simulation.SimulationResult;
 import io.tallystick.simulation.SimulationTotals;
 import java.io.PrintWriter;
@@ -76,7 +76,7 @@ public final class SimulationView {
   }
 
   public void print(PrintWriter out, long first, long count) {
-    Table facts = Table.facts();
+    TextTable facts = TextTable.facts();
     facts.fact("seeds", first + (count == 1 ? "" : " to " + (first + count - 1)));
     facts.fact("time", Quantities.duration(elapsedNanos));
     facts.fact("events", Quantities.count(totals.events()));

@@ -2,11 +2,11 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.format.Refusals;
-import io.tallystick.cli.format.Table;
 import io.tallystick.cli.format.Times;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.options.TextTable;
 import java.util.List;
 
 public final class TransferView {
@@ -15,9 +15,9 @@ public final class TransferView {
   /**
    * @param asked the requested id
    */
-  public static Table facts(String asked, JsonNode transfer, Ledgers ledgers) {
+  public static TextTable facts(String asked, JsonNode transfer, Ledgers ledgers) {
     LedgerInfo ledger = ledgers.ofAnswer(transfer);
-    Table table = Table.facts();
+    TextTable table = TextTable.facts();
     table.fact("transfer", asked);
     String id = Json.text(transfer, "id");
     table.fact("id", id.equals(asked) ? "" : id);
@@ -54,9 +54,9 @@ public final class TransferView {
   }
 
   /** Transfers of any accounts, one per line. */
-  public static Table list(List<JsonNode> transfers, Ledgers ledgers) {
-    Table table =
-        Table.titled(
+  public static TextTable list(List<JsonNode> transfers, Ledgers ledgers) {
+    TextTable table =
+        TextTable.titled(
             "time",
             "debit account",
             "credit account",

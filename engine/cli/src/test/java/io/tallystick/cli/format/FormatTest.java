@@ -83,18 +83,6 @@ final class FormatTest {
   }
 
   @Test
-  void columnsAreAlignedAndNumbersToTheRight() {
-    StringWriter text = new StringWriter();
-    Table table = Table.titled("name", ">amount", "note");
-    table.row("a", "1.00", "x").row("long name", "1000.00", null);
-    PrintWriter out = new PrintWriter(text);
-    table.print(out);
-    out.flush();
-    assertThat(text.toString().lines())
-        .containsExactly("name        amount  note", "a             1.00  x", "long name  1000.00");
-  }
-
-  @Test
   void aTerminalIsRedrawnInPlaceButNotTooOften() {
     StringWriter text = new StringWriter();
     AtomicLong now = new AtomicLong();

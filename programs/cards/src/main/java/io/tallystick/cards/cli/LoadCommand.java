@@ -10,7 +10,7 @@ import io.tallystick.cards.table.BankRows;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
-import io.tallystick.program.cli.FormOptions;
+import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
@@ -43,7 +43,7 @@ final class LoadCommand extends LedgerCommand {
   @Parameters(paramLabel = "DIR", description = "The folder with the tables.")
   Path folder;
 
-  @Mixin final FormOptions form = new FormOptions();
+  @Mixin final ReadingOption form = new ReadingOption();
   @Mixin final WaitingOption waiting = new WaitingOption();
 
   LoadCommand(ProgramContext context) {

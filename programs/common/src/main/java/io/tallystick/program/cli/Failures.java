@@ -1,9 +1,8 @@
 package io.tallystick.program.cli;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
-import io.tallystick.options.InternalErrors;
+import io.tallystick.options.Failure;
 import io.tallystick.options.WrongUsage;
 import io.tallystick.tables.DiskFailure;
 import java.io.IOException;
@@ -13,11 +12,8 @@ import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
 
-/** Converts a command's failure to one line and an exit code. */
+/** Reports a {@link Failure} of a program in one line, on its terminal or in its log. */
 public final class Failures {
-  private static final int REFUSED = 1;
-  private static final int USAGE = 2;
-  private static final int UNREACHABLE = 3;
   private static final int MIB_SHIFT = 20;
 
   private Failures() {}
@@ -43,7 +39,7 @@ public final class Failures {
             + (Runtime.getRuntime().maxMemory() >> MIB_SHIFT)
             + " MiB are not enough. Set TALLYSTICK_JAVA_OPTS=-Xmx2g and run the command again:"
             + " nothing counts twice.");
-    return UNREACHABLE;
+    return Failure.UNREACHABLE;
   }
 
   /** The cause of a failure in a concurrent request; otherwise the failure itself. */
@@ -56,18 +52,15 @@ public final class Failures {
   private static int exit(Exception failure, String program, PrintWriter err) throws Exception {
     if (failure instanceof TallystickException ours) {
       err.println(program + ": " + ours.code() + ": " + shown(text(ours)) + cure(ours));
-      if (ours.kind() == ErrorKind.INTERNAL) {
-        return InternalErrors.EXIT_CODE;
-      }
-      return isUnanswered(ours.kind()) ? UNREACHABLE : REFUSED;
+      return Failure.of(ours).exitCode();
     }
     if (failure instanceof NoSuchFileException missing) {
       err.println(program + ": there is no file " + shown(missing.getMessage()));
-      return USAGE;
+      return Failure.USAGE;
     }
     if (failure instanceof IOException || failure instanceof UncheckedIOException) {
       err.println(program + ": " + shown(failure.getMessage()));
-      return USAGE;
+      return Failure.USAGE;
     }
     throw failure;
   }
@@ -102,13 +95,7 @@ public final class Failures {
   /** Whether the ledger is unavailable, so that other work would fail too. */
   public static boolean isOutage(Exception failure) {
     return own(failure) instanceof TallystickException ours
-        && isUnanswered(ours.kind())
+        && Failure.of(ours).exitCode() == Failure.UNREACHABLE
         && !ours.code().equals(DiskFailure.NOT_WRITTEN);
-  }
-
-  private static boolean isUnanswered(ErrorKind kind) {
-    return kind == ErrorKind.TOO_MANY
-        || kind == ErrorKind.UNAVAILABLE
-        || kind == ErrorKind.OUTCOME_UNKNOWN;
   }
 }

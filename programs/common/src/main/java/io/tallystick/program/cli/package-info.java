@@ -1,6 +1,5 @@
 /**
- * Shared parts of the programs' command lines: connection, errors, tables, and a server for
- * demonstrations.
+ * Shared parts of the programs' command lines: connection, errors, and a server for demonstrations.
  *
  * <p>Uses {@code program.ledger}, {@code program.remote} and the Java client.
  */

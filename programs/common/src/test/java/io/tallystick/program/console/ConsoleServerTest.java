@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
-import io.tallystick.program.cli.TextTable;
+import io.tallystick.options.TextTable;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.signature.RequestSigner;

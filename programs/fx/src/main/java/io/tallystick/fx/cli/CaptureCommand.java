@@ -10,7 +10,7 @@ import io.tallystick.fx.exchange.CapturedFile;
 import io.tallystick.fx.exchange.CapturedFile.Counts;
 import io.tallystick.fx.exchange.CapturedFile.Row;
 import io.tallystick.fx.exchange.FileCapture;
-import io.tallystick.program.cli.FormOptions;
+import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.ProgramContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class CaptureCommand extends DeskCommand {
   @Parameters(paramLabel = "FILE", description = "docs/fx.md lists the columns.")
   Path file;
 
-  @Mixin final FormOptions form = new FormOptions();
+  @Mixin final ReadingOption form = new ReadingOption();
 
   CaptureCommand(ProgramContext context) {
     super(context);

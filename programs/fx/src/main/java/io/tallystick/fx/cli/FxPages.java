@@ -12,7 +12,7 @@ import io.tallystick.fx.report.TradeList;
 import io.tallystick.fx.risk.Room;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.nostro.cli.BankTasks;
-import io.tallystick.program.cli.TextTable;
+import io.tallystick.options.TextTable;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.ledger.Ledger;

@@ -19,7 +19,7 @@ import io.tallystick.nostro.ledger.AccountClaims;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.NostroChanges;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.cli.FormOptions;
+import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
@@ -51,7 +51,7 @@ final class LoadCommand extends LedgerCommand {
   Path folder;
 
   @Mixin final DeskFolder place = new DeskFolder();
-  @Mixin final FormOptions form = new FormOptions();
+  @Mixin final ReadingOption form = new ReadingOption();
   @Mixin final WaitingOption waiting = new WaitingOption();
 
   @Option(

@@ -7,7 +7,7 @@ import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.program.cli.TextTable;
+import io.tallystick.options.TextTable;
 import java.util.Collection;
 import java.util.stream.Collectors;
 

@@ -2,8 +2,8 @@ package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.options.TextTable;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.TextTable;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
 import java.time.Instant;

@@ -1,8 +1,13 @@
 package io.tallystick.queue.cli;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
+import io.tallystick.options.Failure;
 import io.tallystick.options.InternalErrors;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -15,6 +20,8 @@ import picocli.CommandLine.Command;
     },
     subcommandsRepeatable = false)
 public final class LsmMain {
+  private static final String JSON = "--json";
+
   @CommandLine.Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -49,14 +56,49 @@ public final class LsmMain {
     root.setErr(err);
     root.setUsageHelpAutoWidth(true);
     root.setCaseInsensitiveEnumValuesAllowed(true);
-    root.setParameterExceptionHandler((failure, given) -> Problems.tellUsage(failure, given));
+    root.setParameterExceptionHandler(
+        (thrown, given) -> print(Failure.usage(thrown), err, List.of(given).contains(JSON)));
     root.setExecutionExceptionHandler(
-        (failure, command, parsed) -> Problems.tell(failure, command));
+        (thrown, command, parsed) ->
+            print(explain(thrown), err, command.getParseResult().hasMatchedOption(JSON)));
     InternalErrors.separate(root);
     if (arguments.length == 0) {
       root.usage(err);
       return CommandLine.ExitCode.USAGE;
     }
     return root.execute(arguments);
+  }
+
+  /** These messages have one line, so a line break in one comes from the input. */
+  private static int print(Failure failure, PrintWriter err, boolean asJson) {
+    String message = asJson ? failure.message() : TerminalText.of(failure.message());
+    return failure.withText(message, failure.next()).print(err, asJson);
+  }
+
+  private static Failure explain(Exception thrown) {
+    Failure failure = Failure.of(thrown);
+    if (thrown instanceof TallystickException ours) {
+      // No server is involved, so none can be unreachable.
+      int exitCode = ours.kind() == ErrorKind.INTERNAL ? failure.exitCode() : Failure.REFUSED;
+      return failure.withText(place(ours) + ours.getMessage(), "").withExitCode(exitCode);
+    }
+    String message =
+        switch (failure.code()) {
+          case Failure.FILE_NOT_FOUND -> "There is no file or folder " + thrown.getMessage() + ".";
+          case Failure.FILE_NOT_ACCESSIBLE -> "No permission for " + thrown.getMessage() + ".";
+          default -> thrown.toString();
+        };
+    return failure.withText(message, "");
+  }
+
+  /** The refused input as a prefix of the message, such as {@code payment 3, amount "x": }. */
+  private static String place(TallystickException failure) {
+    String payment =
+        failure.row() == TallystickException.NO_ROW ? "" : "payment " + (failure.row() + 1);
+    String field = failure.field() == null ? "" : failure.field();
+    String value = failure.value() == null ? "" : " \"" + failure.value() + "\"";
+    String comma = payment.isEmpty() || field.isEmpty() ? "" : ", ";
+    String place = payment + comma + field + value;
+    return place.isEmpty() ? "" : place + ": ";
   }
 }

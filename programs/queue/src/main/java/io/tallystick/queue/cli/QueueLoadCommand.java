@@ -3,7 +3,7 @@ package io.tallystick.queue.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.program.cli.FormOptions;
+import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
@@ -34,7 +34,7 @@ final class QueueLoadCommand extends LedgerCommand {
   Path file;
 
   @Mixin final SolverOptions solver = new SolverOptions();
-  @Mixin final FormOptions form = new FormOptions();
+  @Mixin final ReadingOption form = new ReadingOption();
 
   QueueLoadCommand(ProgramContext context) {
     super(context);

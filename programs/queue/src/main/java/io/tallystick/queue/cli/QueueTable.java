@@ -1,6 +1,6 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.program.cli.TextTable;
+import io.tallystick.options.TextTable;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import java.time.InstantSource;

@@ -1,76 +1,37 @@
 package io.tallystick.cli.console;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.node.NodeExit;
-import io.tallystick.options.InternalErrors;
-import java.io.IOException;
+import io.tallystick.options.Failure;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import picocli.CommandLine.ExecutionException;
 
-/** Converts an exception into an exit code, a message and advice. Pure. */
-public final class Failures {
-  private Failures() {}
+/** Adds the engine's remedies and a node's exit codes to the report of a failure. Pure. */
+public final class Remedies {
+  private Remedies() {}
 
-  /**
-   * A failure to report.
-   *
-   * @param code stable name, snake_case
-   * @param next the remedy; empty if there is no specific one
-   */
-  public record Told(int exitCode, String code, String message, String next) {
-    public ObjectNode toJson() {
-      ObjectNode json = JsonNodeFactory.instance.objectNode();
-      json.put("error", code).put("message", message).put("next", next).put("exit_code", exitCode);
-      return json;
+  public static Failure explain(Throwable thrown) {
+    if (thrown instanceof UncheckedIOException
+        || (thrown instanceof ExecutionException && thrown.getCause() != null)) {
+      return explain(thrown.getCause());
     }
+    Failure failure = Failure.of(thrown);
+    return thrown instanceof TallystickException ours
+        ? failure
+            .withText(message(ours, failure.message()), next(ours))
+            .withExitCode(exitCode(ours, failure.exitCode()))
+        : failure;
   }
 
-  public static Told tell(Throwable failure) {
-    if (failure instanceof TallystickException ours) {
-      return tellOurs(ours);
-    }
-    if (failure instanceof UncheckedIOException
-        || (failure instanceof ExecutionException && failure.getCause() != null)) {
-      return tell(failure.getCause());
-    }
-    if (failure instanceof NoSuchFileException) {
-      return new Told(
-          ExitCode.USAGE,
-          "file_not_found",
-          "File not found: " + failure.getMessage() + ".",
-          "Check the path. It is relative to the current folder.");
-    }
-    if (failure instanceof AccessDeniedException) {
-      return new Told(
-          ExitCode.USAGE,
-          "file_not_accessible",
-          "Permission denied: " + failure.getMessage() + ".",
-          "Check the file's permissions or choose another file.");
-    }
-    if (failure instanceof IOException) {
-      return new Told(ExitCode.REFUSED, "io_failed", messageOf(failure), "");
-    }
-    return new Told(
-        InternalErrors.EXIT_CODE,
-        "unexpected",
-        "Unexpected failure: " + failure,
-        "Set TALLYSTICK_TRACE=1 to see the stack trace, and report it.");
-  }
-
-  private static Told tellOurs(TallystickException failure) {
-    StringBuilder message = new StringBuilder(messageOf(failure));
+  private static String message(TallystickException failure, String plain) {
     if (failure.kind() == ErrorKind.NOT_FOUND && failure.value() != null) {
       String what = failure.code().replace("_not_found", "").replace('_', ' ');
-      message = new StringBuilder("There is no " + what + " " + failure.value() + ".");
-    } else if (failure.field() != null && !failure.field().isEmpty()) {
-      message.insert(0, place(failure) + ": ");
+      return "There is no " + what + " " + failure.value() + ".";
     }
-    return new Told(exitCode(failure), failure.code(), message.toString(), next(failure));
+    boolean hasField = failure.field() != null && !failure.field().isEmpty();
+    return hasField ? place(failure) + ": " + plain : plain;
   }
 
   /** The refused input, followed by the violated rule. */
@@ -80,16 +41,12 @@ public final class Failures {
         + (failure.value() == null ? "" : " \"" + failure.value() + "\"");
   }
 
-  private static int exitCode(TallystickException failure) {
+  private static int exitCode(TallystickException failure, int usual) {
     // A missing input file is a usage error, wherever it is noticed.
     if (failure.kind() == ErrorKind.INVALID && failure.getCause() instanceof NoSuchFileException) {
       return ExitCode.USAGE;
     }
-    return switch (failure.kind()) {
-      case TOO_MANY, UNAVAILABLE, OUTCOME_UNKNOWN -> ExitCode.UNREACHABLE;
-      case INTERNAL -> NodeExit.of(failure);
-      default -> ExitCode.REFUSED;
-    };
+    return failure.kind() == ErrorKind.INTERNAL ? NodeExit.of(failure) : usual;
   }
 
   private static String next(TallystickException failure) {
@@ -154,9 +111,5 @@ public final class Failures {
   private static String seconds(long millis) {
     long seconds = Math.max(1, (millis + 999) / 1_000);
     return seconds == 1 ? "1 second" : seconds + " seconds";
-  }
-
-  private static String messageOf(Throwable failure) {
-    return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
   }
 }

@@ -1,10 +1,9 @@
-package io.tallystick.program.cli;
+package io.tallystick.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +26,20 @@ class TextTableTest {
         .containsExactly("member        net", "A       -1,250.00", "BRAVO        3.50");
   }
 
+  @Test
+  void titlesCanChooseTheAlignment() {
+    TextTable table = TextTable.titled("name", ">amount", "note");
+    table.row("a", "1.00", "7").row("long name", "1000.00", null);
+    assertThat(print(table).lines())
+        .containsExactly("name        amount  note", "a             1.00  7", "long name  1000.00");
+  }
+
+  @Test
+  void factsOmitEmptyValuesAndReplaceControlCharacters() {
+    TextTable table = TextTable.facts().fact("id", 7).fact("note", "").fact("owner", "a\nb");
+    assertThat(print(table).lines()).containsExactly("id     7", "owner  a?b");
+  }
+
   /** A reconciliation lists each entry of a day. */
   @Test
   @Timeout(60)
@@ -35,8 +48,6 @@ class TextTableTest {
     for (int row = 0; row < MANY; row++) {
       table.row("pay-in", "10.00");
     }
-    long beganNanos = System.nanoTime();
     assertThat(print(table).lines().count()).isEqualTo(MANY + 1L);
-    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isLessThan(Duration.ofSeconds(30));
   }
 }

@@ -6,12 +6,12 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import org.junit.jupiter.api.Test;
 
-final class FailuresTest {
+final class RemediesTest {
   @Test
   void whoWaitsForAClusterIsSentToTheCommandThatShowsIt() {
     TallystickException slow =
         TallystickException.of(
             ErrorKind.UNAVAILABLE, "cluster_start_timeout", "After 180 s the nodes are not ready.");
-    assertThat(Failures.tell(slow).next()).contains("./tallystick cluster status");
+    assertThat(Remedies.explain(slow).next()).contains("./tallystick cluster status");
   }
 }

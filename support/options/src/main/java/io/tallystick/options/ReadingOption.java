@@ -1,4 +1,4 @@
-package io.tallystick.cli.command;
+package io.tallystick.options;
 
 import io.tallystick.tables.DateOrder;
 import io.tallystick.tables.DecimalSign;
@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** Formats of a command's input files; detected unless given. */
-final class ReadingOption {
+public final class ReadingOption {
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
@@ -41,7 +41,7 @@ final class ReadingOption {
       description = "Sheet of a spreadsheet (default: the first with column names).")
   String sheet;
 
-  ReadOptions get() {
+  public ReadOptions get() {
     return new ReadOptions(encoding, decimal, dateOrder, separator, sheet);
   }
 
