@@ -120,8 +120,8 @@ final class LocalReplica implements Ordering {
   }
 
   @Override
-  public boolean hasLeft(ReplicaId replica) {
-    return state.hasLeft(replica);
+  public Membership membershipWithDepartures() {
+    return state.withDepartures();
   }
 
   @Override

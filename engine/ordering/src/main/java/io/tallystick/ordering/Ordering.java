@@ -62,12 +62,11 @@ public interface Ordering extends AutoCloseable {
   Membership membership();
 
   /**
-   * Whether a replica was a member but no longer is, according to the members in force here. This
-   * survives restarts, since departures are stored with the members. One that the group's format
-   * could not store is known for as long as the log holds it or the process runs, and is stored
-   * with the first change that the format allows.
+   * The members in force here, with every replica that has left. A departure that the group's
+   * format could not store is known for as long as the log holds it or the process runs, and is
+   * stored with the first change that the format allows.
    */
-  boolean hasLeft(ReplicaId replica);
+  Membership membershipWithDepartures();
 
   /**
    * Changes the members by one step. Only for the leader.

@@ -4,7 +4,6 @@ import io.tallystick.ordering.log.LogStore;
 import io.tallystick.ordering.log.LogWriter;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.RaftCore;
-import io.tallystick.ordering.raft.ReplicaId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,9 +40,8 @@ final class OrderingState {
     return membership;
   }
 
-  /** See {@link Ordering#hasLeft}. */
-  boolean hasLeft(ReplicaId replica) {
-    return withDepartures.hasLeft(replica);
+  Membership withDepartures() {
+    return withDepartures;
   }
 
   void fail(Throwable cause) {

@@ -135,8 +135,8 @@ public final class SteppedReplica implements Ordering {
   }
 
   @Override
-  public boolean hasLeft(ReplicaId replica) {
-    return state.hasLeft(replica);
+  public Membership membershipWithDepartures() {
+    return state.withDepartures();
   }
 
   @Override

@@ -138,7 +138,7 @@ class GroupOfOneTest {
     }
     try (Ordering again = start(0)) {
       assertThat(again.membership().version()).isEqualTo(1);
-      assertThat(again.hasLeft(learner)).isTrue();
+      assertThat(again.membershipWithDepartures().hasLeft(learner)).isTrue();
     }
   }
 

@@ -46,6 +46,27 @@ final class Operator {
     schedule.in(AGAIN_NANOS, this::invite);
   }
 
+  /**
+   * The step that docs/operating.md requires in a group that still runs the first release. That
+   * release deletes its record of a removal with its log, and a replica without entries does not
+   * know that it was a member. No later release can then tell it from a new node.
+   */
+  void retireForgotten() {
+    members
+        .unstoredRemovals()
+        .forEach(
+            (replica, index) -> {
+              SimulatedNode node = nodeOf(replica);
+              if (node.replicaId().equals(replica)
+                  && !node.isOutside()
+                  && node.hasNoEntry()
+                  && nodes.stream().anyMatch(each -> each.firstReleaseDeleted(index))) {
+                wanted.remove(replica);
+                node.retire();
+              }
+            });
+  }
+
   /** Whether a replica should join but has not yet. */
   boolean wants(ReplicaId replica) {
     return wanted.contains(replica);

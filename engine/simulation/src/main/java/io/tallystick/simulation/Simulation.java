@@ -222,6 +222,7 @@ public final class Simulation {
     boolean more = true;
     while (more && !findings.any()) {
       more = schedule.step(nanos);
+      operator.retireForgotten();
     }
   }
 

@@ -100,8 +100,8 @@ public class DelegatingOrdering implements Ordering {
   }
 
   @Override
-  public boolean hasLeft(ReplicaId replica) {
-    return sound.hasLeft(replica);
+  public Membership membershipWithDepartures() {
+    return sound.membershipWithDepartures();
   }
 
   @Override

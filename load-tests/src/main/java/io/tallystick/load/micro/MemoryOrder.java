@@ -85,8 +85,8 @@ final class MemoryOrder implements Ordering, CommittedEntries {
   }
 
   @Override
-  public boolean hasLeft(ReplicaId replica) {
-    return false;
+  public Membership membershipWithDepartures() {
+    return membership();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.store.FormatsFile;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
+import io.tallystick.ordering.members.Departures;
 import io.tallystick.ordering.members.MemberChecks;
 import io.tallystick.ordering.members.MembershipManager;
 import io.tallystick.ordering.raft.ReplicaId;
@@ -41,6 +42,7 @@ final class MemberAnnouncer implements AutoCloseable {
   private final ReplicaService service;
   private final PeerDirectory directory;
   private final FormatsFile formats;
+  private final Departures departures;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("members"));
   private volatile Ordering ordering;
@@ -54,13 +56,15 @@ final class MemberAnnouncer implements AutoCloseable {
       MemberLink link,
       ReplicaService service,
       PeerDirectory directory,
-      FormatsFile formats) {
+      FormatsFile formats,
+      Departures departures) {
     this.self = self;
     this.place = place;
     this.link = link;
     this.service = service;
     this.directory = directory;
     this.formats = formats;
+    this.departures = departures;
   }
 
   /**
@@ -77,6 +81,7 @@ final class MemberAnnouncer implements AutoCloseable {
             newOrdering,
             place.peers().addresses().keySet(),
             service.invitations(),
+            departures,
             formats.format(),
             belonged);
     clock = newClock;
@@ -88,7 +93,7 @@ final class MemberAnnouncer implements AutoCloseable {
     try {
       announce();
       formats.keep();
-      manager.welcome();
+      manager.observeMembers();
       OrderingStatus status = ordering.status();
       if (status.role() == Role.LEADER) {
         letIn();

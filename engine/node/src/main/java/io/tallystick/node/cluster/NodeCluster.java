@@ -23,6 +23,7 @@ import io.tallystick.node.directory.NodeCard;
 import io.tallystick.node.gateway.ForwardMeters;
 import io.tallystick.node.journal.JournalReach;
 import io.tallystick.node.publiclog.LogLink;
+import io.tallystick.node.store.DeparturesFile;
 import io.tallystick.node.store.FormatsFile;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LocalStore;
@@ -97,7 +98,14 @@ public final class NodeCluster implements AutoCloseable {
     this.service = new ReplicaService(replica.replica(), format, this::learnAddress, ends::removed);
     this.link = new MemberLink(system, place.node(), group, directory, service);
     this.announcer =
-        new MemberAnnouncer(replica.replica(), place, link, service, directory, formats);
+        new MemberAnnouncer(
+            replica.replica(),
+            place,
+            link,
+            service,
+            directory,
+            formats,
+            DeparturesFile.open(folder));
   }
 
   /** Receives the reasons for which a replica must leave the group. */

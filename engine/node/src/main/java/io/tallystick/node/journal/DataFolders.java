@@ -136,6 +136,7 @@ public final class DataFolders {
             folder.identity(),
             folder.replica(),
             folder.formats(),
+            folder.departures(),
             folder.log(),
             folder.segments(),
             folder.index(),

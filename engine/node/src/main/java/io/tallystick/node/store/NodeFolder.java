@@ -26,6 +26,11 @@ public record NodeFolder(Path root) {
     return root.resolve("formats");
   }
 
+  /** Removed replicas that the group could not store. */
+  public Path departures() {
+    return root.resolve("departures");
+  }
+
   /** The ordered log. */
   public Path log() {
     return root.resolve("log");

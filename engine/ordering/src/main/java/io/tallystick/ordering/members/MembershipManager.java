@@ -30,6 +30,7 @@ public final class MembershipManager {
   private final Ordering ordering;
   private final Set<Integer> listed = ConcurrentHashMap.newKeySet();
   private final Invitations invitations;
+  private final Departures departures;
   private final GroupFormat format;
   private final AtomicBoolean changing = new AtomicBoolean();
   private volatile boolean belonged;
@@ -47,12 +48,14 @@ public final class MembershipManager {
       Ordering ordering,
       Collection<Integer> listed,
       Invitations invitations,
+      Departures departures,
       GroupFormat format,
       boolean belonged) {
     this.self = self;
     this.ordering = ordering;
     this.listed.addAll(listed);
     this.invitations = invitations;
+    this.departures = departures;
     this.format = format;
     this.belonged = belonged;
   }
@@ -92,10 +95,18 @@ public final class MembershipManager {
   }
 
   /**
-   * Removes invitations of nodes that have become members. Called periodically on every replica.
+   * Removes invitations of nodes that have become members, and records departures. Called
+   * periodically on every replica.
    */
-  public void welcome() {
-    invitations.come(ordering.membership());
+  public void observeMembers() {
+    Membership members = ordering.membership();
+    invitations.come(members);
+    departures.record(members, ordering.membershipWithDepartures().departed());
+  }
+
+  private boolean hasLeft(ReplicaId replica) {
+    Membership members = ordering.membershipWithDepartures();
+    return members.hasLeft(replica) || departures.hasLeft(replica, members);
   }
 
   /**
@@ -110,7 +121,7 @@ public final class MembershipManager {
       return List.of();
     }
     return present.stream()
-        .filter(one -> one.member() || ordering.hasLeft(one.replica()))
+        .filter(one -> one.member() || hasLeft(one.replica()))
         .map(Announced::replica)
         .filter(replica -> !members.contains(replica))
         .toList();
@@ -124,7 +135,7 @@ public final class MembershipManager {
     Optional<MembershipChange> change =
         JoinStep.next(
             ordering.membership(),
-            present.stream().filter(one -> !ordering.hasLeft(one.replica())).toList(),
+            present.stream().filter(one -> !hasLeft(one.replica())).toList(),
             node -> listed.contains(node) || invitations.hold(node),
             this::isActive);
     if (change.isPresent() && changing.compareAndSet(false, true)) {

@@ -5,9 +5,12 @@ import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.simulation.world.Findings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Checks the settled membership changes: members change one at a time, and a removed replica does
@@ -16,6 +19,7 @@ import java.util.Set;
 public final class Members {
   private final Findings findings;
   private final Set<ReplicaId> removed = new HashSet<>();
+  private final Map<ReplicaId, Long> unstored = new TreeMap<>();
   private Membership newest;
   private int changes;
 
@@ -30,6 +34,11 @@ public final class Members {
   /** The newest settled members. */
   public Membership newest() {
     return newest;
+  }
+
+  /** Removed replicas that the group could not store, with the index of the removal. */
+  public Map<ReplicaId, Long> unstoredRemovals() {
+    return Collections.unmodifiableMap(unstored);
   }
 
   /** Number of settled changes. */
@@ -48,6 +57,9 @@ public final class Members {
     for (ReplicaId member : before.all()) {
       if (!next.contains(member)) {
         removed.add(member);
+        if (!next.hasLeft(member)) {
+          unstored.put(member, entry.index());
+        }
       }
     }
     for (ReplicaId member : next.all()) {

@@ -11,6 +11,7 @@ import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.SteppedReplica;
 import io.tallystick.ordering.log.LogStore;
 import io.tallystick.ordering.log.LogWriter;
+import io.tallystick.ordering.members.Departures;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.members.Invitations;
 import io.tallystick.ordering.members.MembershipManager;
@@ -231,11 +232,18 @@ final class NodeLife {
         new SimulatedAnnouncer(
             place,
             self,
-            new MembershipManager(self, order, listed, new Invitations(), format, belonged),
+            new MembershipManager(
+                self, order, listed, new Invitations(), departures(), format, belonged),
             format,
             firstRelease);
     order.onBehind((leader, start) -> ends.behind());
     lookAfterMembers();
+  }
+
+  /** The first release has no such file. */
+  private Departures departures() {
+    return new Departures(
+        machine.departures(), firstRelease ? replicas -> {} : machine.departures()::addAll);
   }
 
   private void lookAfterMembers() {

@@ -139,8 +139,8 @@ final class OrderQueue implements Ordering {
   }
 
   @Override
-  public boolean hasLeft(ReplicaId replica) {
-    return order.hasLeft(replica);
+  public Membership membershipWithDepartures() {
+    return order.membershipWithDepartures();
   }
 
   @Override

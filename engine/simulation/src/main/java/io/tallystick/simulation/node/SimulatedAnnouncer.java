@@ -57,7 +57,7 @@ final class SimulatedAnnouncer {
 
   /** Announces this replica, and manages the others if it leads. */
   void look(boolean leads) {
-    desk.welcome();
+    desk.observeMembers();
     Hello hello =
         new Hello(self, desk.isOrWasMember(), true, firstRelease ? 0 : GroupFormat.NEWEST);
     for (SimulatedNode node : place.nodes()) {

@@ -16,6 +16,7 @@ import io.tallystick.simulation.disk.SimulatedDisk;
 import io.tallystick.simulation.world.SimulatedClock;
 import io.tallystick.simulation.world.SimulatedProcess;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -64,6 +65,7 @@ public final class SimulatedNode {
             number,
             process,
             new SimulatedDisk(),
+            new TreeSet<>(),
             new SimulatedClock(place.schedule(), random.nextLong(1L << 40)),
             new Pace(random),
             random,
@@ -77,6 +79,7 @@ public final class SimulatedNode {
   /** Empties the folder of a stopped node, which starts as a new replica. */
   public void anew() {
     machine.disk().empty();
+    machine.departures().clear();
     damaged = false;
     behind = false;
     outside = false;
@@ -335,6 +338,25 @@ public final class SimulatedNode {
    */
   public boolean waitsOutside() {
     return isUp() && life.keeper() != null && !life.keeper().desk().isOrWasMember();
+  }
+
+  /** Whether the node runs the first release, and has deleted the log entry at an index. */
+  public boolean firstReleaseDeleted(long index) {
+    return firstRelease && isUp() && life != null && replica().status().firstIndex() > index;
+  }
+
+  /** Whether its log held no entry when it last ran. */
+  public boolean hasNoEntry() {
+    return life == null || replica().status().lastIndex() < replica().status().firstIndex();
+  }
+
+  /** Stops the node, and does not start it again with this folder. */
+  public void retire() {
+    outside = true;
+    note("retired", replicaId.incarnation());
+    if (isUp()) {
+      kill("retired");
+    }
   }
 
   public boolean isUp() {

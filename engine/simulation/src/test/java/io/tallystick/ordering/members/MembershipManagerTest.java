@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,8 @@ class MembershipManagerTest {
 
   private OrderingStatus status = OrderingStatus.OPENING;
   private Membership members = Membership.ofVoters(List.of(ONE, TWO));
-  private final Set<ReplicaId> left = new HashSet<>();
+  private final SortedSet<ReplicaId> left = new TreeSet<>();
+  private final Set<ReplicaId> file = new HashSet<>();
   private final List<MembershipChange> changes = new ArrayList<>();
 
   private final Ordering ordering =
@@ -42,8 +45,8 @@ class MembershipManagerTest {
         }
 
         @Override
-        public boolean hasLeft(ReplicaId replica) {
-          return left.contains(replica);
+        public Membership membershipWithDepartures() {
+          return new Membership(members.voters(), members.learners(), left);
         }
 
         @Override
@@ -58,7 +61,13 @@ class MembershipManagerTest {
   void aLeaderThatRemovedItselfStillSaysThatItWasAMember() {
     MembershipManager manager =
         new MembershipManager(
-            ONE, ordering, List.of(1, 2), new Invitations(), GroupFormat.alone(), false);
+            ONE,
+            ordering,
+            List.of(1, 2),
+            new Invitations(),
+            new Departures(file, file::addAll),
+            GroupFormat.alone(),
+            false);
     assertThat(manager.isOrWasMember()).isTrue();
     members = members.without(ONE);
     assertThat(manager.isOrWasMember()).isTrue();
@@ -72,6 +81,7 @@ class MembershipManagerTest {
                     ordering,
                     List.of(3),
                     new Invitations(),
+                    new Departures(file, file::addAll),
                     GroupFormat.alone(),
                     false)
                 .isOrWasMember())
@@ -87,6 +97,7 @@ class MembershipManagerTest {
             ordering,
             List.of(3),
             new Invitations(),
+            new Departures(file, file::addAll),
             GroupFormat.alone(),
             false);
     status = new OrderingStatus(Role.FOLLOWER, 4, ONE, 0, 0, 0, 1, 0, List.of());
@@ -116,7 +127,13 @@ class MembershipManagerTest {
     List<Present> present = List.of(new Present(TWO, true, true));
     MembershipManager manager =
         new MembershipManager(
-            ONE, ordering, List.of(1, 2), new Invitations(), GroupFormat.alone(), false);
+            ONE,
+            ordering,
+            List.of(1, 2),
+            new Invitations(),
+            new Departures(file, file::addAll),
+            GroupFormat.alone(),
+            false);
     members = members.without(TWO);
     status = new OrderingStatus(Role.LEADER, 4, ONE, 8, 9, 9, 1, 9, List.of());
     assertThat(manager.removed(present)).isEmpty();
@@ -133,7 +150,13 @@ class MembershipManagerTest {
     ReplicaId three = new ReplicaId(3, 1);
     MembershipManager manager =
         new MembershipManager(
-            ONE, ordering, List.of(1, 2, 3), new Invitations(), GroupFormat.alone(), false);
+            ONE,
+            ordering,
+            List.of(1, 2, 3),
+            new Invitations(),
+            new Departures(file, file::addAll),
+            GroupFormat.alone(),
+            false);
     List<Present> present = List.of(new Present(three, false, true));
     left.add(three);
     manager.letIn(present);
@@ -145,6 +168,46 @@ class MembershipManagerTest {
         .containsExactly(new MembershipChange(MembershipChange.Step.ADD_LEARNER, three));
   }
 
+  /** Seed 7120006446: the log that showed the removal was deleted before the restart. */
+  @Test
+  void aRemovalThatTheGroupCouldNotStoreSurvivesTheLogAndARestart() {
+    ReplicaId three = new ReplicaId(3, 1);
+    left.add(three);
+    leaderOfThreeListedNodes().observeMembers();
+    left.clear();
+
+    MembershipManager restarted = leaderOfThreeListedNodes();
+    List<Present> present = List.of(new Present(three, false, true));
+    restarted.letIn(present);
+    assertThat(changes).isEmpty();
+    assertThat(restarted.removed(present)).containsExactly(three);
+
+    ReplicaId withNewFolder = new ReplicaId(3, 2);
+    restarted.letIn(List.of(new Present(withNewFolder, false, true)));
+    assertThat(changes)
+        .containsExactly(new MembershipChange(MembershipChange.Step.ADD_LEARNER, withNewFolder));
+  }
+
+  @Test
+  void aRemovalThatWasLostWithItsLeaderDoesNotCount() {
+    file.add(TWO);
+    members = Membership.ofVoters(List.of(ONE)).withLearner(TWO);
+    Departures departures = new Departures(file, file::addAll);
+    assertThat(departures.hasLeft(TWO, members)).isFalse();
+    assertThat(departures.hasLeft(TWO, Membership.ofVoters(List.of(ONE)))).isTrue();
+  }
+
+  private MembershipManager leaderOfThreeListedNodes() {
+    return new MembershipManager(
+        ONE,
+        ordering,
+        List.of(1, 2, 3),
+        new Invitations(),
+        new Departures(file, file::addAll),
+        GroupFormat.alone(),
+        false);
+  }
+
   /** The first release cannot read a membership that lists removed members. */
   @Test
   void departuresAreKeptOnceAllMembersReadThem() {
@@ -153,7 +216,14 @@ class MembershipManagerTest {
     members = members.withLearner(three);
     status = new OrderingStatus(Role.LEADER, 4, ONE, 9, 9, 9, 1, 9, List.of());
     MembershipManager manager =
-        new MembershipManager(ONE, ordering, List.of(1, 2, 3), new Invitations(), format, false);
+        new MembershipManager(
+            ONE,
+            ordering,
+            List.of(1, 2, 3),
+            new Invitations(),
+            new Departures(file, file::addAll),
+            format,
+            false);
     manager.remove(3);
     format.reported(2, 2, 0);
     format.reported(3, 2, 0);
