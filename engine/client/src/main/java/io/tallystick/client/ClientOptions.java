@@ -26,6 +26,7 @@ import javax.net.ssl.SSLContext;
  * @param bodiesInFlight maximum number of lists in flight
  * @param onRetry receives each failure that is retried and the pause before the retry, in
  *     milliseconds; called by several threads
+ * @param combines whether calls with one transfer share requests, see {@link #combining}
  */
 public record ClientOptions(
     URI url,
@@ -36,9 +37,34 @@ public record ClientOptions(
     Duration answerTimeout,
     Duration retryFor,
     int bodiesInFlight,
-    BiConsumer<TallystickException, Long> onRetry) {
+    BiConsumer<TallystickException, Long> onRetry,
+    boolean combines) {
   private static final int BODIES_IN_FLIGHT = 4;
   private static final Duration RETRY_FOR = Duration.ofMinutes(2);
+
+  /** Options of a client that sends each call in a request of its own. */
+  public ClientOptions(
+      URI url,
+      Optional<RequestSigner> signer,
+      String participant,
+      Optional<SSLContext> tls,
+      boolean certificateSpeaks,
+      Duration answerTimeout,
+      Duration retryFor,
+      int bodiesInFlight,
+      BiConsumer<TallystickException, Long> onRetry) {
+    this(
+        url,
+        signer,
+        participant,
+        tls,
+        certificateSpeaks,
+        answerTimeout,
+        retryFor,
+        bodiesInFlight,
+        onRetry,
+        false);
+  }
 
   /** Options for a ledger that requires no credentials, such as a development node. */
   public static ClientOptions of(URI url) {
@@ -125,6 +151,16 @@ public record ClientOptions(
     return changed(to -> to.onRetry = listener);
   }
 
+  /**
+   * Lets concurrent calls of {@link LedgerClient#submit} and {@link LedgerClient#submitAsync} with
+   * one transfer share a request and its signature. Each caller gets its own result, and a lone
+   * call is not delayed. Shared requests bypass the accounts' actors, so {@code account_busy} does
+   * not limit them.
+   */
+  public ClientOptions combining() {
+    return changed(to -> to.combines = true);
+  }
+
   private ClientOptions changed(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
@@ -142,6 +178,7 @@ public record ClientOptions(
     private Duration retryFor;
     private int bodiesInFlight;
     private BiConsumer<TallystickException, Long> onRetry;
+    private boolean combines;
 
     private Draft(ClientOptions from) {
       url = from.url;
@@ -153,6 +190,7 @@ public record ClientOptions(
       retryFor = from.retryFor;
       bodiesInFlight = from.bodiesInFlight;
       onRetry = from.onRetry;
+      combines = from.combines;
     }
 
     private ClientOptions finished() {
@@ -165,7 +203,8 @@ public record ClientOptions(
           answerTimeout,
           retryFor,
           bodiesInFlight,
-          onRetry);
+          onRetry,
+          combines);
     }
   }
 

@@ -73,6 +73,7 @@ public final class LedgerClient implements AutoCloseable {
   private final BalanceReads balances;
   private final int bodiesInFlight;
   private final ExecutorService senders;
+  private final Combiner combiner;
 
   private LedgerClient(ClientOptions options) {
     this.options = options;
@@ -83,8 +84,9 @@ public final class LedgerClient implements AutoCloseable {
     this.scope = new Scope(api, options);
     this.records = new RecordSubmitter(api, retries, submitter, scope);
     this.bodiesInFlight = options.bodiesInFlight();
+    this.combiner = new Combiner(submitter::send, bodiesInFlight);
     int bodies = bodiesInFlight;
-    // When the queue is full, the caller's thread sends the list, which slows the caller down.
+    // When the queue is full or the client is closed, the caller's thread sends the list.
     this.senders =
         new ThreadPoolExecutor(
             bodies,
@@ -93,7 +95,7 @@ public final class LedgerClient implements AutoCloseable {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(bodies),
             new DaemonThreads("ledger-client"),
-            new ThreadPoolExecutor.CallerRunsPolicy());
+            (list, pool) -> list.run());
   }
 
   /** Creates a client. It connects with the first request. */
@@ -191,15 +193,23 @@ public final class LedgerClient implements AutoCloseable {
    *     {@code policy_refused} (UNPROCESSABLE) if a guarded account's policy forbids one
    */
   public Submission submit(List<Transfer> transfers) {
-    return submitter.transfers(transfers);
+    return combines(transfers) ? combiner.submit(transfers.get(0)) : submitter.transfers(transfers);
   }
 
   /**
    * Submits transfers without waiting. Several lists can be in flight; the ledger applies them in
-   * any order. If too many are in flight, this call blocks and sends the list itself.
+   * any order. If too many are in flight, this call blocks and sends the list itself. A {@linkplain
+   * ClientOptions#combining combining} client blocks once 32,760 single transfers await their
+   * results.
    */
   public CompletableFuture<Submission> submitAsync(List<Transfer> transfers) {
-    return CompletableFuture.supplyAsync(() -> submit(transfers), senders);
+    return combines(transfers)
+        ? combiner.submitAsync(transfers.get(0))
+        : CompletableFuture.supplyAsync(() -> submit(transfers), senders);
+  }
+
+  private boolean combines(List<Transfer> transfers) {
+    return options.combines() && Combiner.accepts(transfers);
   }
 
   /**
@@ -405,9 +415,10 @@ public final class LedgerClient implements AutoCloseable {
     return api;
   }
 
-  /** Accepts no further lists. Those in flight finish in the background. */
+  /** Waits for the results of combined calls. Other lists in flight finish in the background. */
   @Override
   public void close() {
     senders.shutdown();
+    combiner.close();
   }
 }

@@ -45,16 +45,21 @@ final class Submitter {
       return new Submission(List.of(), Optional.empty());
     }
     checkRows(rows.size());
-    JsonNode answer = post(TRANSFERS, TransferJson.transfers(rows));
+    return send(TransferJson.transfers(rows), rows.size());
+  }
+
+  /** Submits transfers that are already written as a JSON list. */
+  Submission send(byte[] body, int rows) {
+    JsonNode answer = post(TRANSFERS, body);
     return Outcomes.afterSubmission(() -> submission(answer, rows));
   }
 
-  private static Submission submission(JsonNode answer, List<Transfer> rows) {
+  private static Submission submission(JsonNode answer, int rows) {
     if (answer.isArray()) {
-      return new Submission(results(answer, rows.size()), Optional.empty());
+      return new Submission(results(answer, rows), Optional.empty());
     }
     return new Submission(
-        Collections.nCopies(rows.size(), RowResult.of(RowResult.WAITING)),
+        Collections.nCopies(rows, RowResult.of(RowResult.WAITING)),
         Optional.of(WaitingApproval.of(answer)));
   }
 
