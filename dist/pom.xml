@@ -37,14 +37,38 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>forget-old-class-path</id>
+            <configuration>
+              <filesets><fileset><directory>${project.build.directory}/package</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
+            <!-- target/package: system tests run it, and the archives are made from it. -->
             <id>package</id>
             <phase>package</phase>
             <goals><goal>single</goal></goals>
             <configuration>
               <descriptors><descriptor>src/main/assembly/package.xml</descriptor></descriptors>
+              <finalName>package</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+          <execution>
+            <id>archive</id>
+            <phase>package</phase>
+            <goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/main/assembly/archive.xml</descriptor></descriptors>
               <finalName>tallystick-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <tarLongFileMode>posix</tarLongFileMode>

@@ -2,8 +2,8 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
   <!-- Jars come from the folders that the build runs and tests with: resolved anew, here, they would have other versions. -->
   <id>package</id>
-  <formats><format>tar.gz</format></formats>
-  <baseDirectory>tallystick-${project.version}</baseDirectory>
+  <formats><format>dir</format></formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
   <fileSets>
     <fileSet>
       <directory>src/main/launcher</directory>

@@ -2,7 +2,7 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +18,7 @@ class AnsweredAmountTest {
 
   @Test
   void postsAndBalancingTransfersAnswerWithTheAmountAlsoWhenSentAgain() throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       node.post("/v1/ledgers", "{\"code\":\"EUR\"}");
       node.post(
           "/v1/accounts",

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +25,7 @@ class ApprovalCommandsTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = TestNode.start(folder.resolve("node"), CassandraChoice.none());
+    node = TestNode.in(folder.resolve("node")).embed();
     node.post("/v1/ledgers", "{\"code\":\"EUR\"}");
     String accounts =
         """
@@ -64,8 +65,8 @@ class ApprovalCommandsTest {
       "expire after +86400 s +same",
       "policy changes +1 approval +same"
     };
-    TestNode.Ran list = node.client("account", "approvals", "vault");
-    TestNode.Ran all = node.client("account", "approvals");
+    Ran list = node.client("account", "approvals", "vault");
+    Ran all = node.client("account", "approvals");
     JsonNode json =
         Json.mapper().readTree(node.client("account", "approvals", "vault", "--json").out());
     JsonNode proposed = json.at("/waiting/0/proposed");
@@ -74,7 +75,7 @@ class ApprovalCommandsTest {
     assertThat(proposed.at("/policy/frozen").asBoolean()).isTrue();
     JsonNode ofAll = Json.mapper().readTree(node.client("account", "approvals", "--json").out());
     assertThat(ofAll.at("/accounts/0/waiting/0/proposed")).isEqualTo(proposed);
-    TestNode.Ran approved = alice.approve(node, "vault", id);
+    Ran approved = alice.approve(node, "vault", id);
     assertThat(approved.exitCode()).as(approved.err()).isZero();
     for (String line : shown) {
       assertThat(list.out()).containsPattern("(?m)^" + line + "$");
@@ -129,7 +130,7 @@ class ApprovalCommandsTest {
 
   @Test
   void whatWaitsIsShownInDecimalsToWhoSubmitsAndWhoApproves() {
-    TestNode.Ran submitted = pay("pay:1", "--note", "invoice 17");
+    Ran submitted = pay("pay:1", "--note", "invoice 17");
     assertThat(node.client("account", "approvals", "vault").out())
         .endsWith("name: pay:1\nnote: invoice 17\n");
     // The first 16 bytes of the note's SHA-256.
@@ -151,7 +152,7 @@ class ApprovalCommandsTest {
     }
   }
 
-  private TestNode.Ran pay(String id, String... more) {
+  private Ran pay(String id, String... more) {
     String[] all = new String[more.length + 14];
     String[] first = {
       "transfer",
@@ -177,7 +178,7 @@ class ApprovalCommandsTest {
   @Test
   void aTransferThatWaitsIsSubmittedWithSuccessInEitherForm() {
     assertThat(pay("7001").exitCode()).isZero();
-    TestNode.Ran json = pay("7001", "--json");
+    Ran json = pay("7001", "--json");
     assertThat(json.out()).contains("\"waiting\"");
     assertThat(json.exitCode()).isZero();
   }
@@ -185,12 +186,12 @@ class ApprovalCommandsTest {
   @Test
   void whatIsApprovedAndRefusedByTheLedgerIsNoSuccess() {
     pay("7001");
-    TestNode.Ran ran = alice.approve(node, "vault", "7001");
+    Ran ran = alice.approve(node, "vault", "7001");
     assertThat(ran.exitCode()).isEqualTo(1);
     assertThat(ran.err()).contains("transfer 7001", "refused: exceeds_credits");
     assertThat(ran.out() + ran.err()).doesNotContain("settled");
     pay("7002");
-    TestNode.Ran json = alice.approve(node, "vault", "7002", "--json");
+    Ran json = alice.approve(node, "vault", "7002", "--json");
     assertThat(json.exitCode()).isEqualTo(1);
     assertThat(json.out()).contains("exceeds_credits");
   }

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class ApprovedExchangeTest {
   private final Map<String, SigningKey> people = new LinkedHashMap<>();
 
   private TestNode node() {
-    return TestNode.start(folder.resolve("node"), CassandraChoice.none());
+    return TestNode.in(folder.resolve("node")).embed();
   }
 
   private static HttpResponse<String> pair(TestNode node, String id) throws Exception {
@@ -74,8 +75,7 @@ class ApprovedExchangeTest {
   }
 
   private String approve(TestNode node, String account, String id, String name) {
-    TestNode.Ran ran =
-        node.client("account", "approve", account, id, "--with", file(name).toString());
+    Ran ran = node.client("account", "approve", account, id, "--with", file(name).toString());
     assertThat(ran.err()).isEmpty();
     // Each approver sees both legs, regardless of the approver's own account.
     assertThat(ran.out()).contains("bank-a:eur", "bank-b:usd", "100.00", "108.50");
@@ -128,7 +128,7 @@ class ApprovedExchangeTest {
         """);
     try (TestNode node = node()) {
       setUp(node);
-      TestNode.Ran ran = node.client("import", "--transfers", csv.toString());
+      Ran ran = node.client("import", "--transfers", csv.toString());
       assertThat(ran.exitCode()).isNotZero();
       assertThat(ran.err()).contains("wait for approvals");
       assertThat(balance(node, "bank-b:eur")).isZero();

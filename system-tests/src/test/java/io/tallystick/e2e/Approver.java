@@ -6,6 +6,8 @@ import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 
 /** A person whose key has the role approve. */
@@ -27,7 +29,7 @@ record Approver(SigningKey key, Path file) {
   }
 
   /** Approves on the command line. */
-  TestNode.Ran approve(TestNode node, String account, String what, String... more) {
+  Ran approve(TestNode node, String account, String what, String... more) {
     String[] all = new String[more.length + 6];
     String[] first = {"account", "approve", account, what, "--with", file.toString()};
     System.arraycopy(first, 0, all, 0, first.length);

@@ -1,8 +1,9 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedClient.json;
 
 import io.tallystick.config.tls.ClientTls;
+import io.tallystick.system.SignedClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ class ChainsSentAgainTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = TestNode.start(folder, CassandraChoice.none());
+    node = TestNode.in(folder).embed();
     node.post("/v1/ledgers", "{\"code\":\"EUR\"}");
     node.post("/v1/accounts", "[" + account("a", "") + "," + account("b", "") + "]");
   }

@@ -1,6 +1,6 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +9,9 @@ import io.tallystick.participant.certificate.TestCertificates;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +55,8 @@ class ClientCertificateClusterTest {
     SigningKey key = SigningKey.generate();
     Optional<Path> config = Optional.of(config(root));
     try (TestCluster cluster =
-        TestCluster.start(folder.resolve("data"), 3, node -> config, TestNode.HTTP)) {
+        TestCluster.embed(
+            folder.resolve("data"), 3, (number, node) -> config.ifPresent(node::config))) {
       CertificateClient first =
           new CertificateClient(
               cluster.node(1).url(), certificates.folder(folder.resolve("root"), root));

@@ -1,12 +1,11 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedClient.code;
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedClient.code;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.config.tls.DevCertificates;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.participant.certificate.TestCertificates;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyInfo;
@@ -14,6 +13,8 @@ import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.signature.RequestSigner;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -24,7 +25,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterAll;
@@ -58,15 +58,15 @@ class ClientCertificateNodeTest {
     SigningKey operatorKey = SigningKey.generate();
     KeyFile.write(folder.resolve("operator.pem"), operatorKey);
     node =
-        TestNode.start(
-            folder.resolve("data"),
-            CassandraChoice.none(),
-            settings(
-                Map.of(
-                    "security.client-certificates",
-                    "on",
-                    "security.operator-key",
-                    PublicKeyText.write(operatorKey.publicKey()))));
+        TestNode.in(folder.resolve("data"))
+            .set(
+                settings(
+                    Map.of(
+                        "security.client-certificates",
+                        "on",
+                        "security.operator-key",
+                        PublicKeyText.write(operatorKey.publicKey()))))
+            .embed();
     operator = caller("operator", operatorKey);
     assertThat(operator.result("/v1/ledgers", "{\"code\":\"EUR\"}")).isEqualTo("created");
     keyA = SigningKey.generate();
@@ -218,9 +218,7 @@ class ClientCertificateNodeTest {
       settings.put("security.mode", mode);
       settings.put("http.tls.certificate", own.resolve("tls.crt").toString());
       settings.put("http.tls.key", own.resolve("tls.key").toString());
-      try (TestNode gateway =
-          TestNode.of(
-              TestNode.launchRelay(Optional.empty(), settings, 0, node.url()), TestNode.HTTP)) {
+      try (TestNode gateway = TestNode.relayTo(node.url()).set(settings).embed()) {
         CertificateClient through = a.at(gateway.url());
         assertThat(through.get("/health/ready").statusCode()).isEqualTo(200);
         for (HttpResponse<String> refused :
@@ -243,7 +241,7 @@ class ClientCertificateNodeTest {
 
   @Test
   void commandsAskByCertificate() throws Exception {
-    TestNode.Ran issued = TestNode.command("tls", "client", pem("a"), "--ca", tls.toString());
+    Ran issued = TestNode.command("tls", "client", pem("a"), "--ca", tls.toString());
     assertThat(issued.exitCode()).as(issued.err()).isZero();
     assertThat(issued.out()).contains("a.crt", KeyIds.text(keyA.id()));
     assertThat(TestNode.command("tls", "client", pem("a"), "--ca", tls.toString()).err())
@@ -278,7 +276,7 @@ class ClientCertificateNodeTest {
     assertThat(a.get("/v1/transfers/imported").body())
         .as("ids are the participant's own, as when it signs")
         .contains("\"created\"");
-    TestNode.Ran plain = node.client("status", "--certificate", folder.resolve("a.crt").toString());
+    Ran plain = node.client("status", "--certificate", folder.resolve("a.crt").toString());
     assertThat(plain.exitCode()).isEqualTo(2);
     assertThat(plain.err()).contains("--certificate requires its --key");
   }
@@ -303,7 +301,7 @@ class ClientCertificateNodeTest {
         all,
         arguments.length,
         6);
-    TestNode.Ran ran = node.client(all);
+    Ran ran = node.client(all);
     assertThat(ran.exitCode()).as(ran.err() + ran.out()).isZero();
     return ran.out();
   }

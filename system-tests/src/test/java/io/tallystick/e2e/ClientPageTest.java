@@ -2,7 +2,7 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.PrintStream;
@@ -44,7 +44,7 @@ class ClientPageTest {
                 path + File.pathSeparator + surefire,
                 source.toString()))
         .isZero();
-    try (TestNode node = TestNode.start(folder.resolve("node"), CassandraChoice.none());
+    try (TestNode node = TestNode.in(folder.resolve("node")).embed();
         URLClassLoader loader =
             new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
       Class<?> example = loader.loadClass("io.tallystick.examples.PayInvoice");

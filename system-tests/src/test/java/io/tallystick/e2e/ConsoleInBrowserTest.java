@@ -1,14 +1,17 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedBanks.transfer;
+import static io.tallystick.system.SignedBanks.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tallystick.browser.Browser;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.NoteSignature;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
@@ -55,10 +58,9 @@ class ConsoleInBrowserTest {
   void every_page_shows_what_the_ledger_holds_and_its_age_once_that_is_away() throws Exception {
     String base;
     try (TestNode node =
-        TestNode.start(
-            folder.resolve("data"),
-            CassandraChoice.none(),
-            Map.of("console.title", "Test <b>system</b>"))) {
+        TestNode.in(folder.resolve("data"))
+            .set(Map.of("console.title", "Test <b>system</b>"))
+            .embed()) {
       base = node.url() + "/console/";
       settle(node);
       browser.open(base);
@@ -95,7 +97,7 @@ class ConsoleInBrowserTest {
   /** A browser has six connections to a server, and each open stream takes one. */
   @Test
   void seven_tabs_show_new_batches() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("data"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("data")).embed()) {
       settle(node);
       for (int tab = 1; tab <= SEVEN; tab++) {
         browser.openTab();
@@ -114,7 +116,7 @@ class ConsoleInBrowserTest {
   /** A receipt from the command line is also valid here, and a forged one is detected. */
   private void receipts(TestNode node) throws Exception {
     Path receipt = folder.resolve("payment.tlog-proof");
-    TestNode.Ran ran = node.client("transfer", "clear-1", "--receipt", receipt.toString());
+    Ran ran = node.client("transfer", "clear-1", "--receipt", receipt.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     browser.type(".receipt", receipt.toString());
     browser.await("payment.tlog-proof is valid: paid");
@@ -188,9 +190,7 @@ class ConsoleInBrowserTest {
   @Test
   void a_person_approves_what_the_page_read_from_the_signed_bytes() throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestNode node =
-        TestNode.start(
-            folder.resolve("data"), CassandraChoice.none(), SignedBanks.settings(root))) {
+    try (TestNode node = TestNode.in(folder.resolve("data")).signed(root).embed()) {
       SignedBanks banks = new SignedBanks(new SignedClient(node.url(), root));
       SignedClient maker = banks.participant("bank-a", "submit", "read", "admin", "approve");
       SignedClient bob = banks.key("bank-a", "read", "approve");

@@ -10,6 +10,9 @@ import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class CzechBankYearTest {
     assumeTrue(
         Files.isDirectory(DATA), "skipped: the data of ../shared/data/czech-bank is not here");
     Path data = folder.resolve("data");
-    try (TestNode node = TestNode.start(data, CassandraChoice.child())) {
+    try (TestNode node = TestNode.in(data).cassandra(CassandraChoice.child()).embed()) {
       importTheYear(node, 28_205, 0);
       balancesAreExact(node);
       assertThat(node.client("net", "--csv").out().lines().toList())
@@ -47,7 +49,7 @@ class CzechBankYearTest {
   }
 
   private static void importTheYear(TestNode node, int created, int thereBefore) {
-    TestNode.Ran ran =
+    Ran ran =
         node.client(
             "import",
             "--json",
@@ -66,7 +68,7 @@ class CzechBankYearTest {
    */
   private void balancesAreExact(TestNode node) throws IOException {
     Path out = folder.resolve("exported-accounts.csv");
-    TestNode.Ran ran = node.client("export", "--accounts", out.toString());
+    Ran ran = node.client("export", "--accounts", out.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     List<String> header = List.of(Files.readAllLines(out).get(0).split(","));
     int account = header.indexOf("account");
@@ -98,7 +100,7 @@ class CzechBankYearTest {
     return Long.parseLong(json.replaceAll(".*\"" + field + "\":(\\d+).*", "$1"));
   }
 
-  private static void verifies(TestNode.Ran verify) {
+  private static void verifies(Ran verify) {
     assertThat(verify.exitCode()).as(verify.out() + verify.err()).isZero();
     assertThat(verify.out()).contains("Intact").contains("debits = credits");
   }
@@ -108,10 +110,9 @@ class CzechBankYearTest {
     Files.createDirectories(rebuilt);
     Files.move(data.resolve("cassandra"), rebuilt.resolve("cassandra"));
     leaveMembersOfAGroupThatWasNotFounded(rebuilt.resolve("replica"));
-    TestNode.Ran ran =
-        TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
+    Ran ran = TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
-    try (TestNode node = TestNode.start(rebuilt, CassandraChoice.child())) {
+    try (TestNode node = TestNode.in(rebuilt).cassandra(CassandraChoice.child()).embed()) {
       balancesAreExact(node);
       assertThat(node.get("/v1/status").body()).contains("\"epoch\":2");
       importTheYear(node, 0, 28_205);
@@ -133,7 +134,7 @@ class CzechBankYearTest {
     Path nodes = folder.resolve("nodes");
     Files.createDirectories(nodes);
     Files.move(rebuilt, nodes.resolve("node-1"));
-    try (TestCluster cluster = TestCluster.start(nodes, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(nodes, 3)) {
       for (int node = 2; node <= 3; node++) {
         TestNode joined = cluster.node(node);
         Awaitility.await()
@@ -154,7 +155,7 @@ class CzechBankYearTest {
   private static void anOldFolderMayNotGoOnBesideTheRebuiltOne(Path old, Path rebuilt)
       throws IOException {
     Files.move(rebuilt.resolve("cassandra"), old.resolve("cassandra"));
-    assertThatThrownBy(() -> TestNode.start(old, CassandraChoice.child()).close())
+    assertThatThrownBy(() -> TestNode.in(old).cassandra(CassandraChoice.child()).embed().close())
         .isInstanceOfSatisfying(
             TallystickException.class,
             refused -> {

@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Ledgers;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,16 +59,16 @@ class ExportImportTest {
 
   @Test
   void anImportGivesTheSameBalancesWhereAccountsWereClosedOrGuarded() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none());
-        TestNode other = TestNode.start(folder.resolve("two"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed();
+        TestNode other = TestNode.in(folder.resolve("two")).embed()) {
       accounts(node);
       settle(node, ROW.formatted("t:1", "leaver", "shop", 50, ""));
       settle(node, ROW.formatted("t:2", "vault", "shop", 7, ""));
       settle(node, ROW.formatted("t:3", "leaver", "shop", 0, "\"pending\",\"closing_debit\""));
-      TestNode.Ran exported = node.client(files("export"));
+      Ran exported = node.client(files("export"));
       assertThat(exported.exitCode()).as(exported.err()).isZero();
       assertThat(exported.out()).contains("guarded accounts: 1", "--unguarded");
-      TestNode.Ran imported =
+      Ran imported =
           other.client(
               files("import", "--unguarded", "--rejects", folder.resolve("no.csv").toString()));
       assertThat(imported.exitCode()).as(imported.err()).isZero();
@@ -85,7 +86,7 @@ class ExportImportTest {
     }
   }
 
-  private TestNode.Ran importChains(TestNode node, String lastAmount) throws Exception {
+  private Ran importChains(TestNode node, String lastAmount) throws Exception {
     Path csv = folder.resolve("chains.csv");
     Files.writeString(
         csv,
@@ -105,10 +106,10 @@ class ExportImportTest {
 
   @Test
   void aChainThatIsImportedAgainIsThereAndNotRejected() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
       assertThat(importChains(node, "0.06").out()).containsPattern("transfers +6 +6 +0 +0");
-      TestNode.Ran again = importChains(node, "0.06");
+      Ran again = importChains(node, "0.06");
       assertThat(again.out()).containsPattern("transfers +6 +0 +6 +0");
       assertThat(again.exitCode()).isZero();
       assertThat(folder.resolve("rejects.csv")).doesNotExist();
@@ -124,7 +125,7 @@ class ExportImportTest {
     Path csv = folder.resolve("accounts.csv");
     Files.writeString(
         csv, "account,currency,code,flags\nx,EUR,1,linked\ny,EUR,1,linked\nz,EUR,1,\n");
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       String[] command = {"import", "--accounts", csv.toString()};
       assertThat(node.client(command).out()).containsPattern("accounts +3 +3 +0 +0");
       assertThat(node.client(command).out()).containsPattern("accounts +3 +0 +3 +0");
@@ -133,10 +134,9 @@ class ExportImportTest {
 
   @Test
   void aLedgerIsKnownWhateverItsNumberAndWhenItWasDeclared() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       Ledgers before = Ledgers.read(new ApiClient(node.url()));
-      TestNode.Ran created =
-          node.client("ledger", "create", "POINTS", "--id", "3000000000", "--scale", "1");
+      Ran created = node.client("ledger", "create", "POINTS", "--id", "3000000000", "--scale", "1");
       assertThat(created.out()).contains("number 3000000000");
       JsonNode row = Json.mapper().readTree("{\"ledger\":\"POINTS\"}");
       assertThat(before.ofAnswer(row).amount("125")).isEqualTo("12.5");
@@ -146,7 +146,7 @@ class ExportImportTest {
           folder.resolve("transfers.csv"),
           "id,debit_account,credit_account,amount,currency,code\np:1,a,b,1.5,3000000000,1\n");
       assertThat(node.client(files("import")).exitCode()).isZero();
-      TestNode.Ran paid =
+      Ran paid =
           node.client(
               ("transfer submit --id p:2 --debit a --credit b --amount 2 --code 1"
                       + " --ledger 3000000000")
@@ -158,8 +158,8 @@ class ExportImportTest {
 
   @Test
   void whatWasSettledAfterAHoldExpiredIsImportedToo() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none());
-        TestNode other = TestNode.start(folder.resolve("two"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed();
+        TestNode other = TestNode.in(folder.resolve("two")).embed()) {
       accounts(node);
       String limited =
           """
@@ -175,20 +175,19 @@ class ExportImportTest {
           .until(() -> account(node, "limited").path("debits_pending").asInt() == 0);
       settle(node, ROW.formatted("t:3", "limited", "shop", 9, ""));
       assertThat(node.client(files("export")).exitCode()).isZero();
-      TestNode.Ran imported =
+      Ran imported =
           other.client(files("import", "--rejects", folder.resolve("no.csv").toString()));
       assertThat(imported.out()).containsPattern("transfers +4 +4 +0 +0");
       assertThat(account(other, "limited").path("debits_posted").asInt()).isEqualTo(9);
       assertThat(account(other, "limited").path("debits_pending").asInt()).isZero();
-      TestNode.Ran back =
-          node.client(files("import", "--rejects", folder.resolve("back.csv").toString()));
+      Ran back = node.client(files("import", "--rejects", folder.resolve("back.csv").toString()));
       assertThat(back.out()).containsPattern("transfers +4 +0 +4 +0");
       List<String> rows = Files.readAllLines(folder.resolve("transfers.csv"));
       String late =
           "late-"
               + rows.stream().filter(row -> row.startsWith("expired:")).findFirst().orElseThrow();
       Path one = Files.write(folder.resolve("late.csv"), List.of(rows.get(0), late));
-      TestNode.Ran refused =
+      Ran refused =
           node.client(
               "import",
               "--transfers",
@@ -213,7 +212,7 @@ class ExportImportTest {
     String[] command = {
       "import", "--transfers", csv.toString(), "--rejects", folder.resolve("r.csv").toString()
     };
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
       assertThat(node.client(command).out()).containsPattern("transfers +5 +3 +0 +2");
       assertThat(node.client(command).out()).containsPattern("transfers +5 +0 +3 +2");
@@ -230,7 +229,7 @@ class ExportImportTest {
     }
     Path file = Files.writeString(folder.resolve("pairs.csv"), csv);
     String[] command = {"import", "--transfers", file.toString()};
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
       assertThat(node.client(command).out()).containsPattern("transfers +4,000 +4,000 +0 +0");
       double before = requests(node);
@@ -255,9 +254,9 @@ class ExportImportTest {
     Files.writeString(
         csv, "id,debit_account,credit_account,amount,currency,code\nt:9,vault,shop,0.81,EUR,1\n");
     Path rejects = folder.resolve("rejects.csv");
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
-      TestNode.Ran ran =
+      Ran ran =
           node.client("import", "--transfers", csv.toString(), "--rejects", rejects.toString());
       assertThat(ran.exitCode()).isEqualTo(1);
       assertThat(ran.out()).containsPattern("transfers +1 +0 +0 +1");

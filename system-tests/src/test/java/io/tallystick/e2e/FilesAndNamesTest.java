@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FilesAndNamesTest {
   @TempDir Path folder;
 
-  private TestNode.Ran run(TestNode node, String command, String... more) {
+  private Ran run(TestNode node, String command, String... more) {
     List<String> all = new ArrayList<>(List.of(command));
     all.addAll(List.of("--accounts", folder.resolve("accounts.csv").toString()));
     all.addAll(List.of("--transfers", folder.resolve("transfers.csv").toString()));
@@ -45,17 +46,17 @@ class FilesAndNamesTest {
     String accounts = "purse,EUR,1,debits_must_not_exceed_credits\nshop,EUR,1,\nbank,EUR,1,\n";
     String payments =
         "p-1,purse,shop,5,EUR,1,\n17,purse,shop,1,EUR,1,linked\np-3,bank,shop,1,EUR,1,\n";
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       files(accounts, payments);
-      TestNode.Ran refused = run(node, "import");
+      Ran refused = run(node, "import");
       assertThat(refused.out()).containsPattern("transfers +3 +0 +0 +3");
       assertThat(refused.err()).contains("--retry-refused");
       files(accounts, "top-up,bank,purse,6,EUR,1,\n");
       assertThat(run(node, "import").exitCode()).isZero();
       files(accounts, payments);
-      TestNode.Ran plain = run(node, "import");
+      Ran plain = run(node, "import");
       assertThat(plain.out()).containsPattern("transfers +3 +0 +0 +3");
-      TestNode.Ran again = run(node, "import", "--retry-refused");
+      Ran again = run(node, "import", "--retry-refused");
       assertThat(again.out()).as(again.err()).containsPattern("transfers +3 +3 +0 +0");
       assertThat(again.err()).contains("p-1", "retry:2:p-1", "retry:2:17");
       assertThat(run(node, "import", "--retry-refused").out())
@@ -67,7 +68,7 @@ class FilesAndNamesTest {
 
   @Test
   void transfersSettleOnAccountsThatAreThereWhateverBecameOfTheirRows() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       files("till,EUR,1,\nshop,EUR,1,\nbank,EUR,1,\n", "");
       assertThat(run(node, "import").exitCode()).isZero();
       files(
@@ -75,7 +76,7 @@ class FilesAndNamesTest {
           "p-1,till,shop,5,EUR,1,linked\np-2,shop,bank,3,EUR,1,\n"
               + "p-1,till,shop,5,EUR,1,linked\np-2,shop,bank,3,EUR,1,\n"
               + "p-3,till,new,1,EUR,1,\n");
-      TestNode.Ran imported = run(node, "import");
+      Ran imported = run(node, "import");
       assertThat(imported.exitCode()).isEqualTo(1);
       assertThat(imported.out())
           .containsPattern("accounts +4 +0 +1 +3")
@@ -90,20 +91,20 @@ class FilesAndNamesTest {
 
   @Test
   void ledgersOfTheirOwnMakingTravelWithTheAccounts() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("one"), CassandraChoice.none());
-        TestNode other = TestNode.start(folder.resolve("two"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("one")).embed();
+        TestNode other = TestNode.in(folder.resolve("two")).embed()) {
       node.client("ledger", "create", "POINTS", "--id", "3000000000", "--scale", "1");
       files(
           "müller:1,POINTS,1,\n2026-12-21/17,POINTS,1,\n",
           "9a3b,müller:1,2026-12-21/17,1.5,POINTS,1,\n");
-      TestNode.Ran imported = run(node, "import");
+      Ran imported = run(node, "import");
       assertThat(imported.exitCode()).as(imported.err()).isZero();
       assertThat(run(node, "export", "--spreadsheet").exitCode()).isZero();
       assertThat(folder.resolve("accounts.csv"))
           .content()
           .startsWith("\uFEFF")
           .contains("müller:1");
-      TestNode.Ran moved = run(other, "import");
+      Ran moved = run(other, "import");
       assertThat(moved.exitCode()).as(moved.err()).isZero();
       assertThat(account(other, "m%C3%BCller:1").path("debits_posted").asText()).isEqualTo("15");
       assertThat(account(other, "mu%CC%88ller:1").path("id").asText()).isEqualTo("müller:1");

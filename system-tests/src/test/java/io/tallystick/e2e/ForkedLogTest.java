@@ -2,10 +2,11 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.FreePorts;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ final class ForkedLogTest extends PublicLogCase {
   }
 
   private TestNode start(Map<String, String> settings) {
-    return TestNode.start(data(), CassandraChoice.none(), settings);
+    return TestNode.in(data()).set(settings).embed();
   }
 
   private Map<String, String> signing(String origin, String file) throws Exception {
@@ -78,7 +79,7 @@ final class ForkedLogTest extends PublicLogCase {
 
   @Test
   void witnessRemembersWhatTheFolderForgot() throws Exception {
-    try (TestWitness witness = new TestWitness(new FreePorts().next())) {
+    try (TestWitness witness = new TestWitness(FreePorts.next())) {
       Path policy = Files.writeString(folder.resolve("witnesses.txt"), witness.policy());
       try (TestNode node = start(Map.of())) {
         witness.trust(keys(node));
@@ -96,12 +97,10 @@ final class ForkedLogTest extends PublicLogCase {
       assertThat(state(node)).as("without the witness").startsWith("log_forked");
       assertThat(signedSize(node)).isEqualTo(4);
       assertNoReceipt(node, "t6");
-      TestNode.Ran earlier =
-          node.client("transfer", "t1", "--receipt", folder.resolve("t1").toString());
+      Ran earlier = node.client("transfer", "t1", "--receipt", folder.resolve("t1").toString());
       assertThat(earlier.exitCode()).as(earlier.err()).isZero();
       assertThat(earlier.err()).contains("may contradict", "log_forked");
-      TestNode.Ran monitor =
-          node.client("monitor", "--state", folder.resolve("monitor").toString());
+      Ran monitor = node.client("monitor", "--state", folder.resolve("monitor").toString());
       assertThat(monitor.exitCode()).as(monitor.err()).isEqualTo(1);
       assertThat(monitor.out()).contains("NOT INTACT", "log_forked");
       assertThat(node.get("/metrics").body()).contains("\ntallystick_public_log_forked 1.0");
@@ -145,7 +144,7 @@ final class ForkedLogTest extends PublicLogCase {
 
   private void assertNoReceipt(TestNode node, String transfer) {
     Path file = folder.resolve("receipt");
-    TestNode.Ran ran = node.client("transfer", transfer, "--receipt", file.toString());
+    Ran ran = node.client("transfer", transfer, "--receipt", file.toString());
     assertThat(ran.exitCode()).as(ran.err()).isEqualTo(1);
     assertThat(ran.err()).contains("is recorded", "log_forked", "begin a new origin");
     assertThat(file).doesNotExist();
@@ -156,7 +155,7 @@ final class ForkedLogTest extends PublicLogCase {
   }
 
   private static void receipt(TestNode node, Path file) {
-    TestNode.Ran ran = node.client("transfer", "t1", "--receipt", file.toString());
+    Ran ran = node.client("transfer", "t1", "--receipt", file.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
   }
 

@@ -2,10 +2,10 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.system.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,14 @@ class FullLeaderTest {
   }
 
   private TestCluster cluster(int withRoom) throws Exception {
-    return TestCluster.start(
-        folder, 3, node -> node == withRoom ? Optional.empty() : Optional.of(full), TestNode.HTTP);
+    return TestCluster.embed(
+        folder,
+        3,
+        (number, node) -> {
+          if (number != withRoom) {
+            node.config(full);
+          }
+        });
   }
 
   private static int leading(TestCluster cluster) throws Exception {

@@ -2,11 +2,12 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ class GatewayNodeTest {
 
   @Test
   void aGatewayTakesEveryRequestWhoeverLeads() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty());
+    try (TestCluster cluster = TestCluster.embed(folder, 3);
         TestNode gateway = cluster.gateway(9)) {
       awaitReady(gateway);
       declare(gateway);
@@ -45,7 +46,7 @@ class GatewayNodeTest {
 
   @Test
   void membersAreChangedThroughAGateway() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty());
+    try (TestCluster cluster = TestCluster.embed(folder, 3);
         TestNode gateway = cluster.gateway(9)) {
       awaitReady(gateway);
       int first = cluster.leader();
@@ -64,7 +65,7 @@ class GatewayNodeTest {
 
   @Test
   void aSingleOfAGuardedAccountGoesToItsActorOnALedgerNode() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty());
+    try (TestCluster cluster = TestCluster.embed(folder, 3);
         TestNode gateway = cluster.gateway(9)) {
       awaitReady(gateway);
       declare(gateway);

@@ -2,8 +2,11 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,7 +36,7 @@ class GreedyParticipantTest {
     SigningKey root = SigningKey.generate();
     Map<String, String> settings = new HashMap<>(SignedBanks.settings(root));
     settings.put("ledger.pendings-max", "20");
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none(), settings)) {
+    try (TestNode node = TestNode.in(folder).set(settings).embed()) {
       SignedBanks banks = new SignedBanks(new SignedClient(node.url(), root));
       SignedClient greedy = banks.participant("greedy", "submit", "read");
       SignedClient modest = banks.participant("modest", "submit", "read");
@@ -43,15 +46,14 @@ class GreedyParticipantTest {
           .contains("too_many_pending");
       assertThat(created(modest, holds(0, 4, "@greedy/main"))).isEqualTo(4);
     }
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none(), settings)) {
+    try (TestNode node = TestNode.in(folder).set(settings).embed()) {
       SignedClient operator = new SignedClient(node.url(), root);
       SignedClient late = new SignedBanks(operator).participant("late", "submit", "read");
       assertThat(late.result("/v1/accounts", "{\"id\":\"main\",\"ledger\":\"EUR\",\"code\":1}"))
           .isEqualTo("created");
       assertThat(created(late, holds(0, 6, "@greedy/main"))).isEqualTo(3);
     }
-    TestNode.Ran verified =
-        TestNode.command("verify", "--data", folder.toString(), "--without-cassandra");
+    Ran verified = TestNode.command("verify", "--data", folder.toString(), "--without-cassandra");
     assertThat(verified.exitCode()).as(verified.err()).isZero();
   }
 }

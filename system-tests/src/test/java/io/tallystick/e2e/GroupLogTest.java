@@ -2,8 +2,10 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.FreePorts;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -13,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,7 @@ final class GroupLogTest extends PublicLogCase {
 
   @Test
   void newLeaderContinuesTheLog() throws Exception {
-    try (TestWitness witness = new TestWitness(new FreePorts().next())) {
+    try (TestWitness witness = new TestWitness(FreePorts.next())) {
       witness.trust(List.of(KEY.verifier()));
       Path key = Files.writeString(folder.resolve("log.key"), KEY.write() + "\n");
       Path policy = Files.writeString(folder.resolve("witnesses.txt"), witness.policy());
@@ -38,7 +39,8 @@ final class GroupLogTest extends PublicLogCase {
               tallystick.log { origin = "%s", keys = ["%s"], witnesses = "%s" }
               """
                   .formatted(ORIGIN, key, policy));
-      try (TestCluster cluster = TestCluster.start(folder, 3, Optional.of(config))) {
+      try (TestCluster cluster =
+          TestCluster.embed(folder, 3, (number, node) -> node.config(config))) {
         cluster.lead(1);
         begin(cluster.node(1));
         transfer(cluster.node(1));
@@ -84,7 +86,7 @@ final class GroupLogTest extends PublicLogCase {
 
   @Test
   void withoutKeysNothingIsSigned() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       for (TestNode node : cluster.nodes().values()) {
         assertThat(state(node)).contains("log.origin and log.keys");
         assertThat(checkpoint(node)).isEmpty();

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.tallystick.api.SchemaCheck;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -55,7 +55,7 @@ class GuardedDocumentsTest {
 
   @Test
   void answersOfGuardedAccountsHaveTheirDescribedShapes() throws Exception {
-    try (TestNode node = TestNode.start(folder.resolve("node"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("node")).embed()) {
       document = new ObjectMapper(new YAMLFactory()).readTree(node.get("/openapi.yaml").body());
       node.post("/v1/ledgers", "{\"code\":\"EUR\"}");
       String accounts =

@@ -7,13 +7,14 @@ import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -49,7 +50,7 @@ class GuardedNodeTest {
   }
 
   private TestNode node() {
-    return TestNode.start(folder.resolve("node"), CassandraChoice.none());
+    return TestNode.in(folder.resolve("node")).embed();
   }
 
   @Test
@@ -81,7 +82,7 @@ class GuardedNodeTest {
       assertThat(single(node, "t:1", 60)).contains("\"result\":\"exists\"");
       assertThat(single(node, "t:5", 41)).contains("window_amount");
       assertThat(single(node, "t:6", 40)).contains("\"result\":\"created\"");
-      TestNode.Ran shown = node.client("account", "policy", "vault");
+      Ran shown = node.client("account", "policy", "vault");
       assertThat(shown.exitCode()).isZero();
       assertThat(shown.out()).contains("1.00 EUR of 1.00 EUR").contains("0.80 EUR");
       assertThat(node.get("/v1/accounts/vault").body()).contains("\"debits_posted\":\"100\"");
@@ -132,7 +133,8 @@ class GuardedNodeTest {
           "{\"version\":0,\"windows\":[{\"seconds\":86400,\"amount_max\":\"100\"}]}");
       assertThat(single(node, "t:1", 60)).contains("\"result\":\"created\"");
     }
-    try (TestNode node = TestNode.start(folder.resolve("node"), CassandraChoice.child())) {
+    try (TestNode node =
+        TestNode.in(folder.resolve("node")).cassandra(CassandraChoice.child()).embed()) {
       // The node starts serving before its Cassandra does.
       Awaitility.await()
           .atMost(Duration.ofSeconds(120))
@@ -256,7 +258,7 @@ class GuardedNodeTest {
     Path file = folder.resolve("alice.pem");
     KeyFile.write(file, alice);
     try (TestNode node = node();
-        TestNode gateway = TestNode.relay(Map.of(), 0, node.url())) {
+        TestNode gateway = TestNode.relayTo(node.url()).embed()) {
       accounts(gateway);
       gateway.post(
           "/v1/participants", "{\"code\":\"bank-a\",\"name\":\"A\",\"roles\":[\"approve\"]}");
@@ -287,8 +289,7 @@ class GuardedNodeTest {
           .doesNotContain("created")
           .contains("authorisation_required");
       assertThat(gateway.client("account", "policy", "vault").out()).contains("0 of 1");
-      TestNode.Ran ran =
-          gateway.client("account", "approve", "vault", "8003", "--with", file.toString());
+      Ran ran = gateway.client("account", "approve", "vault", "8003", "--with", file.toString());
       assertThat(ran.err()).isEmpty();
       assertThat(ran.out()).contains("created");
       assertThat(NotesTest.noteOf(gateway, "8001")).isEqualTo("invoice 8001");
@@ -336,8 +337,7 @@ class GuardedNodeTest {
       assertThat(node.client("account", "approvals", "vault", "--json").out())
           .contains("\"statement\"");
       allAccountsAreListed(node, file, KeyIds.text(alice.id()));
-      TestNode.Ran ran =
-          node.client("account", "approve", "vault", "7001", "--with", file.toString());
+      Ran ran = node.client("account", "approve", "vault", "7001", "--with", file.toString());
       assertThat(ran.err()).isEmpty();
       assertThat(ran.out()).contains("created");
       assertThat(node.get("/v1/accounts/shop").body()).contains("\"credits_posted\":\"5\"");

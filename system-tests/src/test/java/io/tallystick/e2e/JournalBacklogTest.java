@@ -3,14 +3,15 @@ package io.tallystick.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.node.CassandraChoice;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -27,12 +28,10 @@ class JournalBacklogTest {
 
   @Test
   void aNewLeaderCountsTheBacklogFromWhereTheLastOneKnewTheJournal() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
-      int first =
-          Awaitility.await()
-              .atMost(PATIENCE)
-              .ignoreExceptions()
-              .until(cluster::leader, leader -> leader != 0);
+    AtomicReference<CassandraChoice> journal = new AtomicReference<>(CassandraChoice.none());
+    try (TestCluster cluster =
+        TestCluster.embed(folder, 3, (number, node) -> node.cassandra(journal.get()))) {
+      int first = cluster.awaitLeader();
       for (String code : new String[] {"EUR", "USD", "CZK", "GBP"}) {
         cluster.node(first).create("/v1/ledgers", "{\"code\":\"%s\"}".formatted(code));
       }
@@ -41,7 +40,7 @@ class JournalBacklogTest {
       }
       notePosition(cluster.data(1), 3);
       notePosition(cluster.data(2), 1);
-      cluster.journalIn(nowhere());
+      journal.set(CassandraChoice.external("127.0.0.1", FreePorts.next()));
       for (int node = 1; node <= 3; node++) {
         cluster.start(node);
       }
@@ -67,12 +66,5 @@ class JournalBacklogTest {
     crc.update(position.array(), 0, position.position());
     position.putInt((int) crc.getValue());
     Files.write(data.resolve("journal-position"), position.array());
-  }
-
-  /** An address without a server. */
-  private static CassandraChoice nowhere() throws Exception {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return CassandraChoice.external("127.0.0.1", free.getLocalPort());
-    }
   }
 }

@@ -3,7 +3,7 @@ package io.tallystick.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ final class LaunchedCommandsTest extends PublicLogCase {
   static void start() throws Exception {
     assumeTrue(Files.exists(Path.of("/bin/sh")));
     launcher = install("whole", library -> true);
-    node = TestNode.start(folder.resolve("data"), CassandraChoice.none());
+    node = TestNode.in(folder.resolve("data")).embed();
     begin(node);
     node.create(
         "/v1/transfers",

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.system.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntConsumer;
@@ -34,12 +34,10 @@ class LeaderClockTest {
 
   private void anotherLeadsOnceTheLeadersClockGoesWrong(IntConsumer wrong) throws Exception {
     try (TestCluster cluster =
-        TestCluster.start(
+        TestCluster.embed(
             folder,
             NODES,
-            node -> Optional.empty(),
-            TestNode.HTTP,
-            node -> new EmbeddedLauncher(() -> nowNanos(node)))) {
+            (number, node) -> node.embeddedBy(new EmbeddedLauncher(() -> nowNanos(number))))) {
       int first = awaitOther(cluster, 0);
       assertThat(settles(cluster, first, "EUR")).isTrue();
       wrong.accept(first);

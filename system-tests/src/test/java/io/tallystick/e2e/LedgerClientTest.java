@@ -27,8 +27,8 @@ import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.client.UserData;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ class LedgerClientTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data, CassandraChoice.none());
+    node = TestNode.in(data).embed();
     ledger = LedgerClient.connect(ClientOptions.of(node.url()));
     ledger.createLedger("EUR");
     ledger.createAccounts(

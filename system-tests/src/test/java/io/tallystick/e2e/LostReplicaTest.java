@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -13,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,9 +85,9 @@ class LostReplicaTest {
   }
 
   private static void settlesThrough(Path folder, boolean takesEffect) throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none());
+    try (TestNode node = TestNode.in(folder).embed();
         Losing losing = new Losing(node.url(), takesEffect);
-        TestNode gateway = TestNode.relay(Map.of(), 0, losing.url(), node.url())) {
+        TestNode gateway = TestNode.relayTo(losing.url(), node.url()).embed()) {
       assertThat(gateway.post("/v1/ledgers", "{\"code\":\"EUR\"}").statusCode()).isEqualTo(200);
       for (String account : new String[] {"a", "b"}) {
         String row = "{\"id\":\"%s\",\"ledger\":\"EUR\",\"code\":1}".formatted(account);
@@ -119,9 +119,9 @@ class LostReplicaTest {
   @Test
   void withoutAnotherNodeTheFateStaysUnknownUntilTheDeadline(@TempDir Path folder)
       throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none());
+    try (TestNode node = TestNode.in(folder).embed();
         Losing losing = new Losing(node.url(), false);
-        TestNode gateway = TestNode.relay(Map.of(), 0, losing.url())) {
+        TestNode gateway = TestNode.relayTo(losing.url()).embed()) {
       HttpRequest request =
           HttpRequest.newBuilder(gateway.url().resolve("/v1/ledgers"))
               .header("Content-Type", "application/json")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Body;
+import io.tallystick.system.Patience;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -39,12 +40,11 @@ final class MonitorTest extends PublicLogCase {
   }
 
   private TestNode start() {
-    return TestNode.start(folder.resolve("data"), CassandraChoice.none(), settings);
+    return TestNode.in(folder.resolve("data")).set(settings).embed();
   }
 
   private JsonNode monitor(TestNode node, int exitCode) throws Exception {
-    TestNode.Ran ran =
-        node.client("monitor", "--state", folder.resolve("monitor").toString(), "--json");
+    Ran ran = node.client("monitor", "--state", folder.resolve("monitor").toString(), "--json");
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isEqualTo(exitCode);
     return Json.mapper().readTree(ran.out());
   }
@@ -74,7 +74,7 @@ final class MonitorTest extends PublicLogCase {
     Files.write(newest, Arrays.copyOf(intact, 20));
     String[] command = {"monitor", "--state", folder.resolve("monitor").toString()};
     for (int run = 0; run < 2; run++) {
-      TestNode.Ran ran = node.client(command);
+      Ran ran = node.client(command);
       assertThat(ran.exitCode()).as(ran.out()).isEqualTo(1);
       assertThat(ran.err()).contains("to " + height + " would go unnoticed", "Restore the folder");
     }

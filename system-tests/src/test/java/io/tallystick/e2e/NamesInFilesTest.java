@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
 import io.tallystick.client.ApiClient;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,7 +31,7 @@ class NamesInFilesTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data.resolve("node"), CassandraChoice.none());
+    node = TestNode.in(data.resolve("node")).embed();
   }
 
   @AfterAll
@@ -43,8 +44,8 @@ class NamesInFilesTest {
     Files.writeString(folder.resolve("accounts.csv"), "account,currency,code\na,EUR,1\nb,EUR,1\n");
   }
 
-  private TestNode.Ran imported(TestNode to, Path transfers) {
-    TestNode.Ran ran =
+  private Ran imported(TestNode to, Path transfers) {
+    Ran ran =
         to.client(
             "import",
             "--accounts",
@@ -91,8 +92,8 @@ class NamesInFilesTest {
 
   @Test
   void anExportOfAnImportOfAnExportIsTheSame() throws Exception {
-    try (TestNode one = TestNode.start(folder.resolve("one"), CassandraChoice.none());
-        TestNode two = TestNode.start(folder.resolve("two"), CassandraChoice.none())) {
+    try (TestNode one = TestNode.in(folder.resolve("one")).embed();
+        TestNode two = TestNode.in(folder.resolve("two")).embed()) {
       imported(
           one,
           file(
@@ -136,7 +137,7 @@ class NamesInFilesTest {
 
   @Test
   void noPaymentFailsForItsNoteAndTheImportSaysWhatItChanged() throws Exception {
-    TestNode.Ran ran =
+    Ran ran =
         imported(
             node,
             file(
@@ -180,7 +181,7 @@ class NamesInFilesTest {
     imported(node, file(COLUMNS, "f-1,a,purse,100,EUR,1"));
     file(header, rows);
     assertThat(node.client(command).out()).containsPattern("transfers +6 +0 +0 +6");
-    TestNode.Ran settled = node.client(again);
+    Ran settled = node.client(again);
     assertThat(settled.out()).as(settled.err()).containsPattern("transfers +6 +6 +0 +0");
     assertThat(node.client(command).out()).containsPattern("transfers +6 +0 +6 +0");
     assertThat(transfer("retry:2:p-1").path("pending_id"))

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -15,7 +16,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +37,7 @@ class NotesTest {
           .contains("created");
       assertThat(node.post("/v1/transfers", ROW.formatted("t-1", 5, "another")).body())
           .contains("\"exists\"");
-      TestNode.Ran ran =
+      Ran ran =
           node.client(
               ("transfer submit --id t-2 --debit a --credit b --amount 1 --ledger EUR --code 1"
                       + " --note invoice")
@@ -192,7 +192,7 @@ class NotesTest {
   }
 
   private TestNode node() {
-    return TestNode.start(folder, CassandraChoice.none(), Map.of());
+    return TestNode.in(folder).embed();
   }
 
   private static void declare(TestNode node) throws Exception {

@@ -2,7 +2,7 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ class OnceTest {
 
   @Test
   void theSameIdTwiceInABodyAndInManyBodiesAtOnceSettlesOnce() throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       node.post("/v1/ledgers", "{\"code\":\"EUR\"}");
       node.post(
           "/v1/accounts",

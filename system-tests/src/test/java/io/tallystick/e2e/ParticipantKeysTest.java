@@ -1,14 +1,13 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedBanks.add;
-import static io.tallystick.e2e.SignedBanks.transfer;
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedBanks.add;
+import static io.tallystick.system.SignedBanks.transfer;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyAction;
@@ -19,6 +18,10 @@ import io.tallystick.protocol.member.OfficerSignatures;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Body;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -48,7 +51,7 @@ class ParticipantKeysTest {
   @BeforeAll
   static void start() throws Exception {
     SigningKey root = SigningKey.generate();
-    node = TestNode.start(data, CassandraChoice.none(), SignedBanks.settings(root));
+    node = TestNode.in(data).signed(root).embed();
     operator = new SignedClient(node.url(), root);
     banks = new SignedBanks(operator);
     a = banks.participant("bank-a", "submit", "read", "admin");
@@ -228,19 +231,16 @@ class ParticipantKeysTest {
   void keysSurviveARestartAndAChainOfThemVerifies(@TempDir Path folder) throws Exception {
     SigningKey root = SigningKey.generate();
     SigningKey bank = SigningKey.generate();
-    try (TestNode first =
-        TestNode.start(folder, CassandraChoice.none(), SignedBanks.settings(root))) {
+    try (TestNode first = TestNode.in(folder).signed(root).embed()) {
       SignedClient op = new SignedClient(first.url(), root);
       op.result("/v1/ledgers", "{\"code\":\"EUR\"}");
       op.result("/v1/participants", "{\"code\":\"p\",\"name\":\"P\",\"roles\":[\"submit\"]}");
       assertThat(op.result("/v1/participants/p/keys", add(bank, "submit"))).isEqualTo("created");
     }
-    TestNode.Ran verified =
-        TestNode.command("verify", "--data", folder.toString(), "--without-cassandra");
+    Ran verified = TestNode.command("verify", "--data", folder.toString(), "--without-cassandra");
     assertThat(verified.exitCode()).as(verified.err()).isZero();
     try (TestNode second =
-        TestNode.start(
-            folder, CassandraChoice.none(), SignedBanks.settings(SigningKey.generate()))) {
+        TestNode.in(folder).set(SignedBanks.settings(SigningKey.generate())).embed()) {
       SignedClient client = new SignedClient(second.url(), bank);
       assertThat(client.result("/v1/accounts", "{\"id\":\"x\",\"ledger\":\"EUR\",\"code\":1}"))
           .isEqualTo("created");
@@ -249,15 +249,14 @@ class ParticipantKeysTest {
       assertThat(op.get("/v1/accounts/@p%2Fx").body()).contains("\"id\":\"@p/x\"");
     }
     // Changing the setting does not bypass the keys.
-    assertThatThrownBy(() -> TestNode.start(folder, CassandraChoice.none()))
+    assertThatThrownBy(() -> TestNode.in(folder).embed())
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo("signatures_required"));
   }
 
   @Test
   void withoutAnOperatorSignedRequestsCannotBegin(@TempDir Path folder) {
-    assertThatThrownBy(
-            () -> TestNode.start(folder, CassandraChoice.none(), SignedBanks.settings(null)))
+    assertThatThrownBy(() -> TestNode.in(folder).set(SignedBanks.settings(null)).embed())
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo("operator_key_missing"));
   }

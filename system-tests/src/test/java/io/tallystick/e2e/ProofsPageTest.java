@@ -3,7 +3,7 @@ package io.tallystick.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cli.Main;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class ProofsPageTest {
       script.append(blocks.group(1));
     }
     putCommand();
-    try (TestNode node = TestNode.start(folder.resolve("data"), CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder.resolve("data")).embed()) {
       Process shell =
           new ProcessBuilder(
                   "bash", "-c", script.toString().replace("http://127.0.0.1:8080", address(node)))

@@ -2,6 +2,7 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;

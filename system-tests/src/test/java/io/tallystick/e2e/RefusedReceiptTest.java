@@ -2,7 +2,8 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +14,7 @@ class RefusedReceiptTest {
 
   @Test
   void aRefusedTransferIsRecordedAndNeverCalledSettled() throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       node.post("/v1/ledgers", "{\"code\":\"EUR\"}");
       node.post(
           "/v1/accounts",
@@ -23,7 +24,7 @@ class RefusedReceiptTest {
       pay(node, "t-1", "a", "b");
       pay(node, "t-2", "b", "a");
 
-      TestNode.Ran refused = node.client("transfer", "t-1", "--proof");
+      Ran refused = node.client("transfer", "t-1", "--proof");
       assertThat(refused.exitCode()).isZero();
       assertThat(refused.out())
           .containsPattern("result +refused: exceeds_credits")

@@ -5,9 +5,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.FreePorts;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -37,14 +37,11 @@ final class RefusingWitnessTest extends PublicLogCase {
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    witness = new TestWitness(new FreePorts().next());
+    witness = new TestWitness(FreePorts.next());
     witness.answerWith(answer(422, "no"), answer(404, "no"));
     Path policy = Files.writeString(folder.resolve("witnesses.txt"), witness.policy());
     node =
-        TestNode.start(
-            folder.resolve("data"),
-            CassandraChoice.none(),
-            Map.of("log.witnesses", policy.toString()));
+        TestNode.in(folder.resolve("data")).set(Map.of("log.witnesses", policy.toString())).embed();
     witness.trust(keys(node));
     begin(node);
   }

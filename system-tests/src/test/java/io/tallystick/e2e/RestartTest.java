@@ -2,7 +2,8 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,10 @@ class RestartTest {
 
   @Test
   void whatWasAnsweredIsThereAfterARestartAndARetryAnswersExists() throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       settleSome(node);
     }
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       assertThat(node.get("/v1/accounts/bob").body()).contains("\"credits_posted\":\"55\"");
       assertThat(node.post("/v1/transfers", TRANSFER.formatted("t-7", 7)).body())
           .contains("\"result\":\"exists\"");
@@ -43,8 +44,8 @@ class RestartTest {
 
   @Test
   void aSecondNodeOnTheSameFolderIsRefusedAndNamesTheFirst() {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
-      TestNode.Ran ran =
+    try (TestNode node = TestNode.in(folder).embed()) {
+      Ran ran =
           TestNode.command(
               "start", "--without-cassandra", "--data", folder.toString(), "--port", "0");
       assertThat(ran.exitCode()).isNotZero();
@@ -57,7 +58,7 @@ class RestartTest {
 
   @Test
   void verifyNamesHeightAndBytesOfAChangedRecordAndExitsWithOne() throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       settleSome(node);
     }
     Path records = only(folder.resolve("segments"), "records");
@@ -69,21 +70,19 @@ class RestartTest {
       one.put(0, (byte) (one.get(0) ^ 1)).rewind();
       file.write(one, place);
     }
-    TestNode.Ran ran =
-        TestNode.command("verify", "--without-cassandra", "--data", folder.toString());
+    Ran ran = TestNode.command("verify", "--without-cassandra", "--data", folder.toString());
     assertThat(ran.exitCode()).isEqualTo(1);
     assertThat(ran.out()).contains(records.getFileName().toString()).containsPattern("height \\d+");
   }
 
   @Test
   void verifyFindsACutEndAgainstTheHeadThatIsHeld() throws Exception {
-    try (TestNode node = TestNode.start(folder, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(folder).embed()) {
       settleSome(node);
     }
-    TestNode.Ran whole =
-        TestNode.command("verify", "--without-cassandra", "--data", folder.toString());
+    Ran whole = TestNode.command("verify", "--without-cassandra", "--data", folder.toString());
     assertThat(whole.exitCode()).isZero();
-    TestNode.Ran ran =
+    Ran ran =
         TestNode.command(
             "verify",
             "--without-cassandra",

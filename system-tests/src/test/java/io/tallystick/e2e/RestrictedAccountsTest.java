@@ -12,10 +12,13 @@ import io.tallystick.client.NewAccount;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.key.KeyFile;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -62,7 +65,7 @@ class RestrictedAccountsTest {
 
   private static void startNode() throws IOException {
     Map<String, String> signed = SignedBanks.settings(KeyFile.read(pem("operator")));
-    node = TestNode.start(folder.resolve("data"), CassandraChoice.none(), signed);
+    node = TestNode.in(folder.resolve("data")).set(signed).embed();
     operator = client("operator");
     program = client("cards");
     member = client("bank");
@@ -82,7 +85,7 @@ class RestrictedAccountsTest {
     return LedgerClient.connect(ClientOptions.of(node.url()).signedBy(pem(key)));
   }
 
-  private static TestNode.Ran run(String key, String line, Path... files) {
+  private static Ran run(String key, String line, Path... files) {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     Stream.of(files).map(Path::toString).forEach(words::add);
     words.addAll(List.of("--key", pem(key).toString()));
@@ -90,7 +93,7 @@ class RestrictedAccountsTest {
   }
 
   private static String done(String key, String line, Path... files) {
-    TestNode.Ran ran = run(key, line, files);
+    Ran ran = run(key, line, files);
     assertThat(ran.exitCode()).as(ran.err() + ran.out()).isZero();
     return ran.out();
   }
@@ -116,7 +119,7 @@ class RestrictedAccountsTest {
     assertThat(member.submitList(List.of(forged, payment("f2", "air", "@cards/source"))))
         .extracting(RowResult::result)
         .containsExactly(RESTRICTED, "created");
-    TestNode.Ran hold =
+    Ran hold =
         run(
             "bank",
             "transfer submit --id f1 --debit air --credit @cards/pool --amount 1 --ledger EUR --code 1 --flags pending");
@@ -156,7 +159,7 @@ class RestrictedAccountsTest {
     assertThat(program.createAccounts(old)).extracting(RowResult::result).containsOnly("exists");
     assertThat(result(member, earlier)).isEqualTo("exists");
     assertThat(result(member, payment("later", "air", "@cards/old"))).isEqualTo(RESTRICTED);
-    TestNode.Ran missing = run("cards", "account restrict old nothing");
+    Ran missing = run("cards", "account restrict old nothing");
     assertThat(missing.exitCode()).isEqualTo(1);
     assertThat(missing.err()).contains("account nothing", "does not exist");
   }
@@ -210,7 +213,7 @@ class RestrictedAccountsTest {
     done("cards", "account restrict kept");
     long height = program.account("kept").orElseThrow().height();
     stop();
-    TestNode.Ran verify =
+    Ran verify =
         TestNode.command(
             "verify", "--data", folder.resolve("data").toString(), "--without-cassandra");
     startNode();

@@ -11,8 +11,9 @@ import io.tallystick.client.NewAccount;
 import io.tallystick.client.Reversal;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ class ReversalTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data, CassandraChoice.none());
+    node = TestNode.in(data).embed();
     ledger = LedgerClient.connect(ClientOptions.of(node.url()));
     ledger.createLedger("EUR");
     ledger.createAccounts(
@@ -101,7 +102,7 @@ class ReversalTest {
             e -> assertThat(e.code()).isEqualTo("reversal_not_possible"));
     String back = ledger.reverse(TransferId.of("r/6")).id();
     assertThat(ledger.transfer(TransferId.of(back)).orElseThrow().transfer().amount()).isEqualTo(3);
-    TestNode.Ran again = node.client("transfer", "reverse", "r/6");
+    Ran again = node.client("transfer", "reverse", "r/6");
     assertThat(again.exitCode()).isZero();
     assertThat(again.out()).startsWith("exists: reversal " + back + " of transfer r/6, settled ");
   }

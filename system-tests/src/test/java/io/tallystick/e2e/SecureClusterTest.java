@@ -5,17 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
-import io.tallystick.node.RunningNode;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
@@ -52,19 +53,18 @@ final class SecureClusterTest {
     caller = out.resolve("client");
   }
 
-  private Optional<Path> config(int node) {
+  private Path config(int node) {
     Path own = certificates.get(node);
     try {
-      return Optional.of(
-          Files.writeString(
-              folder.resolve("node-" + node + ".conf"),
-              """
+      return Files.writeString(
+          folder.resolve("node-" + node + ".conf"),
+          """
               include classpath("tallystick-tls.conf")
               tallystick-tls.folder = "%s"
               tallystick.http.tls.client-ca = ${tallystick-tls.folder}"/ca.crt"
               tallystick.gateway.start-wait = 4s
               """
-                  .formatted(own)));
+              .formatted(own));
     } catch (IOException problem) {
       throw new java.io.UncheckedIOException(problem);
     }
@@ -78,13 +78,16 @@ final class SecureClusterTest {
   }
 
   private TestCluster start() throws Exception {
-    return TestCluster.start(folder.resolve("data"), 3, this::config, client(caller));
+    return TestCluster.embed(
+        folder.resolve("data"),
+        3,
+        (number, node) -> node.config(config(number)).http(client(caller)));
   }
 
   @Test
   void threeNodesFormAGroupAndSettleOverMutualTls() throws Exception {
     try (TestCluster cluster = start()) {
-      int leader = awaitLeader(cluster);
+      int leader = cluster.awaitLeader();
       int follower = leader == 1 ? 2 : 1;
       assertThat(cluster.node(follower).url().getScheme()).isEqualTo("https");
       declare(cluster.node(follower));
@@ -101,10 +104,9 @@ final class SecureClusterTest {
       assertThatThrownBy(
               () ->
                   stranger.send(
-                      java.net.http.HttpRequest.newBuilder(
-                              cluster.node(leader).url().resolve("/v1/status"))
+                      HttpRequest.newBuilder(cluster.node(leader).url().resolve("/v1/status"))
                           .build(),
-                      java.net.http.HttpResponse.BodyHandlers.ofString()))
+                      HttpResponse.BodyHandlers.ofString()))
           .isInstanceOf(IOException.class);
     }
   }
@@ -112,11 +114,11 @@ final class SecureClusterTest {
   @Test
   void aNodeWithACertificateOfAnotherCaIsNotLetIn() throws Exception {
     try (TestCluster cluster = start()) {
-      int first = awaitLeader(cluster);
+      int first = cluster.awaitLeader();
       declare(cluster.node(first));
       int third = first == 3 ? 2 : 3;
       cluster.stop(third);
-      int leader = awaitLeader(cluster);
+      int leader = cluster.awaitLeader();
       pay(cluster.node(leader), "without");
 
       Path own = certificates.get(third);
@@ -157,7 +159,7 @@ final class SecureClusterTest {
   @Test
   void aGatewayOfTheClustersCaServesHttpsAndOneOfAnotherCaIsNotLetIn() throws Exception {
     try (TestCluster cluster = start()) {
-      awaitLeader(cluster);
+      cluster.awaitLeader();
       try (TestNode gateway = cluster.gateway(4)) {
         assertThat(gateway.url().getScheme()).isEqualTo("https");
         awaitReady(gateway);
@@ -176,20 +178,24 @@ final class SecureClusterTest {
         }
         assertThat(gateway.get("/v1/cluster").body()).contains("\"node\":3");
         assertThat(gateway.client("status", "--tls", caller.toString()).out()).contains("gateway");
-        TestNode plain = TestNode.of(running(gateway.url()), TestNode.HTTP);
-        assertThatThrownBy(() -> plain.get("/v1/status")).isInstanceOf(IOException.class);
+        HttpRequest plain =
+            HttpRequest.newBuilder(
+                    URI.create("http://" + gateway.url().getAuthority() + "/v1/status"))
+                .build();
+        assertThatThrownBy(() -> TestNode.HTTP.send(plain, HttpResponse.BodyHandlers.ofString()))
+            .isInstanceOf(IOException.class);
       }
       Path other = folder.resolve("other");
       new DevCertificates().make(other, 4, List.of());
       certificates.put(4, other.resolve("node-4"));
       HttpClient otherCaller = client(other.resolve("client"));
-      try (TestNode stranger = TestNode.of(cluster.launchGateway(4), otherCaller)) {
+      try (TestNode stranger = cluster.gateway(4).with(otherCaller)) {
         assertThat(stranger.get("/health/ready").statusCode()).isEqualTo(503);
         assertThat(stranger.get("/v1/transfers/single").body()).contains("\"no_replica\"");
         String bulk = "[" + PAYMENT.formatted("x-1") + "," + PAYMENT.formatted("x-2") + "]";
         assertThat(stranger.post("/v1/transfers", bulk).statusCode()).isEqualTo(503);
       }
-      int leader = awaitLeader(cluster);
+      int leader = cluster.awaitLeader();
       assertThat(cluster.node(leader).get("/v1/transfers/x-1").statusCode()).isEqualTo(404);
       relays(cluster.node(leader), other);
     }
@@ -203,7 +209,7 @@ final class SecureClusterTest {
     URI url = node.url();
     Path ours = folder.resolve("tls/node-4");
     try (TestNode relay =
-        TestNode.of(TestNode.launchRelay(relay(ours, ours), Map.of(), 0, url), client(caller))) {
+        TestNode.relayTo(url).config(relay(ours, ours)).http(client(caller)).embed()) {
       assertThat(relay.url().getScheme()).isEqualTo("https");
       assertThat(relay.get("/health/ready").statusCode()).isEqualTo(200);
       pay(relay, "relayed");
@@ -211,10 +217,9 @@ final class SecureClusterTest {
       assertThat(relay.get("/v1/status").body()).contains("\"role\":\"gateway\"");
     }
     Path theirs = other.resolve("node-4");
-    for (Optional<Path> wrong : List.of(relay(theirs, theirs), relay(ours, theirs))) {
+    for (Path wrong : List.of(relay(theirs, theirs), relay(ours, theirs))) {
       try (TestNode relay =
-          TestNode.of(
-              TestNode.launchRelay(wrong, Map.of(), 0, url), client(other.resolve("client")))) {
+          TestNode.relayTo(url).config(wrong).http(client(other.resolve("client"))).embed()) {
         assertThat(relay.get("/health/ready").statusCode()).isEqualTo(503);
         HttpResponse<String> refused =
             relay.post("/v1/transfers", "[" + PAYMENT.formatted("x-3") + "]");
@@ -226,35 +231,17 @@ final class SecureClusterTest {
   }
 
   /** Trusts the CA in one folder and presents the certificate in another. */
-  private Optional<Path> relay(Path trusted, Path own) throws IOException {
-    return Optional.of(
-        Files.writeString(
-            folder.resolve("relay-" + trusted.hashCode() + "-" + own.hashCode() + ".conf"),
-            """
+  private Path relay(Path trusted, Path own) throws IOException {
+    return Files.writeString(
+        folder.resolve("relay-" + trusted.hashCode() + "-" + own.hashCode() + ".conf"),
+        """
             tallystick {
               gateway { ca = "%s/ca.crt", start-wait = 4s }
               http.tls { enabled = true, certificate = "%s/tls.crt", key = "%s/tls.key" }
               http.tls.client-ca = "%s/ca.crt"
             }
             """
-                .formatted(trusted, own, own, own)));
-  }
-
-  private static RunningNode running(URI https) {
-    return new RunningNode() {
-      @Override
-      public URI url() {
-        return URI.create("http://" + https.getAuthority());
-      }
-
-      @Override
-      public int awaitStop() {
-        return 0;
-      }
-
-      @Override
-      public void close() {}
-    };
+            .formatted(trusted, own, own, own));
   }
 
   private static void awaitReady(TestNode node) {
@@ -268,13 +255,6 @@ final class SecureClusterTest {
     String view = leader.get("/v1/cluster").body();
     assertThat(view).contains("\"node\":" + node);
     return view.matches(".*\\{\"node\":" + node + ",[^}]*\"active\":true.*");
-  }
-
-  private static int awaitLeader(TestCluster cluster) {
-    return Awaitility.await()
-        .atMost(PATIENCE)
-        .ignoreExceptions()
-        .until(cluster::leader, leader -> leader != 0);
   }
 
   private static void declare(TestNode node) throws Exception {

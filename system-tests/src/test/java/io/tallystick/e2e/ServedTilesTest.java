@@ -2,7 +2,7 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.CheckpointText;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpClient;
@@ -37,8 +37,7 @@ final class ServedTilesTest extends PublicLogCase {
   @Test
   void theirHashesGiveTheSignedRoot() throws Exception {
     try (TestNode node =
-        TestNode.start(
-            folder.resolve("data"), CassandraChoice.none(), Map.of("log.public-tiles", "on"))) {
+        TestNode.in(folder.resolve("data")).set(Map.of("log.public-tiles", "on")).embed()) {
       begin(node);
       node.create("/v1/transfers", transfers());
       awaitSigned(node, TRANSFERS);

@@ -1,17 +1,20 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedBanks.transfer;
-import static io.tallystick.e2e.SignedClient.code;
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedBanks.transfer;
+import static io.tallystick.system.SignedClient.code;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +64,7 @@ class SignedApprovalTest {
   @Test
   void anApproverSeesNamesAndDecimalsIfHisKeyMayRead() throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestNode node = TestNode.start(data, CassandraChoice.none(), SignedBanks.settings(root))) {
+    try (TestNode node = TestNode.in(data).signed(root).embed()) {
       SignedBanks banks = new SignedBanks(new SignedClient(node.url(), root));
       SignedClient maker = banks.participant("bank-a", "submit", "read", "admin", "approve");
       SignedClient bob = banks.key("bank-a", "read", "approve");
@@ -99,7 +102,7 @@ class SignedApprovalTest {
   @Test
   void anOperatorApprovesByTheNameThatHeGaveThoughHisParticipantHasACode() throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestNode node = TestNode.start(data, CassandraChoice.none(), SignedBanks.settings(root))) {
+    try (TestNode node = TestNode.in(data).signed(root).embed()) {
       SignedClient operator = new SignedClient(node.url(), root);
       SignedBanks banks = new SignedBanks(operator);
       banks.open(operator);
@@ -115,16 +118,16 @@ class SignedApprovalTest {
         String pay = transfer(id, "vault", "main");
         assertThat(operator.post("/v1/transfers", pay).statusCode()).isEqualTo(202);
       }
-      TestNode.Ran named = approved(node, officer, "pay");
+      Ran named = approved(node, officer, "pay");
       assertThat(named.exitCode()).as(named.err()).isZero();
-      TestNode.Ran unseen = approved(node, other, "17");
+      Ran unseen = approved(node, other, "17");
       assertThat(unseen.err()).contains("an operator's as @/ID");
-      TestNode.Ran referred = approved(node, other, "@/17");
+      Ran referred = approved(node, other, "@/17");
       assertThat(referred.exitCode()).as(referred.err()).isZero();
     }
   }
 
-  private TestNode.Ran approved(TestNode node, SignedClient by, String id) throws Exception {
+  private Ran approved(TestNode node, SignedClient by, String id) throws Exception {
     Path file = data.resolve(KeyIds.text(by.key.id()) + ".pem");
     if (!Files.exists(file)) {
       KeyFile.write(file, by.key);
@@ -139,7 +142,7 @@ class SignedApprovalTest {
   void aPersonWhoseKeyIsRotatedIsOneApproverAndABanksPolicyChangesWhileItsProposerMay()
       throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestNode node = TestNode.start(data, CassandraChoice.none(), SignedBanks.settings(root))) {
+    try (TestNode node = TestNode.in(data).signed(root).embed()) {
       SignedClient operator = new SignedClient(node.url(), root);
       SignedBanks banks = new SignedBanks(operator);
       SignedClient maker = banks.participant("bank-a", "submit", "read", "admin", "approve");
@@ -189,7 +192,7 @@ class SignedApprovalTest {
   @Test
   void neitherWhoSubmittedNorARevokedKeyApproves() throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestNode node = TestNode.start(data, CassandraChoice.none(), SignedBanks.settings(root))) {
+    try (TestNode node = TestNode.in(data).signed(root).embed()) {
       SignedClient operator = new SignedClient(node.url(), root);
       SignedBanks banks = new SignedBanks(operator);
       SignedClient maker = banks.participant("bank-a", "submit", "read", "admin", "approve");

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,14 +32,14 @@ abstract class SignedCase {
   }
 
   TestNode start(String data) throws IOException {
-    return TestNode.start(
-        folder.resolve(data),
-        CassandraChoice.none(),
-        Map.of(
-            "security.mode",
-            "signed",
-            "security.operator-key",
-            PublicKeyText.write(KeyFile.read(pem("operator")).publicKey())));
+    return TestNode.in(folder.resolve(data))
+        .set(
+            Map.of(
+                "security.mode",
+                "signed",
+                "security.operator-key",
+                PublicKeyText.write(KeyFile.read(pem("operator")).publicKey())))
+        .embed();
   }
 
   @AfterEach
@@ -51,23 +52,23 @@ abstract class SignedCase {
   }
 
   JsonNode newKey(String name) throws IOException {
-    TestNode.Ran ran = TestNode.command("key", "new", pem(name).toString(), "--json");
+    Ran ran = TestNode.command("key", "new", pem(name).toString(), "--json");
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     printed.add(ran.out() + ran.err());
     return Json.mapper().readTree(ran.out());
   }
 
-  TestNode.Ran by(String key, String... arguments) {
+  Ran by(String key, String... arguments) {
     String[] all = Arrays.copyOf(arguments, arguments.length + 2);
     all[arguments.length] = "--key";
     all[arguments.length + 1] = pem(key).toString();
-    TestNode.Ran ran = node.client(all);
+    Ran ran = node.client(all);
     printed.add(ran.out() + ran.err());
     return ran;
   }
 
   String done(String key, String... arguments) {
-    TestNode.Ran ran = by(key, arguments);
+    Ran ran = by(key, arguments);
     assertThat(ran.exitCode()).as(ran.err() + ran.out()).isZero();
     return ran.out();
   }

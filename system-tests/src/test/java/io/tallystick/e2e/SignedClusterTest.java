@@ -1,14 +1,17 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedClient.code;
-import static io.tallystick.e2e.SignedClient.json;
-import static io.tallystick.e2e.SignedClient.send;
+import static io.tallystick.system.SignedClient.code;
+import static io.tallystick.system.SignedClient.json;
+import static io.tallystick.system.SignedClient.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class SignedClusterTest {
   @Test
   void aKeyThatOneNodeTookWorksOnTheOthersAtOnceAndEndsOnAll() throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.of(signedBy(root)))) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3, (number, node) -> node.signed(root))) {
       List<SignedClient> operators = operators(cluster, root);
       assertThat(
               operators
@@ -57,7 +59,7 @@ class SignedClusterTest {
   @Test
   void everyNodeShowsTheMetricsThatAreDocumentedAndCountsOpenPendingTransfers() throws Exception {
     SigningKey root = SigningKey.generate();
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.of(signedBy(root)))) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3, (number, node) -> node.signed(root))) {
       List<SignedClient> operators = operators(cluster, root);
       for (String account : List.of("from", "to")) {
         assertThat(
@@ -107,17 +109,6 @@ class SignedClusterTest {
         .map(found -> found.group(1))
         .distinct()
         .toList();
-  }
-
-  /** A settings file with signed requests and the first operator's key. */
-  private Path signedBy(SigningKey root) throws Exception {
-    return Files.writeString(
-        folder.resolve("signed.conf"),
-        """
-        tallystick.security.mode = signed
-        tallystick.security.operator-key = "%s"
-        """
-            .formatted(PublicKeyText.write(root.publicKey())));
   }
 
   /** A client of the first operator for each node, once all nodes accept its requests. */

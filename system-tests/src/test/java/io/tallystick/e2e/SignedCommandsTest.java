@@ -8,6 +8,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import io.tallystick.api.format.Json;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,10 +59,10 @@ class SignedCommandsTest extends SignedCase {
         .contains("valid");
     assertThat(done("a", "participant", "list")).contains("bank-a").doesNotContain("operator");
     assertThat(done("operator", "participant", "list")).contains("bank-a").contains("operator");
-    TestNode.Ran unsigned = node.client("account", "customer:1");
+    Ran unsigned = node.client("account", "customer:1");
     assertThat(unsigned.exitCode()).isEqualTo(1);
     assertThat(unsigned.err()).contains("--key FILE");
-    TestNode.Ran foreign = by("operator", "account", "customer:1");
+    Ran foreign = by("operator", "account", "customer:1");
     assertThat(foreign.err()).contains("There is no account customer:1");
     assertThat(done("operator", "account", "@bank-a/customer:1")).contains("@bank-a/customer:1");
   }
@@ -84,7 +86,7 @@ class SignedCommandsTest extends SignedCase {
                 "--roles",
                 "submit,read,admin"))
         .startsWith("rotated: key ");
-    TestNode.Ran refused = by("a", "participant", "show", "bank-a");
+    Ran refused = by("a", "participant", "show", "bank-a");
     assertThat(refused.err()).contains("has expired");
     assertThat(done("a2", "participant", "key", "list", "bank-a"))
         .contains("replaced")
@@ -97,7 +99,7 @@ class SignedCommandsTest extends SignedCase {
   }
 
   private String newId(String name) throws IOException {
-    TestNode.Ran ran = TestNode.command("key", "show", pem(name).toString(), "--json");
+    Ran ran = TestNode.command("key", "show", pem(name).toString(), "--json");
     return Json.mapper().readTree(ran.out()).path("id").asText();
   }
 
@@ -118,7 +120,7 @@ class SignedCommandsTest extends SignedCase {
           pem("officer-" + i).toString(),
           "--roles",
           "officer");
-      TestNode.Ran signed =
+      Ran signed =
           TestNode.command(
               "participant",
               "recovery",

@@ -1,19 +1,21 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedClient.code;
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedClient.code;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.FreePorts;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -47,22 +49,22 @@ class SignedGatewayTest {
   @BeforeAll
   static void start() throws Exception {
     SigningKey operatorKey = SigningKey.generate();
-    int port = new FreePorts().next();
+    int port = FreePorts.next();
     node =
-        TestNode.start(
-            data,
-            CassandraChoice.none(),
-            Map.of(
-                "security.mode",
-                "signed",
-                "security.operator-key",
-                PublicKeyText.write(operatorKey.publicKey()),
-                "http.allowed-hosts.0",
-                "127.0.0.1",
-                "http.allowed-hosts.1",
-                "127.0.0.1:" + port));
-    gateway = TestNode.relay(SIGNED, port, node.url());
-    unnamed = TestNode.relay(SIGNED, 0, node.url());
+        TestNode.in(data)
+            .set(
+                Map.of(
+                    "security.mode",
+                    "signed",
+                    "security.operator-key",
+                    PublicKeyText.write(operatorKey.publicKey()),
+                    "http.allowed-hosts.0",
+                    "127.0.0.1",
+                    "http.allowed-hosts.1",
+                    "127.0.0.1:" + port))
+            .embed();
+    gateway = TestNode.relayTo(node.url()).set(SIGNED).port(port).embed();
+    unnamed = TestNode.relayTo(node.url()).set(SIGNED).embed();
     // Everything goes through the gateway, even creating participants and keys.
     operator = new SignedClient(gateway.url(), operatorKey);
     banks = new SignedBanks(operator);
@@ -338,7 +340,7 @@ class SignedGatewayTest {
 
   @Test
   void aGatewayOfSignedNodesHasNoOtherWayToThem() {
-    assertThatThrownBy(() -> TestNode.relay(SIGNED, 0))
+    assertThatThrownBy(() -> TestNode.relayTo().set(SIGNED).embed())
         .isInstanceOfSatisfying(
             TallystickException.class,
             refused -> {
@@ -350,8 +352,8 @@ class SignedGatewayTest {
   @Test
   void aNodeThatVerifiesNothingTakesNothingFromAGatewayOfSignedRequests(@TempDir Path folder)
       throws Exception {
-    try (TestNode open = TestNode.start(folder, CassandraChoice.none());
-        TestNode relay = TestNode.relay(SIGNED, 0, open.url())) {
+    try (TestNode open = TestNode.in(folder).embed();
+        TestNode relay = TestNode.relayTo(open.url()).set(SIGNED).embed()) {
       SignedClient anybody = new SignedClient(relay.url(), SigningKey.generate());
       assertThat(anybody.result("/v1/ledgers", "{\"code\":\"EUR\"}"))
           .isEqualTo("403 signatures_not_verified");
@@ -364,9 +366,9 @@ class SignedGatewayTest {
   @Test
   void withoutItsNodeNothingEntersAndWithItEverythingGoesOn(@TempDir Path folder) throws Exception {
     SigningKey root = SigningKey.generate();
-    TestNode first = TestNode.start(folder, CassandraChoice.none(), SignedBanks.settings(root));
+    TestNode first = TestNode.in(folder).signed(root).embed();
     URI at = first.url();
-    try (TestNode relay = TestNode.relay(SIGNED, 0, at)) {
+    try (TestNode relay = TestNode.relayTo(at).set(SIGNED).embed()) {
       SignedClient op = new SignedClient(relay.url(), root);
       assertThat(op.result("/v1/ledgers", "{\"code\":\"EUR\"}")).isEqualTo("created");
       first.close();

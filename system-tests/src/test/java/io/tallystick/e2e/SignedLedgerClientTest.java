@@ -12,11 +12,12 @@ import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ class SignedLedgerClientTest {
             "signed",
             "security.operator-key",
             PublicKeyText.write(KeyFile.read(root).publicKey()));
-    node = TestNode.start(folder.resolve("data"), CassandraChoice.none(), signed);
+    node = TestNode.in(folder.resolve("data")).set(signed).embed();
     String key = root.toString();
     String roles = "submit,read";
     done("ledger", "create", "EUR", "--key", key);
@@ -79,7 +80,7 @@ class SignedLedgerClientTest {
   }
 
   private static void done(String... arguments) {
-    TestNode.Ran ran = node.client(arguments);
+    Ran ran = node.client(arguments);
     assertThat(ran.exitCode()).as(ran.err() + ran.out()).isZero();
   }
 

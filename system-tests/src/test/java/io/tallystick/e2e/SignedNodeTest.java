@@ -1,17 +1,19 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedBanks.transfer;
-import static io.tallystick.e2e.SignedClient.code;
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedBanks.transfer;
+import static io.tallystick.system.SignedClient.code;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.signature.RequestSigner;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +42,7 @@ class SignedNodeTest {
   @BeforeAll
   static void start() throws Exception {
     SigningKey root = SigningKey.generate();
-    node = TestNode.start(data, CassandraChoice.none(), SignedBanks.settings(root));
+    node = TestNode.in(data).signed(root).embed();
     operator = new SignedClient(node.url(), root);
     banks = new SignedBanks(operator);
     a = banks.participant("bank-a", "submit", "read", "admin");

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.system.Ran;
+import io.tallystick.system.TestNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +43,7 @@ class StoredFoldersTest {
     assertThat(
             TestNode.command("verify", "--without-cassandra", "--data", data.toString()).exitCode())
         .isZero();
-    try (TestNode node = TestNode.start(data, CassandraChoice.none())) {
+    try (TestNode node = TestNode.in(data).embed()) {
       keepsWhatWasAdded(node);
     }
   }
@@ -54,10 +56,9 @@ class StoredFoldersTest {
     goesOn(name, data, CassandraChoice.child());
     Path rebuilt = Files.createDirectories(folder.resolve("rebuilt"));
     Files.move(data.resolve("cassandra"), rebuilt.resolve("cassandra"));
-    TestNode.Ran ran =
-        TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
+    Ran ran = TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
-    try (TestNode node = TestNode.start(rebuilt, CassandraChoice.child())) {
+    try (TestNode node = TestNode.in(rebuilt).cassandra(CassandraChoice.child()).embed()) {
       sameAsStored(name, node, "accounts", Set.of("a:0", "a:13"));
       keepsWhatWasAdded(node);
     }
@@ -79,7 +80,7 @@ class StoredFoldersTest {
   }
 
   private static void goesOn(String name, Path data, CassandraChoice cassandra) throws Exception {
-    try (TestNode node = TestNode.start(data, cassandra)) {
+    try (TestNode node = TestNode.in(data).cassandra(cassandra).embed()) {
       sameAsStored(name, node, "accounts", Set.of());
       sameAsStored(name, node, "transfers", Set.of());
       JsonNode status = JSON.readTree(STORED.resolve(name + ".json").toFile()).path("status");

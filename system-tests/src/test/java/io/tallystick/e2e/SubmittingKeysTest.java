@@ -1,14 +1,17 @@
 package io.tallystick.e2e;
 
-import static io.tallystick.e2e.SignedBanks.transfer;
-import static io.tallystick.e2e.SignedClient.json;
+import static io.tallystick.system.SignedBanks.transfer;
+import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +48,7 @@ class SubmittingKeysTest {
   }
 
   private TestNode start() {
-    return TestNode.start(data(), CassandraChoice.none(), SignedBanks.settings(root));
+    return TestNode.in(data()).signed(root).embed();
   }
 
   private void settle(TestNode node) throws Exception {
@@ -123,7 +126,7 @@ class SubmittingKeysTest {
   private static String run(TestNode node, String[] signed, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of(signed));
-    TestNode.Ran ran = node.client(all.toArray(String[]::new));
+    Ran ran = node.client(all.toArray(String[]::new));
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     return ran.out();
   }

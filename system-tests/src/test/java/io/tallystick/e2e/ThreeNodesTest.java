@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.node.NodeExit;
+import io.tallystick.system.Patience;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +36,7 @@ class ThreeNodesTest {
 
   @Test
   void theOrderGoesOnWithoutItsLeaderAndTheOneThatCameBackHasTheSameHashes() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       int first = awaitLeader(cluster);
       declare(cluster.node(first));
       pay(cluster.node(first), "before");
@@ -53,7 +56,7 @@ class ThreeNodesTest {
 
   @Test
   void everyNodeTakesEveryRequestAndReadsWhatWasAnsweredElsewhere() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       int leader = awaitLeader(cluster);
       int follower = leader == 1 ? 2 : 1;
       int other = 6 - leader - follower;
@@ -81,7 +84,9 @@ class ThreeNodesTest {
 
   @Test
   void aNodeThatLostItsFolderGetsTheWholeHistoryAndItsVoteBack() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.of(smallLog()))) {
+    Path smallLog = smallLog();
+    try (TestCluster cluster =
+        TestCluster.embed(folder, 3, (number, node) -> node.config(smallLog))) {
       int leader = awaitLeader(cluster);
       declare(cluster.node(leader));
       int lost = leader == 3 ? 2 : 3;
@@ -108,7 +113,9 @@ class ThreeNodesTest {
 
   @Test
   void aNodeThatFellBehindCatchesUpWithALeaderThatItsListOfPeersDoesNotName() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.of(smallLog()))) {
+    Path smallLog = smallLog();
+    try (TestCluster cluster =
+        TestCluster.embed(folder, 3, (number, node) -> node.config(smallLog))) {
       declare(cluster.node(awaitLeader(cluster)));
       TestNode joined = cluster.join(4);
       cluster.stop(2);
@@ -122,7 +129,7 @@ class ThreeNodesTest {
 
   @Test
   void whoeverLeadsLetsInWhomAnOperatorInvitedAndWhoLostHisFolder() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       int inviting = awaitLeader(cluster);
       declare(cluster.node(inviting));
       cluster.invite(4);
@@ -142,7 +149,7 @@ class ThreeNodesTest {
 
   @Test
   void aNodeThatLostItsLogAloneTakesNoPart() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       int leader = awaitLeader(cluster);
       declare(cluster.node(leader));
       pay(cluster.node(leader), "settled");
@@ -159,7 +166,7 @@ class ThreeNodesTest {
 
   @Test
   void anyNodeTellsWhyTheLeaderRefusesAChangeOfTheMembers() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       int leader = awaitLeader(cluster);
       int lost = leader == 3 ? 2 : 3;
       int follower = 6 - leader - lost;
@@ -181,7 +188,7 @@ class ThreeNodesTest {
 
   @Test
   void aLeaderThatIsRemovedStopsAndIsNotLetInAgain() throws Exception {
-    try (TestCluster cluster = TestCluster.start(folder, 3, Optional.empty())) {
+    try (TestCluster cluster = TestCluster.embed(folder, 3)) {
       int leader = awaitLeader(cluster);
       TestNode asked = cluster.node(leader % 3 + 1);
       // Refused until it knows that both other nodes are reachable.

@@ -2,8 +2,8 @@ package io.tallystick.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.FreePorts;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,13 +22,10 @@ final class WitnessedLogTest extends PublicLogCase {
 
   @BeforeEach
   void start() throws Exception {
-    witness = new TestWitness(new FreePorts().next());
+    witness = new TestWitness(FreePorts.next());
     Path policy = Files.writeString(folder.resolve("witnesses.txt"), witness.policy());
     node =
-        TestNode.start(
-            folder.resolve("data"),
-            CassandraChoice.none(),
-            Map.of("log.witnesses", policy.toString()));
+        TestNode.in(folder.resolve("data")).set(Map.of("log.witnesses", policy.toString())).embed();
     witness.trust(keys(node));
     begin(node);
     transfer(node);

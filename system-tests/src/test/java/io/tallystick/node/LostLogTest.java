@@ -9,6 +9,7 @@ import io.tallystick.config.NodeSettings;
 import io.tallystick.node.launch.LocalNode;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.system.FreePorts;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +26,7 @@ class LostLogTest {
   private LocalNode startAsReplica() {
     Map<Integer, NodeAddress> peers =
         Map.of(
-            1,
-            new NodeAddress("127.0.0.1", new FreePorts().next()),
-            2,
-            new NodeAddress("127.0.0.1", 1));
+            1, new NodeAddress("127.0.0.1", FreePorts.next()), 2, new NodeAddress("127.0.0.1", 1));
     return LocalNode.start(
         new NodeOptions(
             data,

@@ -3,12 +3,12 @@ package io.tallystick.ordering.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tallystick.node.FreePorts;
 import io.tallystick.ordering.CommittedEntries;
 import io.tallystick.ordering.CommittedEntry;
 import io.tallystick.ordering.raft.EntryKind;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.system.FreePorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -59,9 +59,8 @@ class KilledLeaderTest {
 
   @Test
   void whatWasAcknowledgedOutlivesEveryKilledLeaderInOneOrder() throws Exception {
-    FreePorts free = new FreePorts();
     for (int i = 0; i < MEMBERS; i++) {
-      ports.add(free.next());
+      ports.add(FreePorts.next());
     }
     for (int node = 1; node <= MEMBERS; node++) {
       start(node);

@@ -7,9 +7,9 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.node.FreePorts;
 import io.tallystick.ordering.raft.RaftMessage;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.system.FreePorts;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ class LateReceiverTest {
   }
 
   private static ActorSystem<Void> system(ReplicaId id, PeerDirectory peers) {
-    int port = new FreePorts().next();
+    int port = FreePorts.next();
     peers.put(id.node(), "127.0.0.1:" + port);
     Config config = ConfigFactory.parseString(SOON).withFallback(SocketNode.config(port));
     return ActorSystem.create(Behaviors.empty(), "tallystick", config);

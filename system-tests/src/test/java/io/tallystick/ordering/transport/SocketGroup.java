@@ -3,11 +3,11 @@ package io.tallystick.ordering.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tallystick.node.FreePorts;
 import io.tallystick.ordering.OrderingSettings;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.RaftSettings;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.system.FreePorts;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,6 @@ final class SocketGroup implements AutoCloseable {
   private final Path folder;
   private final PeerDirectory peers = new PeerDirectory("tallystick");
   private final Map<Integer, Integer> ports = new TreeMap<>();
-  private final FreePorts free = new FreePorts();
 
   /** Number of the next payload. */
   private long next;
@@ -44,7 +43,7 @@ final class SocketGroup implements AutoCloseable {
 
   /** Chooses a port for a replica and informs all replicas. */
   void place(ReplicaId id) {
-    int port = free.next();
+    int port = FreePorts.next();
     ports.put(id.node(), port);
     peers.put(id.node(), "127.0.0.1:" + port);
   }

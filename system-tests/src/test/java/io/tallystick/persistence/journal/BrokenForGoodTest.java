@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.cassandra.CassandraExtension;
 import io.tallystick.persistence.entity.EntityHost;
+import io.tallystick.system.TcpProxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -14,6 +14,7 @@ import akka.stream.javadsl.Sink;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.cassandra.CassandraExtension;
+import io.tallystick.system.TcpProxy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

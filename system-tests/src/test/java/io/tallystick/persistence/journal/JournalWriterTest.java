@@ -11,6 +11,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.cassandra.CassandraExtension;
 import io.tallystick.persistence.file.StorageFailure;
+import io.tallystick.system.TcpProxy;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;

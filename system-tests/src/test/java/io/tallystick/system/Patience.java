@@ -1,4 +1,4 @@
-package io.tallystick.e2e;
+package io.tallystick.system;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
  * busy machine a leader may lose its leadership at any time. A request refused with 503 was never
  * ordered, so tests can rely on the final response.
  */
-final class Patience {
+public final class Patience {
   private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final int UNAVAILABLE = 503;
@@ -27,17 +27,19 @@ final class Patience {
 
   /** One attempt of a request. */
   @FunctionalInterface
-  interface Request {
+  public interface Request {
     HttpResponse<String> send() throws IOException, InterruptedException;
   }
 
   /** The first response that is not a temporary refusal. */
-  static HttpResponse<String> answer(Request request) throws IOException, InterruptedException {
+  public static HttpResponse<String> answer(Request request)
+      throws IOException, InterruptedException {
     return until(request, answer -> !isMomentary(answer));
   }
 
   /** The first response with a known outcome of the rows, which are repeated with the same ids. */
-  static HttpResponse<String> fate(Request request) throws IOException, InterruptedException {
+  public static HttpResponse<String> fate(Request request)
+      throws IOException, InterruptedException {
     return until(request, answer -> !isMomentary(answer) && answer.statusCode() != OUTCOME_UNKNOWN);
   }
 

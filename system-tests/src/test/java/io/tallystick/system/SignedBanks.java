@@ -1,4 +1,4 @@
-package io.tallystick.e2e;
+package io.tallystick.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +7,9 @@ import io.tallystick.protocol.key.SigningKey;
 import java.util.Map;
 
 /** Creates participants with keys, as the operator of a node that requires signed requests. */
-record SignedBanks(SignedClient operator) {
+public record SignedBanks(SignedClient operator) {
   /** Settings of a node that requires signed requests; {@code root} is null for no operator. */
-  static Map<String, String> settings(SigningKey root) {
+  public static Map<String, String> settings(SigningKey root) {
     return Map.of(
         "security.mode",
         "signed",
@@ -18,7 +18,7 @@ record SignedBanks(SignedClient operator) {
   }
 
   /** Creates a participant, and a client with a key that has these roles. */
-  SignedClient participant(String code, String... roles) throws Exception {
+  public SignedClient participant(String code, String... roles) throws Exception {
     String list = "[\"" + String.join("\",\"", roles) + "\"]";
     assertThat(
             operator.result(
@@ -29,7 +29,7 @@ record SignedBanks(SignedClient operator) {
   }
 
   /** A client with another key of that participant. */
-  SignedClient key(String code, String... roles) throws Exception {
+  public SignedClient key(String code, String... roles) throws Exception {
     SigningKey key = SigningKey.generate();
     assertThat(operator.result("/v1/participants/" + code + "/keys", add(key, roles)))
         .isEqualTo("created");
@@ -37,7 +37,7 @@ record SignedBanks(SignedClient operator) {
   }
 
   /** Declares EUR and opens an account {@code main} for each client. */
-  void open(SignedClient... owners) throws Exception {
+  public void open(SignedClient... owners) throws Exception {
     assertThat(operator.result("/v1/ledgers", "{\"code\":\"EUR\"}")).isEqualTo("created");
     for (SignedClient owner : owners) {
       assertThat(owner.result("/v1/accounts", "{\"id\":\"main\",\"ledger\":\"EUR\",\"code\":1}"))
@@ -46,13 +46,13 @@ record SignedBanks(SignedClient operator) {
   }
 
   /** The row that adds a key. */
-  static String add(SigningKey key, String... roles) {
+  public static String add(SigningKey key, String... roles) {
     return "{\"public_key\":\"%s\",\"roles\":[\"%s\"]}"
         .formatted(PublicKeyText.write(key.publicKey()), String.join("\",\"", roles));
   }
 
   /** A transfer of 5 minor units. */
-  static String transfer(String id, String debit, String credit) {
+  public static String transfer(String id, String debit, String credit) {
     return ("{\"id\":\"%s\",\"debit_account_id\":\"%s\",\"credit_account_id\":\"%s\",\"amount\":\"5\","
             + "\"ledger\":\"EUR\",\"code\":1}")
         .formatted(id, debit, credit);

@@ -1,4 +1,4 @@
-package io.tallystick.persistence.journal;
+package io.tallystick.system;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,25 +16,23 @@ import java.util.function.IntPredicate;
  * A proxy between client and server that can refuse or cut connections, or discard the server's
  * responses.
  */
-final class TcpProxy implements AutoCloseable {
+public final class TcpProxy implements AutoCloseable {
   private final InetSocketAddress target;
   private final int port;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private volatile ServerSocket listening;
   private volatile int swallowOver = Integer.MAX_VALUE;
 
-  TcpProxy(InetSocketAddress target) throws IOException {
+  public TcpProxy(InetSocketAddress target) {
     this.target = target;
-    try (ServerSocket chosen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = chosen.getLocalPort();
-    }
+    this.port = FreePorts.next();
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
-  void listen() throws IOException {
+  public void listen() throws IOException {
     ServerSocket server = new ServerSocket();
     server.setReuseAddress(true);
     server.bind(address());
@@ -54,11 +52,11 @@ final class TcpProxy implements AutoCloseable {
   }
 
   /** Discards all responses on a connection once it has sent this many bytes at once. */
-  void swallowAnswersToRequestsOver(int bytes) {
+  public void swallowAnswersToRequestsOver(int bytes) {
     swallowOver = bytes;
   }
 
-  void cut() throws IOException {
+  public void cut() throws IOException {
     for (Socket socket : sockets) {
       socket.close();
     }

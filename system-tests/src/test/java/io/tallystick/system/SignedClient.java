@@ -1,7 +1,10 @@
-package io.tallystick.e2e;
+package io.tallystick.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
@@ -10,37 +13,49 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** Sends requests signed with a key. */
-final class SignedClient {
-  static final HttpClient HTTP = HttpClient.newHttpClient();
-  static final String TRANSFERS = "application/vnd.tallystick.transfers";
+public final class SignedClient {
+  public static final HttpClient HTTP = HttpClient.newHttpClient();
+  public static final String TRANSFERS = "application/vnd.tallystick.transfers";
 
   private final URI url;
-  final SigningKey key;
+  public final SigningKey key;
   private final RequestSigner signer;
 
-  SignedClient(URI url, SigningKey key) {
+  public SignedClient(URI url, SigningKey key) {
     this.url = url;
     this.key = key;
     this.signer = new RequestSigner(key);
   }
 
-  RequestSigner signer() {
+  public RequestSigner signer() {
     return signer;
   }
 
-  URI url() {
+  public URI url() {
     return url;
   }
 
+  /** The Java client with this key; the caller closes it. */
+  public LedgerClient ledger() {
+    return LedgerClient.connect(ClientOptions.of(url).signedBy(key));
+  }
+
+  /** Writes the key as a file for {@code --key}. */
+  public Path writeKey(Path file) throws IOException {
+    KeyFile.write(file, key);
+    return file;
+  }
+
   /** The same key for another server. */
-  SignedClient at(URI other) {
+  public SignedClient at(URI other) {
     return new SignedClient(other, key);
   }
 
-  static HttpResponse<String> send(
+  public static HttpResponse<String> send(
       URI url, String method, String target, String type, byte[] body, Map<String, String> headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
@@ -57,19 +72,20 @@ final class SignedClient {
     return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  HttpResponse<String> get(String target) throws IOException, InterruptedException {
+  public HttpResponse<String> get(String target) throws IOException, InterruptedException {
     return Patience.answer(() -> send(url, "GET", target, null, null, signer.sign("GET", target)));
   }
 
-  HttpResponse<String> head(String target) throws IOException, InterruptedException {
+  public HttpResponse<String> head(String target) throws IOException, InterruptedException {
     return send(url, "HEAD", target, null, null, signer.sign("HEAD", target));
   }
 
-  HttpResponse<String> post(String target, String json) throws IOException, InterruptedException {
+  public HttpResponse<String> post(String target, String json)
+      throws IOException, InterruptedException {
     return post(target, "application/json", json.getBytes(StandardCharsets.UTF_8));
   }
 
-  HttpResponse<String> post(String target, String type, byte[] body)
+  public HttpResponse<String> post(String target, String type, byte[] body)
       throws IOException, InterruptedException {
     return Patience.answer(
         () ->
@@ -77,7 +93,7 @@ final class SignedClient {
   }
 
   /** The result of the only row of a submission. */
-  String result(String target, String json) throws IOException, InterruptedException {
+  public String result(String target, String json) throws IOException, InterruptedException {
     HttpResponse<String> answer = post(target, json);
     JsonNode document = json(answer);
     return answer.statusCode() == 200
@@ -86,15 +102,15 @@ final class SignedClient {
   }
 
   /** Status and error code of a read. */
-  String refusal(String target) throws IOException, InterruptedException {
+  public String refusal(String target) throws IOException, InterruptedException {
     return code(get(target));
   }
 
-  static String code(HttpResponse<String> answer) throws IOException {
+  public static String code(HttpResponse<String> answer) throws IOException {
     return answer.statusCode() + " " + json(answer).path("code").asText();
   }
 
-  static JsonNode json(HttpResponse<String> answer) throws IOException {
+  public static JsonNode json(HttpResponse<String> answer) throws IOException {
     return Json.mapper().readTree(answer.body());
   }
 }

@@ -1,0 +1,46 @@
+package io.tallystick.smoke;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.system.Keyspace;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SharedCassandra;
+import io.tallystick.system.TestNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Card clearing and the currency desk on one node with Cassandra, all from the built package. */
+@Tag("short")
+class SingleNodeSmokeTest {
+  @TempDir Path folder;
+
+  @Test
+  void bothProgramsSettleAndTheJournalEqualsTheLocalStore() throws Exception {
+    Keyspace journal = SharedCassandra.keyspace();
+    try (TestNode node = TestNode.in(folder.resolve("ledger")).journal(journal).launch()) {
+      Launcher tallystick = Launcher.in(folder).at(node.url());
+
+      assertThat(tallystick.line("cards demo --presentments 200").ok().text())
+          .contains("window 1 SETTLED", "window 2 SETTLED", "everything matches");
+      assertThat(tallystick.line("fx demo --trades 100").ok().text())
+          .containsPattern("value date \\S+ is closed");
+
+      long height = node.status().path("sealed_height").asLong();
+      assertThat(height).isPositive();
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> node.status().path("journalled_height").asLong() >= height);
+
+      Path config = journal.writeConfig(folder.resolve("journal.conf"));
+      Ran verified = tallystick.run("verify", "--data", node.data(), "--config", config).ok();
+      assertThat(verified.out()).contains("Cassandra");
+
+      assertThat(node.process().stop().err()).doesNotContain("ERROR");
+    }
+  }
+}
