@@ -129,6 +129,32 @@ final class LauncherTest {
   }
 
   @Test
+  void programsAreBuiltOnlyForTheirOwnCommands() throws Exception {
+    Path arguments = project.resolve("arguments");
+    run("demo");
+    assertThat(arguments).content().contains("engine/cli").doesNotContain("programs/");
+    assertThat(run("cards", "--help").output()).contains("building the programs", "CardsMain");
+    assertThat(arguments)
+        .content()
+        .contains("programs/cards,programs/fx")
+        .doesNotContain("engine/");
+    run("fx", "--help");
+    run("status");
+    assertThat(builds()).isEqualTo(2);
+
+    Files.writeString(source, "class A { }");
+    run("status");
+    run("lsm", "--help");
+    assertThat(builds()).as("the engine's build left the programs outdated").isEqualTo(4);
+
+    Files.writeString(source, "class A {  }");
+    run("fx", "--help");
+    run("cards", "--help");
+    assertThat(arguments).content().contains("engine/cli", "programs/fx");
+    assertThat(builds()).isEqualTo(5);
+  }
+
+  @Test
   void aNewGatlingSimulationDoesNotRebuildTheEngine() throws Exception {
     run("status");
     Path simulations = Files.createDirectories(project.resolve("gatling/src/main/java"));
