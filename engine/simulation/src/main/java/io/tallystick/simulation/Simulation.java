@@ -213,7 +213,7 @@ public final class Simulation {
       calm.look();
     }
     if (!findings.any()) {
-      checkAtRest();
+      checkAtRest(calm.lasted());
     }
     return result();
   }
@@ -285,7 +285,10 @@ public final class Simulation {
     return !operator.wants(node.replicaId()) && node.waitsOutside();
   }
 
-  private void checkAtRest() {
+  /**
+   * @param elected whether the group has had time to elect a leader since its last change
+   */
+  private void checkAtRest(boolean elected) {
     findings.require(
         isWhole(),
         "liveness",
@@ -295,6 +298,9 @@ public final class Simulation {
     }
     List<SimulatedNode> running =
         nodes.stream().filter(node -> members.newest().isVoter(node.replicaId())).toList();
+    long leaders = running.stream().filter(SimulatedNode::leads).count();
+    findings.require(
+        !elected || leaders == 1, "liveness", () -> leaders + " nodes lead; " + describe());
     running.forEach(node -> atRest.compare(node.number(), node));
     SimulatedNode one = running.get(random.nextInt(running.size()));
     atRest.verifyChain(one.number(), one);

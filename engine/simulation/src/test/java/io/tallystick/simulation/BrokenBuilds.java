@@ -346,6 +346,26 @@ final class BrokenBuilds {
     }
   }
 
+  /** Appends some proposals to the log twice. */
+  static final class ProposesTwice extends NodeBuild {
+    @Override
+    public Ordering ordering(SteppedReplica sound, Around around) {
+      return new DelegatingOrdering(sound) {
+        private int proposals;
+
+        @Override
+        public CompletionStage<Proposed> propose(byte[] payload, int offset, int length) {
+          CompletionStage<Proposed> answer = super.propose(payload, offset, length);
+          proposals++;
+          if (proposals % 16 == 0) {
+            super.propose(payload, offset, length);
+          }
+          return answer;
+        }
+      };
+    }
+  }
+
   /** Node 2 receives no entries. */
   static final class DeafNode extends NodeBuild {
     @Override

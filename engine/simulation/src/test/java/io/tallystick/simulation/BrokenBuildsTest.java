@@ -124,6 +124,12 @@ class BrokenBuildsTest {
   }
 
   @Test
+  void orderingAProposalTwiceIsCaught() {
+    assertThat(firstFinding(SimulationPlan.standard(), BrokenBuilds.ProposesTwice::new).promise())
+        .isIn("every settled entry is applied", ITSELF);
+  }
+
+  @Test
   void aNodeThatNeverCatchesUpIsCaught() {
     assertThat(firstFinding(SimulationPlan.standard(), BrokenBuilds.DeafNode::new).promise())
         .isEqualTo("liveness");

@@ -49,6 +49,7 @@ public final class AtRest {
 
   /** Checks a node that has applied everything. */
   public void compare(int number, SimulatedNode node) {
+    order.holdsSettled(number, node.replica().store());
     SealedBatchStore store = node.store();
     Hash head = model.hash(model.height());
     findings.require(

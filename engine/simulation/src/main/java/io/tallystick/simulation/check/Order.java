@@ -108,4 +108,15 @@ public final class Order {
                   + text(settled));
     }
   }
+
+  /** Checks that a node's log still holds every settled entry that it has not cut. */
+  void holdsSettled(int node, LogStore log) {
+    for (long index = log.firstIndex(); index <= order.size(); index++) {
+      CommittedEntry settled = order.get((int) index - 1).entry();
+      findings.require(
+          index <= log.lastIndex() && log.term(index) == settled.term(),
+          "settled stays settled",
+          () -> "the log of node " + (node + 1) + " lacks " + text(settled));
+    }
+  }
 }

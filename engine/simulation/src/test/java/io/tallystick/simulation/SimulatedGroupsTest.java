@@ -2,9 +2,9 @@ package io.tallystick.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cli.view.SimulationView;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,14 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Two hundred simulated groups of nodes with faults. {@code -Dtallystick.simulate.seed=S} sets the
- * first seed, {@code -Dtallystick.simulate.seeds=N} the number of groups.
+ * Simulated groups of nodes with faults. {@code -Dtallystick.simulate.seed=S} sets the first seed,
+ * {@code -Dtallystick.simulate.seeds=N} the number of groups.
  */
+@Tag("thorough")
 @ExtendWith(QuietNodes.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulatedGroupsTest {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedGroupsTest.class);
-  private static final int SEEDS = 200;
+  private static final int SEEDS = Boolean.getBoolean("thorough") ? 300 : 60;
   private static final int THREADS = 2;
 
   private long count;
@@ -45,7 +46,14 @@ class SimulatedGroupsTest {
     assertThat(totals.findings())
         .as(
             totals.findings().stream()
-                .map(SimulationView::finding)
+                .map(
+                    found ->
+                        "./tallystick simulate --seed "
+                            + found.seed()
+                            + ": "
+                            + found.promise()
+                            + ": "
+                            + found.what())
                 .collect(Collectors.joining("; ")))
         .isEmpty();
   }
