@@ -23,7 +23,6 @@
     <module>load-tests</module>
     <module>gatling</module>
     <module>dist</module>
-    <module>system-tests/generated-client</module>
     <module>system-tests</module>
   </modules>
 
@@ -88,8 +87,11 @@
     <!-- Maven builds gatling/ with its parent (.mvn/maven.config), which has no simulation. -->
     <gatling.skip>true</gatling.skip>
     <test.heap>2g</test.heap>
-    <!-- JVMs that take a module's test classes in turn: most tests wait for timers, disks and other processes. -->
-    <test.jvms>2</test.jvms>
+    <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so one is the rule. The chain of
+         modules that the end of the build waits for takes two. -->
+    <test.jvms>1</test.jvms>
+    <!-- Maven builds a module with those it needs (.mvn/maven.config), which do not have the class that -Dtest names. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Most tests end before the optimizing compiler pays: without it they take a quarter less processor time. -->
     <test.compiler.tier>1</test.compiler.tier>
   </properties>
@@ -125,7 +127,7 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -257,10 +259,8 @@
             <forkCount>${test.jvms}</forkCount>
             <!-- One logging configuration for the tests of all modules: without any, libraries log every step they take. -->
             <!-- With nodelay servers that stand in for nodes answer at once: the JDK's wait 40 ms for the other side's word. -->
-            <argLine>-Xmx${test.heap} -XX:TieredStopAtLevel=${test.compiler.tier} "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
+            <argLine>-Xmx${test.heap} -Xms256m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.tier} "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading -Djqwik.reporting.onlyFailures=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Real processes on a shared machine: a stall is told from a defect by a second try, and reported as a flake. -->
-            <rerunFailingTestsCount>1</rerunFailingTestsCount>
           </configuration>
         </plugin>
         <plugin><groupId>org.openapitools</groupId><artifactId>openapi-generator-maven-plugin</artifactId><version>${openapi.generator.version}</version></plugin>
@@ -271,8 +271,8 @@
           <version>${spotless.version}</version>
           <configuration>
             <java>
+              <!-- It also removes unused imports. -->
               <googleJavaFormat><version>${google.java.format.version}</version></googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
           <executions>
@@ -290,6 +290,13 @@
 
   <profiles>
     <profile>
+      <!-- The second step of .ci/run: tests with this tag run again at full size, and the long system tests run. -->
+      <id>thorough</id>
+      <activation><property><name>thorough</name></property></activation>
+      <modules><module>system-tests/generated-client</module></modules>
+      <properties><groups>thorough</groups></properties>
+    </profile>
+    <profile>
       <!-- Off with -Dquick, for the launcher's first build: Error Prone takes longer than the compiler itself. -->
       <id>error-prone</id>
       <activation><property><name>!quick</name></property></activation>
@@ -303,7 +310,8 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:StringSplitter:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:ReferenceEquality:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:IntLongMath:ERROR -Xep:DefaultCharset:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:Finally:ERROR -Xep:MissingOverride:ERROR -Xep:FallThrough:ERROR -Xep:OperatorPrecedence:ERROR -Xep:EqualsGetClass:ERROR -Xep:NonAtomicVolatileUpdate:ERROR</arg>
+                  <!-- A warning fails nothing, and all of them take longer than the errors: a check is an error, or off. -->
+                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/generated-.* -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:ReferenceEquality:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:IntLongMath:ERROR -Xep:DefaultCharset:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:Finally:ERROR -Xep:MissingOverride:ERROR -Xep:FallThrough:ERROR -Xep:OperatorPrecedence:ERROR -Xep:EqualsGetClass:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:BadComparable:ERROR -Xep:BadInstanceof:ERROR -Xep:BigDecimalLiteralDouble:ERROR -Xep:CollectionUndefinedEquality:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:ErroneousBitwiseExpression:ERROR -Xep:FloatingPointLiteralPrecision:ERROR -Xep:InconsistentHashCode:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:ModifiedButNotUsed:ERROR -Xep:OrphanedFormatString:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:UnusedNestedClass:ERROR</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>

@@ -42,6 +42,7 @@
         <exclusion><groupId>org.apache.logging.log4j</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -63,6 +64,7 @@
             <goals><goal>unpack-dependencies</goal></goals>
             <configuration>
               <includeGroupIds>io.tallystick</includeGroupIds>
+              <excludeClassifiers>tests</excludeClassifiers>
               <excludes>META-INF/**</excludes>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>

@@ -6,6 +6,7 @@
   <name>Tallystick: load driver, crash campaigns, JMH</name>
   <properties>
     <test.compiler.tier>4</test.compiler.tier>
+    <test.jvms>2</test.jvms>
   </properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId></dependency>
@@ -14,6 +15,7 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-rng-sampling</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

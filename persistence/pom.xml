@@ -4,6 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-persistence</artifactId>
   <name>Tallystick: durable stores</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_${scala.binary}</artifactId></dependency>
@@ -26,4 +27,19 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>thorough</id>
+      <activation><property><name>thorough</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><systemPropertyVariables><jqwik.tries.default>100</jqwik.tries.default></systemPropertyVariables></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

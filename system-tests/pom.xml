@@ -20,7 +20,6 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cards</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -4,6 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-accounts</artifactId>
   <name>Tallystick: the sharded actors of accounts, with policies and approvals</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId></dependency>
@@ -11,7 +12,6 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

@@ -4,6 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-api</artifactId>
   <name>Tallystick: the HTTP API</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-transparency</artifactId></dependency>
@@ -19,7 +20,6 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

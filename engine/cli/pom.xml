@@ -4,6 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-cli</artifactId>
   <name>Tallystick: the command line</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId></dependency>
@@ -20,8 +21,6 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

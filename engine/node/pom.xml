@@ -4,13 +4,12 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-node</artifactId>
   <name>Tallystick: a node: stores, journal, start and stop</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

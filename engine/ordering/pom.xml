@@ -4,9 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-ordering</artifactId>
   <name>Tallystick: the replicated log</name>
-  <properties>
-    <test.compiler.tier>4</test.compiler.tier>
-  </properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_${scala.binary}</artifactId></dependency>

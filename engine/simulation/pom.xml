@@ -10,7 +10,6 @@
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

@@ -132,7 +132,7 @@ final class BatchStreamTest {
   void a_subscriber_that_leaves_while_batches_are_sealed_harms_nobody() throws Exception {
     for (int round = 0; round < 40; round++) {
       BufferedReader lines = open("/v1/batches/stream");
-      await().until(() -> server.engine.subscriberCount() == 1);
+      await().pollInterval(Duration.ofMillis(2)).until(() -> server.engine.subscriberCount() == 1);
       sockets.get(sockets.size() - 1).close();
       while (server.engine.subscriberCount() > 0) {
         // Rethrows a subscriber's exception.
@@ -140,6 +140,10 @@ final class BatchStreamTest {
       }
       lines.close();
     }
+    BufferedReader next = open("/v1/batches/stream");
+    await().until(() -> server.engine.subscriberCount() == 1);
+    server.engine.sealEmpty(1);
+    assertThat(heights(next, 1)).containsExactly((long) server.engine.batches.size());
   }
 
   @Test
@@ -175,10 +179,8 @@ final class BatchStreamTest {
   @Test
   void a_comment_is_sent_where_nothing_happens() throws Exception {
     BufferedReader lines = open("/v1/batches/stream");
-    String line = lines.readLine();
-    while (!line.equals(": heartbeat")) {
-      line = lines.readLine();
-    }
+    assertThat(lines.lines().filter(line -> line.startsWith(":")).findFirst())
+        .hasValue(": heartbeat");
   }
 
   @Test
@@ -255,13 +257,11 @@ final class BatchStreamTest {
   }
 
   @Test
-  void stopping_ends_the_streams() throws Exception {
+  void stopping_ends_the_streams_and_does_not_wait_out_the_grace() throws Exception {
+    server.close();
+    server = new ServerUnderTest(ServerUnderTest.patient(Duration.ofHours(1)));
     BufferedReader lines = open("/v1/batches/stream");
-    long start = System.nanoTime();
-    server.server.stop().toCompletableFuture().join();
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(4));
-    while (lines.readLine() != null) {
-      // Read to the end of the stream.
-    }
+    assertThat(server.server.stop()).succeedsWithin(Duration.ofSeconds(60));
+    assertThat(lines.lines()).noneMatch(line -> line.startsWith("event: "));
   }
 }

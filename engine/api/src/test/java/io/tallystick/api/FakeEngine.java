@@ -25,6 +25,7 @@ import io.tallystick.settlement.Views.ProofRow;
 import io.tallystick.settlement.Views.StatusRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -123,7 +124,7 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
 
   @Override
   public synchronized CompletionStage<List<LedgerRow>> ledgers() {
-    return now(List.copyOf(ledgers.values()));
+    return now(ledgers.values().stream().map(this::withTotals).toList());
   }
 
   @Override
@@ -183,6 +184,8 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
     List<TransferRow> rows =
         transfers.values().stream()
             .filter(row -> debit(row.record(), 0).equals(id) || credit(row.record(), 0).equals(id))
+            .sorted(Comparator.comparingLong(TransferRow::number).reversed())
+            .limit(filter.limit())
             .toList();
     return now(Optional.of(new Page<>(rows, null)));
   }

@@ -151,6 +151,9 @@ abstract class FakeLedger {
     if (id.equals(Id.ZERO)) {
       return AccountResult.ID_MUST_NOT_BE_ZERO.number();
     }
+    if (AccountRequest.code(b, at) == 0) {
+      return AccountResult.CODE_MUST_NOT_BE_ZERO.number();
+    }
     accounts.put(
         id,
         new AccountRow(
@@ -269,7 +272,7 @@ abstract class FakeLedger {
         number++,
         batches.size() + 1L,
         name,
-        null,
+        credited == null ? null : credited.name(),
         debited == null ? TransferRow.NO_OWNER : debited.owner(),
         credited == null ? TransferRow.NO_OWNER : credited.owner());
   }
@@ -286,6 +289,30 @@ abstract class FakeLedger {
     Arrays.fill(hash, (byte) height);
     return new BatchRow(
         height, 1, 1, 1, first, count, timestamp, false, hash, hash, hash, hash, hash, hash);
+  }
+
+  /** Ids of the created transfers, oldest first. */
+  public synchronized List<Id> createdIds() {
+    return transfers.keySet().stream()
+        .filter(
+            id -> StoredRecord.type(transfers.get(id).record(), 0) == RecordType.TRANSFER_CREATED)
+        .toList();
+  }
+
+  /** A ledger with the totals of its accounts. */
+  LedgerRow withTotals(LedgerRow ledger) {
+    List<AccountRow> own =
+        accounts.values().stream().filter(row -> row.ledger() == ledger.number()).toList();
+    return new LedgerRow(
+        ledger.number(),
+        ledger.code(),
+        ledger.scale(),
+        ledger.timestamp(),
+        own.size(),
+        "0",
+        Long.toString(own.stream().mapToLong(AccountRow::debitsPosted).sum()),
+        "0",
+        Long.toString(own.stream().mapToLong(AccountRow::creditsPosted).sum()));
   }
 
   /** Seals a number of empty batches. */

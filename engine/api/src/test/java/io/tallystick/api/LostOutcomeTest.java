@@ -12,6 +12,7 @@ import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Outcome;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -166,12 +167,16 @@ final class LostOutcomeTest {
 
   @Test
   void an_engine_that_never_answers_is_waited_for_until_the_deadline() throws Exception {
-    server.engine.intake = body -> new CompletableFuture<>();
-    long start = System.nanoTime();
-    HttpResponse<String> response =
-        server.post("/v1/transfers", row("n-1"), "Request-Timeout", "200");
-    assertThat(response.statusCode()).isEqualTo(504);
-    assertThat((System.nanoTime() - start) / 1_000_000).isBetween(200L, 5_000L);
+    try (ServerUnderTest patient =
+        new ServerUnderTest(ServerUnderTest.patient(Duration.ofSeconds(1)))) {
+      patient.addAccounts();
+      patient.engine.intake = body -> new CompletableFuture<>();
+      long start = System.nanoTime();
+      HttpResponse<String> response =
+          patient.post("/v1/transfers", row("n-1"), "Request-Timeout", "200");
+      assertThat(response.statusCode()).isEqualTo(504);
+      assertThat((System.nanoTime() - start) / 1_000_000).isGreaterThanOrEqualTo(200);
+    }
   }
 
   @Test

@@ -78,6 +78,22 @@ public final class ServerUnderTest implements AutoCloseable {
     this(ApiSettings.development(0));
   }
 
+  /** Settings under which a request times out only if it asks for that. */
+  static ApiSettings patient(Duration stopGrace) {
+    long hour = TimeUnit.HOURS.toMillis(1);
+    ApiSettings.Timeouts usual = ApiSettings.Timeouts.defaults();
+    return ApiSettings.development(0)
+        .withTimeouts(
+            new ApiSettings.Timeouts(
+                hour,
+                hour,
+                usual.outcomeLookupMs(),
+                usual.headTimeoutMs(),
+                usual.bodyTimeoutMs(),
+                2 * hour,
+                stopGrace.toMillis()));
+  }
+
   /** A server whose engine has EUR, {@code customer:1} and {@code nostro:YZ}. */
   public static ServerUnderTest withAccounts() throws Exception {
     ServerUnderTest server = new ServerUnderTest();
@@ -126,12 +142,16 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   public HttpResponse<byte[]> postBinary(String path, byte[] body) throws Exception {
-    return client.send(
+    return sendBinary(
         request(path)
             .header("Content-Type", TRANSFERS)
             .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-            .build(),
-        HttpResponse.BodyHandlers.ofByteArray());
+            .build());
+  }
+
+  public HttpResponse<byte[]> sendBinary(HttpRequest request)
+      throws IOException, InterruptedException {
+    return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
   }
 
   public static JsonNode json(HttpResponse<String> response) throws IOException {

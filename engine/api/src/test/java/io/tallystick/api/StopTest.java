@@ -1,12 +1,16 @@
 package io.tallystick.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Outcome;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,20 +22,25 @@ final class StopTest {
       "{\"id\":\"s\",\"debit_account_id\":\"customer:1\",\"credit_account_id\":\"nostro:YZ\","
           + "\"amount\":\"5\",\"ledger\":\"EUR\",\"code\":1}";
 
+  private static CompletableFuture<HttpResponse<String>> submit(ServerUnderTest server) {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .build()
+        .sendAsync(
+            server
+                .request("/v1/transfers")
+                .header("Content-Type", ServerUnderTest.JSON)
+                .POST(HttpRequest.BodyPublishers.ofString(ROW))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+
   @Test
   void a_request_in_flight_gets_its_answer() throws Exception {
     try (ServerUnderTest server = ServerUnderTest.withAccounts()) {
       CompletableFuture<Outcome> settled = new CompletableFuture<>();
       server.engine.intake = body -> settled;
-      CompletableFuture<HttpResponse<String>> answer =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  return server.post("/v1/transfers", ROW);
-                } catch (Exception e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+      CompletableFuture<HttpResponse<String>> answer = submit(server);
       await().until(() -> server.engine.submitted.size() == 3);
       CompletableFuture<Void> stopped = server.server.stop().toCompletableFuture();
       assertThat(stopped).isNotDone();
@@ -59,20 +68,13 @@ final class StopTest {
     try (ServerUnderTest server = new ServerUnderTest(settings)) {
       server.addAccounts();
       server.engine.intake = body -> new CompletableFuture<>();
-      CompletableFuture<Void> answer =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  server.post("/v1/transfers", ROW);
-                } catch (Exception e) {
-                  // The connection is cut, which is expected.
-                }
-              });
+      CompletableFuture<HttpResponse<String>> answer = submit(server);
       await().until(() -> server.engine.submitted.size() == 3);
       long start = System.nanoTime();
       server.server.stop().toCompletableFuture().get();
-      assertThat((System.nanoTime() - start) / 1_000_000).isBetween(200L, 5_000L);
-      answer.get();
+      assertThat((System.nanoTime() - start) / 1_000_000).isGreaterThanOrEqualTo(200);
+      // Cut off: at the deadline of the request it would have got a 504.
+      assertThatThrownBy(answer::get).hasCauseInstanceOf(IOException.class);
     }
   }
 

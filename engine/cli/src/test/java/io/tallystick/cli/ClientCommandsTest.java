@@ -130,9 +130,9 @@ final class ClientCommandsTest {
   @Test
   void atAsksForTheTimeInNanoseconds() {
     twoAccounts();
-    CliRun run = run("account", "customer:1", "--at", "1970-01-01T00:00:01.5Z");
+    CliRun run = run("account", "customer:1", "--at", "2026-09-21T14:13:21.5Z");
     assertThat(run.exitCode()).isZero();
-    assertThat(server.asked).anyMatch(path -> path.endsWith("customer%3A1?at=1500000000"));
+    assertThat(server.asked).anyMatch(path -> path.endsWith("customer%3A1?at=1790000001500000000"));
   }
 
   @Test
@@ -204,9 +204,9 @@ final class ClientCommandsTest {
   void aBatchIsShownWithItsRecords() {
     twoAccounts();
     pay("t-1", "12.50");
-    CliRun run = run("batch", "1", "--records", "10");
+    CliRun run = run("batch", "4", "--records", "10");
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out()).contains("hash", "cdcdcd").contains("customer:1").contains("12.50");
+    assertThat(run.out()).contains("hash", "040404").contains("customer:1").contains("12.50");
     assertThat(run("batch", "7").exitCode()).isEqualTo(ExitCode.REFUSED);
   }
 
@@ -228,7 +228,7 @@ final class ClientCommandsTest {
   @Test
   void statusNamesTheNodesThatAnUpgradeWaitsFor() {
     assertThat(run("status").out()).doesNotContain("upgrade");
-    ObjectNode status = new FakeBooks().status();
+    ObjectNode status = server.read("/v1/status");
     status.putArray("upgrade_waits_for").add(2).add(3);
     server.status = FakeAnswer.json(status);
     assertThat(run("status").out())
@@ -240,13 +240,13 @@ final class ClientCommandsTest {
   void statusShowsTheTimeOfTheNewestBatch() {
     long newest = 1_790_000_000_000_000_001L;
     server.status =
-        FakeAnswer.json(new FakeBooks().status().put("timestamp", Long.toString(newest)));
+        FakeAnswer.json(server.read("/v1/status").put("timestamp", Long.toString(newest)));
     assertThat(run("status").out()).containsPattern("last stamp +" + Times.formatNanos(newest));
   }
 
   @Test
   void aJournalOfWhichNothingIsKnownYetIsNotShownAsEmpty() {
-    ObjectNode status = new FakeBooks().status();
+    ObjectNode status = server.read("/v1/status");
     status.put("sealed_height", 25_674).put("journalled_height", 0).put("journal", "starting");
     server.status = FakeAnswer.json(status.put("journal_lag_batches", 0));
     assertThat(run("status").out()).containsPattern("journalled +starting\\n");

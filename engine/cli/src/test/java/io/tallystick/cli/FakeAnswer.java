@@ -3,6 +3,8 @@ package io.tallystick.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** A response of a {@link FakeServer}. */
@@ -21,5 +23,14 @@ public record FakeAnswer(int status, String type, byte[] bytes) {
     }
     return new FakeAnswer(
         status, "application/problem+json", json.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  void sendTo(HttpExchange exchange) throws IOException {
+    if (status == 429 || status == 503) {
+      exchange.getResponseHeaders().add("Retry-After", "1");
+    }
+    exchange.getResponseHeaders().add("Content-Type", type);
+    exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+    exchange.getResponseBody().write(bytes);
   }
 }

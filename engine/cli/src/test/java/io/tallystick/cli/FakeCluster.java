@@ -1,7 +1,5 @@
 package io.tallystick.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tallystick.cli.cluster.ClusterView;
@@ -12,10 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -28,10 +22,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FakeCluster implements ClusterActions, AutoCloseable {
   private static final long ELECTION_MS = 300;
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final FakeServer state = FakeServer.start();
-  private final HttpClient client = HttpClient.newHttpClient();
+
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<HttpServer> doors = new ArrayList<>();
   private volatile int leader = 1;
@@ -60,56 +53,27 @@ public final class FakeCluster implements ClusterActions, AutoCloseable {
   }
 
   private void pass(HttpExchange exchange, int node) throws IOException {
-    byte[] body = exchange.getRequestBody().readAllBytes();
-    boolean submits = exchange.getRequestURI().getPath().equals("/v1/transfers");
-    if (submits && (leader == dead || System.nanoTime() - electedNanos < 0)) {
-      answer(
-          exchange,
-          503,
-          "application/problem+json",
-          "{\"code\":\"no_leader\"}".getBytes(StandardCharsets.UTF_8));
-      return;
-    }
-    if (submits && losing) {
-      answer(exchange, 200, "application/vnd.tallystick.results", new byte[0]);
-      return;
-    }
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(state.url() + exchange.getRequestURI()))
-            .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
-    for (String header : List.of("Content-Type", "Accept")) {
-      String value = exchange.getRequestHeaders().getFirst(header);
-      if (value != null) {
-        request.header(header, value);
-      }
-    }
-    try {
-      HttpResponse<byte[]> response =
-          client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-      byte[] bytes = response.body();
-      if (exchange.getRequestURI().getPath().equals("/v1/status")) {
-        ObjectNode status = (ObjectNode) MAPPER.readTree(bytes);
-        status.put("node", Integer.toString(node));
-        status.put("role", node == leader ? "leader" : "follower");
-        bytes = status.toString().getBytes(StandardCharsets.UTF_8);
-      }
-      answer(
-          exchange,
-          response.statusCode(),
-          response.headers().firstValue("Content-Type").orElse("application/json"),
-          bytes);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      exchange.close();
+    try (exchange) {
+      respond(exchange, exchange.getRequestBody().readAllBytes(), node).sendTo(exchange);
     }
   }
 
-  private static void answer(HttpExchange exchange, int status, String type, byte[] bytes)
-      throws IOException {
-    exchange.getResponseHeaders().add("Content-Type", type);
-    exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
-    exchange.getResponseBody().write(bytes);
-    exchange.close();
+  private FakeAnswer respond(HttpExchange exchange, byte[] body, int node) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    if (path.equals("/v1/status")) {
+      return FakeAnswer.json(
+          state
+              .read(path)
+              .put("node", Integer.toString(node))
+              .put("role", node == leader ? "leader" : "follower"));
+    }
+    boolean submits = path.equals("/v1/transfers");
+    if (submits && (leader == dead || System.nanoTime() - electedNanos < 0)) {
+      return FakeAnswer.problem(503, "no_leader", null, null, "an election");
+    }
+    return submits && losing
+        ? new FakeAnswer(200, "application/vnd.tallystick.results", new byte[0])
+        : state.respond(exchange, body);
   }
 
   public FakeServer state() {

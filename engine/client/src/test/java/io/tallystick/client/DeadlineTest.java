@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ScriptedServer;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,12 @@
 package io.tallystick.client;
 
-import static io.tallystick.client.ScriptedServer.answer;
-import static io.tallystick.client.ScriptedServer.json;
+import static io.tallystick.base.ScriptedServer.answer;
+import static io.tallystick.base.ScriptedServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tallystick.base.ScriptedServer;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,9 @@ class OutcomeTest {
 
   private static LedgerClient client(ScriptedServer server) {
     return LedgerClient.connect(
-        ClientOptions.of(server.url()).retryFor(Duration.ZERO).answerWithin(Duration.ofSeconds(5)));
+        ClientOptions.of(server.url())
+            .retryFor(Duration.ZERO)
+            .answerWithin(Duration.ofSeconds(60)));
   }
 
   private static Transfer payment(int number) {

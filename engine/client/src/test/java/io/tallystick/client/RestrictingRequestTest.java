@@ -3,6 +3,7 @@ package io.tallystick.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.tallystick.base.ScriptedServer;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +31,7 @@ class RestrictingRequestTest {
     try (ScriptedServer server =
             new ScriptedServer(ScriptedServer.answer(status, "application/problem+json", problem));
         LedgerClient client =
-            LedgerClient.connect(ClientOptions.of(server.url()).retryFor(Duration.ofSeconds(5)))) {
+            LedgerClient.connect(ClientOptions.of(server.url()).retryFor(Duration.ofSeconds(60)))) {
       NewAccount pool = NewAccount.of("pool", "EUR", 1).asRestricted();
 
       assertThat(failure(() -> client.createAccounts(List.of(pool)))).isEqualTo(expected);

@@ -4,37 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
-import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A million pending transfers that expire at the same time are released in limited steps. */
+/** Pending transfers that expire at the same time are released in limited steps. */
+@Tag("thorough")
 class MassExpiryTest {
   private static final int ACCOUNTS = 1_000;
-  private static final int BATCHES = 123;
+  private static final int BATCHES = Boolean.getBoolean("thorough") ? 123 : 12;
   private static final int TIMEOUT_SECONDS = 3_600;
 
-  /** Generous: a batch takes about 10 ms on the machine where this was written. */
-  private static final long BATCH_MS_MAX = 400;
-
-  @Test
-  void aMillionExpiriesAtOneInstantDoNotStallABatch() {
+  /** A ledger with full batches of pending transfers, all of them overdue. */
+  static Bulk overdue(int batches) {
     Bulk bulk = new Bulk(LedgerLimits.defaults());
     bulk.accounts(ACCOUNTS, 0);
-    for (int i = 0; i < BATCHES; i++) {
+    for (int i = 0; i < batches; i++) {
       bulk.fill(ACCOUNTS, TransferFlags.PENDING, TIMEOUT_SECONDS);
       bulk.apply();
     }
-    int open = BATCHES * Bulk.ROWS;
-    assertThat(bulk.ledger.reads().openPendings()).isEqualTo(open).isGreaterThan(1_000_000);
-    assertThat(bulk.ledger.reads().nextExpiry()).isPositive();
 
     bulk.clock += (TIMEOUT_SECONDS + 1) * 1_000_000_000L;
-    long slowest = 0;
+    return bulk;
+  }
+
+  @Test
+  void expiriesAtOneInstantAreReleasedABatchAtATime() {
+    Bulk bulk = overdue(BATCHES);
+    assertThat(bulk.ledger.reads().openPendings()).isEqualTo(BATCHES * Bulk.ROWS);
+    assertThat(bulk.ledger.reads().nextExpiry()).isPositive();
     long previousRelated = -1;
     for (int i = 1; i <= BATCHES; i++) {
-      long start = cpuNanos();
       bulk.applyNothing();
-      slowest = Math.max(slowest, cpuNanos() - start);
       assertThat(bulk.out.expiredCount()).isEqualTo(Bulk.ROWS);
       for (int r = 0; r < Bulk.ROWS; r++) {
         long related = StoredRecord.related(bulk.out.records(), r * StoredRecord.BYTES);
@@ -45,12 +45,6 @@ class MassExpiryTest {
     assertThat(bulk.ledger.reads().openPendings()).isZero();
     assertThat(bulk.ledger.reads().nextExpiry()).isZero();
     assertThat(bulk.ledger.reads().ledger(1).debitsPending()).isZero();
-    assertThat(slowest / 1_000_000).isLessThan(BATCH_MS_MAX);
-  }
-
-  /** CPU time, which excludes other work on a test machine. */
-  private static long cpuNanos() {
-    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
   @Test

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -294,9 +295,17 @@ final class MemberBench {
           sealed.count(),
           sealed.names(),
           output);
-      assertThat(output.beside()).usingRecursiveComparison().isEqualTo(sealed.beside);
+      assertThat(texts(output.beside())).isEqualTo(texts(sealed.beside));
     }
     States.assertSame(States.copy(again), States.copy(ledger));
     return again;
+  }
+
+  private static List<String> texts(List<ValuesBeside.Value> values) {
+    return values.stream()
+        .map(
+            value ->
+                value.row() + " " + value.kind() + " " + HexFormat.of().formatHex(value.bytes()))
+        .toList();
   }
 }

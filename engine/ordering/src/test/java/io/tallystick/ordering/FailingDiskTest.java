@@ -89,22 +89,22 @@ class FailingDiskTest {
   @Test
   void duringASlowFsyncTheOrderingGoesOnTakingEntriesUpToItsBound() throws Exception {
     files.hold();
-    assertThat(propose(ENTRY_BYTES_MAX).get(5, TimeUnit.SECONDS).index()).isEqualTo(2);
-    assertThat(propose(ENTRY_BYTES_MAX).get(5, TimeUnit.SECONDS).index()).isEqualTo(3);
+    assertThat(propose(ENTRY_BYTES_MAX).get(60, TimeUnit.SECONDS).index()).isEqualTo(2);
+    assertThat(propose(ENTRY_BYTES_MAX).get(60, TimeUnit.SECONDS).index()).isEqualTo(3);
     assertThat(ordering.bytesInFlight()).isEqualTo(2L * ENTRY_BYTES_MAX);
     assertFails(propose(1), "ordering_busy");
-    assertThat(ordering.readBarrier().toCompletableFuture().get(5, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(ordering.readBarrier().toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(1);
     assertThat(ordering.status().role()).isEqualTo(Role.LEADER);
     files.go();
     await().until(() -> ordering.bytesInFlight() == 0);
-    assertThat(propose(1).get(5, TimeUnit.SECONDS).index()).isEqualTo(4);
+    assertThat(propose(1).get(60, TimeUnit.SECONDS).index()).isEqualTo(4);
   }
 
   @Test
   void whatWaitsForItsFsyncIsNotSettled() throws Exception {
     try (CommittedEntries entries = ordering.committed(1)) {
       files.hold();
-      propose(10).get(5, TimeUnit.SECONDS);
+      propose(10).get(60, TimeUnit.SECONDS);
       assertThat(entries.take(TimeUnit.MILLISECONDS.toNanos(100))).isNull();
       files.go();
       assertThat(entries.take(TimeUnit.SECONDS.toNanos(5)).kind()).isEqualTo(EntryKind.PAYLOAD);
@@ -132,7 +132,7 @@ class FailingDiskTest {
   @Test
   void closingWritesWhatWaits() throws Exception {
     files.hold();
-    propose(10).get(5, TimeUnit.SECONDS);
+    propose(10).get(60, TimeUnit.SECONDS);
     CountDownLatch closed = new CountDownLatch(1);
     Thread closer =
         new Thread(
@@ -146,7 +146,7 @@ class FailingDiskTest {
     ordering =
         OrderingNode.start(
             kit.system(), OrderingSettings.single("faults"), () -> disk, new LocalTransport());
-    ordering.ready().toCompletableFuture().get(5, TimeUnit.SECONDS);
+    ordering.ready().toCompletableFuture().get(60, TimeUnit.SECONDS);
     assertThat(ordering.status().lastIndex()).isGreaterThanOrEqualTo(2);
   }
 }

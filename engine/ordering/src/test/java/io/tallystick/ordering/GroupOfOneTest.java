@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupOfOneTest {
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -126,6 +129,28 @@ class GroupOfOneTest {
     }
   }
 
+  @ParameterizedTest(name = "{0} bytes, {1} in flight")
+  @CsvSource({"256, 64", "256, 1", "1048576, 4"})
+  void everyEntryOfAStreamIsSettledWhateverItsSize(int payloadBytes, int inFlight)
+      throws Exception {
+    try (Ordering ordering =
+        OrderingNode.start(kit.system(), OrderingSettings.single("stream"), folder)) {
+      ordering.ready().toCompletableFuture().join();
+      await().until(() -> ordering.status().role() == Role.LEADER);
+      for (int round = 0; round < 3; round++) {
+        List<String> proposed = new ArrayList<>();
+        List<CompletableFuture<Proposed>> answers = new ArrayList<>();
+        for (int i = 0; i < inFlight; i++) {
+          proposed.add(("%04d".formatted(round * inFlight + i)).repeat(payloadBytes / 4));
+          answers.add(
+              ordering.propose(bytes(proposed.get(i)), 0, payloadBytes).toCompletableFuture());
+        }
+        long first = answers.get(0).join().index();
+        assertThat(payloads(ordering, first - 1, inFlight)).isEqualTo(proposed);
+      }
+    }
+  }
+
   /** A learner that never heard from a leader announces itself as new, also to a later leader. */
   @Test
   void aRemovalInTheFirstFormatIsKnownAfterReopening() {
@@ -218,7 +243,7 @@ class GroupOfOneTest {
             }
           });
       await()
-          .atMost(Duration.ofSeconds(5))
+          .atMost(Duration.ofSeconds(60))
           .untilAsserted(
               () -> {
                 synchronized (heard) {

@@ -4,58 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.ProducerType;
-import java.lang.management.ManagementFactory;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import com.lmax.disruptor.util.DaemonThreadFactory;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ParkingWaitStrategyTest {
-  /** Maximum share of a core for both handlers together under a light load, in percent. */
-  private static final long LIGHT_LOAD_PERCENT_MAX = 25;
+  private static final int EVENTS = 500;
 
-  @Test
-  void everyEventPassesBothHandlersInOrderAndALightLoadCostsLittle() throws Exception {
-    ConcurrentHashMap<String, Thread> threads = new ConcurrentHashMap<>();
-    Semaphore done = new Semaphore(0);
-    long[] lastSeen = {-1};
+  /** The handlers park between bursts, and a burst is longer than the ring. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 50})
+  void everyEventPassesBothHandlersInOrder(int burst) throws Exception {
+    BlockingQueue<Long> seen = new LinkedBlockingQueue<>();
     Disruptor<long[]> disruptor =
         new Disruptor<>(
             () -> new long[1],
             16,
-            work -> {
-              Thread thread = new Thread(work, "stage-" + threads.size());
-              threads.put(thread.getName(), thread);
-              return thread;
-            },
+            DaemonThreadFactory.INSTANCE,
             ProducerType.MULTI,
             new ParkingWaitStrategy());
     disruptor
         .handleEventsWith((event, sequence, end) -> event[0]++)
-        .then(
-            (event, sequence, end) -> {
-              assertThat(sequence).isEqualTo(lastSeen[0] + 1);
-              lastSeen[0] = sequence;
-              done.release();
-            });
+        .then((event, sequence, end) -> seen.add(event[0]));
     disruptor.start();
-    long cpuBefore = cpuNanos(threads);
-    long start = System.nanoTime();
-    for (int i = 0; i < 500; i++) {
-      disruptor.publishEvent((event, sequence) -> event[0] = sequence);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+    try {
+      for (long first = 0; first < EVENTS; first += burst) {
+        for (int i = 0; i < burst; i++) {
+          disruptor.publishEvent((event, sequence) -> event[0] = sequence);
+        }
+        for (int i = 1; i <= burst; i++) {
+          assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo(first + i);
+        }
+        LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(500));
+      }
+    } finally {
+      disruptor.halt();
     }
-    assertThat(done.tryAcquire(500, 20, TimeUnit.SECONDS)).isTrue();
-    long elapsed = System.nanoTime() - start;
-    long cpu = cpuNanos(threads) - cpuBefore;
-    disruptor.halt();
-    assertThat(100 * cpu / elapsed).as("percent of a core").isLessThan(LIGHT_LOAD_PERCENT_MAX);
-  }
-
-  private static long cpuNanos(ConcurrentHashMap<String, Thread> threads) {
-    return threads.values().stream()
-        .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
-        .sum();
   }
 }

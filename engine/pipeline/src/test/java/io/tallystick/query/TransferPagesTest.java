@@ -8,6 +8,7 @@ import io.tallystick.settlement.TransferFilter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -30,7 +31,12 @@ class TransferPagesTest {
 
   @BeforeTry
   void makeFolder() throws IOException {
-    folder = Files.createTempDirectory("transfer-pages");
+    // In memory if possible: every column is forced to disk.
+    Path memory = Path.of("/dev/shm");
+    folder =
+        Files.isWritable(memory)
+            ? Files.createTempDirectory(memory, "transfer-pages")
+            : Files.createTempDirectory("transfer-pages");
   }
 
   @AfterTry
@@ -54,7 +60,10 @@ class TransferPagesTest {
 
   private static void awaitColumns(TransferColumns columns, SettledByChance settled) {
     long whole = settled.recordCount() / STRETCH * STRETCH;
-    Awaitility.await().until(() -> columns.recordsWithColumns() == whole);
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(60))
+        .pollInterval(Duration.ofMillis(2))
+        .until(() -> columns.recordsWithColumns() == whole);
   }
 
   private static TransferFilter withCursor(TransferFilter f, String cursor, int limit) {

@@ -6,8 +6,8 @@ import io.gatling.charts.stats.LogFileData;
 import io.gatling.charts.stats.LogFileReader$;
 import io.gatling.charts.stats.PercentVsTimePlot;
 import io.gatling.core.config.GatlingConfiguration;
+import io.tallystick.base.ScriptedServer;
 import io.tallystick.baseline.Metric;
-import io.tallystick.gatling.FakeLedger;
 import io.tallystick.gatling.SteadyState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +15,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +32,7 @@ final class GatlingRunTest {
   private static final Option<String> ALL = Option.empty();
 
   @TempDir Path folder;
+  private final AtomicInteger transfers = new AtomicInteger();
 
   private final Map<String, String> settings =
       Map.ofEntries(
@@ -51,8 +55,8 @@ final class GatlingRunTest {
     StringWriter output = new StringWriter();
     Map<Metric, Double> values = new HashMap<>();
     int code;
-    try (FakeLedger ledger = new FakeLedger()) {
-      System.setProperty("url", ledger.url());
+    try (ScriptedServer ledger = new ScriptedServer(this::answer)) {
+      System.setProperty("url", ledger.url().toString());
       GatlingRun run = new GatlingRun(SteadyState.class, folder.resolve("results"), folder);
       code = run.run(new PrintWriter(output), values);
     }
@@ -83,6 +87,18 @@ final class GatlingRunTest {
         .containsEntry("p99_ms", percentile(succeeded, count, 99));
     assertThat(lines.get(lines.size() - 1))
         .contains(count + " requests succeeded", "failed: queue_full " + (all - count));
+  }
+
+  /** Like a node that refuses every third transfer, and takes up to 40 ms for the others. */
+  private String answer(ScriptedServer.Request request) {
+    if (request.target().startsWith("/v1/transfers")) {
+      int number = transfers.incrementAndGet();
+      if (number % 3 == 0) {
+        return ScriptedServer.json(429, "{\"status\":429,\"code\":\"queue_full\"}");
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(number % 40));
+    }
+    return ScriptedServer.json(200, request.body().isEmpty() ? "{}" : "[{\"result\":\"created\"}]");
   }
 
   /** The value at the rank, found by counting. */

@@ -1,11 +1,14 @@
 package io.tallystick.load.driver;
 
+import static io.tallystick.base.ScriptedServer.HANG_UP;
+import static io.tallystick.base.ScriptedServer.SILENCE;
+import static io.tallystick.base.ScriptedServer.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tallystick.base.ScriptedServer;
+import io.tallystick.base.ScriptedServer.Request;
 import io.tallystick.base.TallystickException;
-import io.tallystick.load.ScriptedServer;
-import io.tallystick.load.ScriptedServer.Seen;
 import io.tallystick.load.http.PolledConnection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class WorkerLoopTest {
+  private static final String OK = empty("200 OK");
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
   private final long startNanos = System.nanoTime();
@@ -76,20 +80,16 @@ final class WorkerLoopTest {
     return loop;
   }
 
-  private static List<String> lines(ScriptedServer server) {
-    return server.seen().stream().map(Seen::requestLine).toList();
-  }
-
   @Test
   void whatWasRefusedOrLostIsSentAgainAsItWasAndCountedOnce() throws Exception {
     String[] script = {
-      "503 Away", ScriptedServer.BROKEN, "429 Full", "504 Unknown", "200 OK", "400 Bad"
+      empty("503 Away"), HANG_UP, empty("429 Full"), empty("504 Unknown"), OK, empty("400 Bad"), OK
     };
     try (ScriptedServer server = new ScriptedServer(script)) {
       WorkerStats measured = connection("a", 0, 0, 0);
       assertThat(run(server, 30 * SECOND).failure()).isNull();
       String first = "GET /a-1 HTTP/1.1";
-      assertThat(lines(server))
+      assertThat(server.requests())
           .containsExactly(
               first, first, first, first, first, "GET /a-2 HTTP/1.1", "GET /a-3 HTTP/1.1");
       assertThat(measured.statuses())
@@ -103,7 +103,7 @@ final class WorkerLoopTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 20})
   void noRequestLeavesBeforeItIsDueAndEachConnectionSendsItsOwn(int connections) throws Exception {
-    try (ScriptedServer server = new ScriptedServer()) {
+    try (ScriptedServer server = new ScriptedServer(OK)) {
       TreeSet<String> expected = new TreeSet<>();
       for (int i = 0; i < connections; i++) {
         connection("c" + i, SECOND / 50, SECOND / 20);
@@ -111,10 +111,10 @@ final class WorkerLoopTest {
         expected.add("GET /c" + i + "-2 HTTP/1.1");
       }
       assertThat(run(server, 30 * SECOND).failure()).isNull();
-      assertThat(new TreeSet<>(lines(server))).isEqualTo(expected);
+      assertThat(new TreeSet<>(server.requests())).isEqualTo(expected);
       assertThat(server.seen()).hasSize(2 * connections);
-      for (Seen request : server.seen()) {
-        long due = request.requestLine().contains("-1 ") ? SECOND / 50 : SECOND / 20;
+      for (Request request : server.seen()) {
+        long due = request.line().contains("-1 ") ? SECOND / 50 : SECOND / 20;
         assertThat(request.atNanos() - startNanos).isGreaterThanOrEqualTo(due);
       }
       assertThat(stats).allMatch(one -> one.latencyMicros().getTotalCount() == 2);
@@ -123,7 +123,7 @@ final class WorkerLoopTest {
 
   @Test
   void whatWasPreparedLongBeforeItLeavesIsRenewed() throws Exception {
-    try (ScriptedServer server = new ScriptedServer();
+    try (ScriptedServer server = new ScriptedServer(OK);
         Selector selector = Selector.open()) {
       connection("slow", 0, 30 * SECOND);
       Worker worker = workers.get(0);
@@ -133,7 +133,8 @@ final class WorkerLoopTest {
         assertThat(worker.send(sentNanos)).isTrue();
         await().atMost(60, TimeUnit.SECONDS).until(() -> isAnswered(worker, selector));
       }
-      assertThat(lines(server)).containsExactly("GET /slow-1 HTTP/1.1", "GET /renewed HTTP/1.1");
+      assertThat(server.requests())
+          .containsExactly("GET /slow-1 HTTP/1.1", "GET /renewed HTTP/1.1");
       worker.close();
     }
   }
@@ -147,10 +148,10 @@ final class WorkerLoopTest {
 
   @Test
   void aConnectionThatIsClosedWhileItRestsAnswersNothing() throws Exception {
-    try (ScriptedServer server = new ScriptedServer(ScriptedServer.LAST, ScriptedServer.LAST)) {
+    try (ScriptedServer server = new ScriptedServer(OK + HANG_UP, OK + HANG_UP, OK)) {
       WorkerStats measured = connection("rests", 0, SECOND / 4, SECOND / 2);
       assertThat(run(server, 30 * SECOND).failure()).isNull();
-      assertThat(lines(server))
+      assertThat(server.requests())
           .containsExactly(
               "GET /rests-1 HTTP/1.1", "GET /rests-2 HTTP/1.1", "GET /rests-3 HTTP/1.1");
       assertThat(measured.statuses()).isEqualTo(Map.of(200, 3L));
@@ -161,7 +162,7 @@ final class WorkerLoopTest {
 
   @Test
   void aLatencyCountsFromWhenTheRequestWasDueHoweverOftenItWasSent() throws Exception {
-    try (ScriptedServer server = new ScriptedServer("503 Away\r\nRetry-After: 1")) {
+    try (ScriptedServer server = new ScriptedServer(empty("503 Away\r\nRetry-After: 1"), OK)) {
       WorkerStats measured = connection("late", 0);
       assertThat(run(server, 30 * SECOND).failure()).isNull();
       assertThat(measured.latencyMicros().getMinValue()).isGreaterThanOrEqualTo(1_000_000);
@@ -170,18 +171,18 @@ final class WorkerLoopTest {
 
   @Test
   void whatIsNotAnsweredInTimeIsGivenUpAndCounted() throws Exception {
-    try (ScriptedServer server = new ScriptedServer(ScriptedServer.SILENT)) {
+    try (ScriptedServer server = new ScriptedServer(SILENCE)) {
       WorkerStats silent = connection("silent", 0, 0);
       assertThat(run(server, SECOND / 2).failure()).isNull();
-      assertThat(System.nanoTime() - startNanos).isBetween(SECOND / 2, 20 * SECOND);
+      assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(SECOND / 2);
       assertThat(silent.unansweredRequests()).isEqualTo(1);
-      assertThat(lines(server)).hasSize(1);
+      assertThat(server.requests()).hasSize(1);
     }
   }
 
   @Test
   void anAnswerThatIsNotHttpEndsTheRunWithItsReason() throws Exception {
-    try (ScriptedServer server = new ScriptedServer("nonsense")) {
+    try (ScriptedServer server = new ScriptedServer(empty("nonsense"))) {
       connection("a", 0);
       assertThat(run(server, 30 * SECOND).failure())
           .isInstanceOf(TallystickException.class)

@@ -2,6 +2,8 @@ package io.tallystick.persistence.file;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Limits background work to a share of a core: after each slice of work, the thread rests in
@@ -18,26 +20,35 @@ public final class Pacer {
 
   private final int dutyPercent;
   private final BooleanSupplier hurry;
-  private long sliceBegan = System.nanoTime();
+  private final LongSupplier nanoTime;
+  private final LongConsumer park;
+  private long sliceBegan;
 
   /**
    * @param dutyPercent share of time spent working, 1 … 100
    * @param hurry whether to work without rests for now
    */
   public Pacer(int dutyPercent, BooleanSupplier hurry) {
+    this(dutyPercent, hurry, System::nanoTime, LockSupport::parkNanos);
+  }
+
+  Pacer(int dutyPercent, BooleanSupplier hurry, LongSupplier nanoTime, LongConsumer park) {
     this.dutyPercent = dutyPercent;
     this.hurry = hurry;
+    this.nanoTime = nanoTime;
+    this.park = park;
+    this.sliceBegan = nanoTime.getAsLong();
   }
 
   /** Marks a point where the thread can rest; it does so if it has worked long enough. */
   public void rest() {
-    long worked = System.nanoTime() - sliceBegan;
+    long worked = nanoTime.getAsLong() - sliceBegan;
     if (worked < SLICE_NANOS_MIN) {
       return;
     }
     if (dutyPercent < 100 && !hurry.getAsBoolean()) {
-      LockSupport.parkNanos(Math.min(REST_NANOS_MAX, worked * (100 - dutyPercent) / dutyPercent));
+      park.accept(Math.min(REST_NANOS_MAX, worked * (100 - dutyPercent) / dutyPercent));
     }
-    sliceBegan = System.nanoTime();
+    sliceBegan = nanoTime.getAsLong();
   }
 }

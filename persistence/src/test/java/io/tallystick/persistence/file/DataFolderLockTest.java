@@ -85,7 +85,13 @@ class DataFolderLockTest {
           folder.path().resolve(DataFolderLock.OWNER_FILE),
           ProcessHandle.current().pid() + " 12345");
       Files.createFile(folder.path().resolve(DataFolderLock.LOCK_FILE));
-      DataFolderLock.take(folder.path()).close();
+      try (DataFolderLock taken = DataFolderLock.take(folder.path())) {
+        assertThat(folder.path().resolve(DataFolderLock.OWNER_FILE))
+            .content()
+            .doesNotEndWith(" 12345");
+        assertThatThrownBy(() -> DataFolderLock.take(folder.path()))
+            .hasFieldOrPropertyWithValue("code", "data_folder_in_use");
+      }
     }
   }
 }

@@ -3,36 +3,37 @@ package io.tallystick.persistence.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PacerTest {
-  private static final int DUTY_PERCENT = 25;
+  private long nowNanos;
+  private long restedNanos;
 
-  private static long work(Pacer pacer, int slices, long sliceNanos) {
-    long began = System.nanoTime();
+  private void park(long nanos) {
+    nowNanos += nanos;
+    restedNanos += nanos;
+  }
+
+  @ParameterizedTest(name = "{0} %, {2} slices of {3} µs, in a hurry: {1}")
+  @CsvSource(
+      textBlock =
+          """
+          # duty, hurry, slices, µs a slice, ms of rest
+           25, false,  20,   2000, 120
+           25, false, 400,    100, 120
+           25, false,   9,    100,   0
+           25, false,   1, 100000,  50
+           25, true,   20,   2000,   0
+          100, false,  20,   2000,   0
+          """)
+  void workTakesItsShareOfTheTimeHoweverSmallTheSlices(
+      int dutyPercent, boolean hurry, int slices, long sliceMicros, long restMs) {
+    Pacer pacer = new Pacer(dutyPercent, () -> hurry, () -> nowNanos, this::park);
     for (int i = 0; i < slices; i++) {
-      long until = System.nanoTime() + sliceNanos;
-      while (System.nanoTime() < until) {
-        Thread.onSpinWait();
-      }
+      nowNanos += TimeUnit.MICROSECONDS.toNanos(sliceMicros);
       pacer.rest();
     }
-    return System.nanoTime() - began;
-  }
-
-  @Test
-  void workTakesItsShareOfTheTimeHoweverSmallTheSlices() {
-    long worked = TimeUnit.MILLISECONDS.toNanos(40);
-    Pacer pacer = new Pacer(DUTY_PERCENT, () -> false);
-    // The pause after the last slice may still be missing at the end.
-    assertThat(work(pacer, 400, worked / 400)).isGreaterThan(worked * 100 / DUTY_PERCENT * 9 / 10);
-  }
-
-  @Test
-  void whoIsInAHurryDoesNotRest() {
-    long worked = TimeUnit.MILLISECONDS.toNanos(40);
-    Pacer hurried = new Pacer(DUTY_PERCENT, () -> true);
-    Pacer resting = new Pacer(DUTY_PERCENT, () -> false);
-    assertThat(work(hurried, 20, worked / 20)).isLessThan(work(resting, 20, worked / 20));
+    assertThat(restedNanos).isEqualTo(TimeUnit.MILLISECONDS.toNanos(restMs));
   }
 }

@@ -1,7 +1,9 @@
 package io.tallystick.persistence.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,9 +18,7 @@ class BlockFilterTest {
     SplittableRandom random = new SplittableRandom(count);
     long[] keys = keys(random, count);
     BlockFilter filter = filter(keys);
-    for (long key : keys) {
-      assertThat(filter.mayContain(key)).isTrue();
-    }
+    assertThat(Arrays.stream(keys).filter(key -> !filter.mayContain(key))).isEmpty();
     int passed = 0;
     for (int i = 0; i < STRANGERS; i++) {
       passed += filter.mayContain(random.nextLong(1L << EntryFormat.HASH_BITS)) ? 1 : 0;
@@ -62,16 +62,12 @@ class BlockFilterTest {
     }
     for (int i = 0; i < 200_000; i++) {
       long hash = random.nextLong(1L << EntryFormat.HASH_BITS);
-      assertThat(copy.mayContain(hash)).isEqualTo(filter.mayContain(hash));
+      assertEquals(filter.mayContain(hash), copy.mayContain(hash));
     }
   }
 
   private static long[] keys(SplittableRandom random, int count) {
-    return random
-        .longs(count * 2L, 0, 1L << EntryFormat.HASH_BITS)
-        .distinct()
-        .limit(count)
-        .toArray();
+    return random.longs(count, 0, 1L << EntryFormat.HASH_BITS).toArray();
   }
 
   private static BlockFilter filter(long[] keys) {

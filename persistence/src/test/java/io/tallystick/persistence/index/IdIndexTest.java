@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.persistence.file.FileAccess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,10 +13,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lookups while ids are inserted, tables are sealed and runs are merged. */
+@Tag("thorough")
 class IdIndexTest extends IndexCase {
+  /** Ids that are inserted while other threads look them up. */
+  private static final int RACED = Boolean.getBoolean("thorough") ? 1_000_000 : 200_000;
+
   @Test
   void theSearchGoesOnPastHitsThatAreNotTheId() {
     try (IdIndex index = open(1000, 0)) {
@@ -79,7 +85,7 @@ class IdIndexTest extends IndexCase {
         reader.start();
         readers.add(reader);
       }
-      for (long number = 0; number < 1_000_000; number++) {
+      for (long number = 0; number < RACED; number++) {
         index.insert(0, number, low(number), number);
         inserted.lazySet(number + 1);
       }
@@ -95,7 +101,7 @@ class IdIndexTest extends IndexCase {
                   RunMerger.choose(index.runs(), new IndexSettings(30_000, 4, 100, true))
                       .isEmpty());
       assertThat(index.stats().runs()).isBetween(1, 12);
-      assertHas(index, 0, 1_000_000);
+      assertHas(index, 0, RACED);
       assertThat(failed.get()).isNull();
       index.verify();
     }
@@ -205,6 +211,9 @@ class IdIndexTest extends IndexCase {
         unknown += Long.bitCount(index.unknown(strange, 0, strange.length));
         // Takes longer while runs are being merged.
         await()
+            .pollInSameThread()
+            .pollDelay(Duration.ZERO)
+            .pollInterval(Duration.ofMillis(2))
             .until(
                 () ->
                     index.unknown(strange, 3, 5)

@@ -1,6 +1,6 @@
 package io.tallystick.persistence.index;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.FileAccess;
@@ -67,8 +67,7 @@ abstract class IndexCase {
 
   static void assertHas(IdIndex index, long from, long to) {
     for (long number = from; number < to; number++) {
-      assertThat(index.find(0, number, low(number), Long.MAX_VALUE, IndexCase::matches))
-          .isEqualTo(number);
+      assertEquals(number, index.find(0, number, low(number), Long.MAX_VALUE, IndexCase::matches));
     }
   }
 }

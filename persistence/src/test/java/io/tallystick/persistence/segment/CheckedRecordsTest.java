@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
+@Tag("thorough")
 class CheckedRecordsTest {
   private static final int BATCHES = 150;
 
@@ -53,7 +55,7 @@ class CheckedRecordsTest {
     return refused;
   }
 
-  @Property(tries = 40)
+  @Property
   void whatWasWrittenIsReadFromWhereverOpeningBeganToCheck(
       @ForAll @IntRange(min = 1, max = BATCHES) int checkFrom) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -65,7 +67,7 @@ class CheckedRecordsTest {
     }
   }
 
-  @Property(tries = 100)
+  @Property
   void aBitThatRottedBelowTheCheckpointIsNeverReadAndIsTold(
       @ForAll @IntRange(min = 0, max = 1 << 20) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -87,7 +89,7 @@ class CheckedRecordsTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property
   void aBitThatRottedInAnExtraFamilyIsNeverReadAndIsTold(
       @ForAll @IntRange(min = 0, max = 1 << 20) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -21,8 +22,10 @@ import org.junit.jupiter.api.io.TempDirFactory;
  *
  * <p>{@code -Dbank.seeds=17} runs one seed and {@code -Dbank.seeds=1001-5000} others.
  */
+@Tag("thorough")
 final class BankModelTest {
-  private static final String SEEDS = System.getProperty("bank.seeds", "1-1000");
+  private static final String SEEDS =
+      System.getProperty("bank.seeds", Boolean.getBoolean("thorough") ? "1-1000" : "1-100");
 
   @TempDir(factory = InMemory.class)
   Path folder;

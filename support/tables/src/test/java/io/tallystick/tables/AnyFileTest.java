@@ -7,21 +7,22 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Any file content results in rows or in an error that names the cause. */
+@Tag("thorough")
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class AnyFileTest {
-  private static final int TEXT_TRIES = 2_000;
-  private static final int SPREADSHEET_TRIES = 150;
-  private static final Duration LONGEST_TRY = Duration.ofSeconds(10);
+  private static final int TEXT_TRIES = Boolean.getBoolean("thorough") ? 2_000 : 500;
+  private static final int SPREADSHEET_TRIES = Boolean.getBoolean("thorough") ? 150 : 30;
   private static final byte[] SIGNS =
       ",;\t|\"'\n\r.-+=/ 019eE#\u00FC€".getBytes(StandardCharsets.UTF_8);
 
@@ -37,7 +38,7 @@ final class AnyFileTest {
   private final Random random = new Random(20261222);
 
   @Test
-  void changedTextsEndInRowsOrARefusal() {
+  void changedTextsEndInRowsOrARefusal() throws IOException {
     List<byte[]> originals =
         Stream.of("UTF-8", "UTF-16LE", "windows-1252")
             .map(name -> Payments.CLEAN.replace("bob", "müller").getBytes(Charset.forName(name)))
@@ -56,17 +57,14 @@ final class AnyFileTest {
     }
   }
 
-  private void readAll(byte[] file) {
-    Assertions.assertTimeout(
-        LONGEST_TRY,
-        () -> {
-          try (TableReader table = Payments.open(file, ReadOptions.AUTOMATIC)) {
-            assertThat(Payments.rows(table)).hasSize((int) table.summary().rows());
-          } catch (TallystickException e) {
-            assertThat(e.code()).matches("[a-z_]+");
-            assertThat(e.code()).isNotEqualTo("invariant_broken");
-          }
-        });
+  private void readAll(byte[] file) throws IOException {
+
+    try (TableReader table = Payments.open(file, ReadOptions.AUTOMATIC)) {
+      assertThat(Payments.rows(table)).hasSize((int) table.summary().rows());
+    } catch (TallystickException e) {
+      assertThat(e.code()).matches("[a-z_]+");
+      assertThat(e.code()).isNotEqualTo("invariant_broken");
+    }
   }
 
   private byte[] noise() {

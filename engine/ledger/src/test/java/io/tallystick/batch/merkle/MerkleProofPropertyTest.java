@@ -11,9 +11,14 @@ import java.util.List;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
+@Tag("thorough")
 class MerkleProofPropertyTest {
+  /** Step between the records that are proved in large trees. */
+  private static final int STEP = Boolean.getBoolean("thorough") ? 1 : 15;
+
   private static final RecordList RECORDS = new RecordList(2_000, 7);
   private static final MemorySubtreeStore STORE = new MemorySubtreeStore();
   private static final MerkleProver PROVER = new MerkleProver(STORE, RECORDS);
@@ -23,7 +28,7 @@ class MerkleProofPropertyTest {
   }
 
   @Example
-  void every_record_is_proved_at_every_small_size_and_around_powers_of_two() {
+  void records_are_proved_at_every_small_size_and_around_powers_of_two() {
     List<Integer> sizes = new ArrayList<>();
     for (int size = 1; size <= 40; size++) {
       sizes.add(size);
@@ -31,7 +36,7 @@ class MerkleProofPropertyTest {
     sizes.addAll(List.of(255, 256, 257, 511, 512, 513, 769, 1024, 1025));
     for (int size : sizes) {
       Hash root = PROVER.root(size);
-      for (int index = 0; index < size; index++) {
+      for (int index = size - 1; index >= 0; index -= size > 40 ? STEP : 1) {
         assertThat(PROVER.inclusion(index, size).proves(RECORDS.leafHash(index), root)).isTrue();
       }
     }

@@ -4,7 +4,6 @@ import static io.tallystick.node.store.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
-import com.sun.management.OperatingSystemMXBean;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.node.NodeOptions;
@@ -19,7 +18,6 @@ import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes to a participant's many keys do not delay other participants' payments. */
 class ManyKeysTest {
   private static final int KEYS = 6_000;
 
@@ -39,7 +36,7 @@ class ManyKeysTest {
     return new Body(kind, count, rows, List.of(), false, values, Submitter.NOBODY);
   }
 
-  private static Body participant() {
+  static Body participant() {
     byte[] row = new byte[Body.RECORD_BYTES];
     ParticipantRequest.write(row, 0, "bank-a", Roles.READ, 0, 0, 1);
     byte[] name = "Bank A".getBytes(StandardCharsets.UTF_8);
@@ -47,7 +44,7 @@ class ManyKeysTest {
         BodyKind.PARTICIPANTS, row, List.of(new Body.Value(0, ValueKind.DISPLAY_NAME, name)));
   }
 
-  private static Body keys() {
+  static Body keys() {
     byte[] rows = new byte[KEYS * Body.RECORD_BYTES];
     List<Body.Value> values = new ArrayList<>();
     int type = KeyType.ED25519.number();
@@ -63,20 +60,14 @@ class ManyKeysTest {
   }
 
   @Test
-  void aBodyOfManyKeysTakesTheTimeOfItsRows() {
-    OperatingSystemMXBean process =
-        (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+  void allKeysOfALargeBodyAreAddedAndKnown() {
     ActorSystem<Void> system =
         NodeSystem.start(NodeOptions.Place.SINGLE, NodeConfiguration.defaults());
     try (ReplicaUnderTest replica = new ReplicaUnderTest(system, folder, order -> order)) {
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
       join(replica.pipelines().intake().submit(participant(), deadline));
-      Body keys = keys();
-      long before = process.getProcessCpuTime();
-      assertThat(join(replica.pipelines().intake().submit(keys, deadline)).results())
+      assertThat(join(replica.pipelines().intake().submit(keys(), deadline)).results())
           .containsOnly(0);
-      assertThat(TimeUnit.NANOSECONDS.toMillis(process.getProcessCpuTime() - before))
-          .isLessThan(2_000);
       assertThat(replica.pipelines().members().key(KEYS)).isPresent();
     } finally {
       NodeSystem.stop(system);

@@ -272,7 +272,7 @@ class LogStoreTest {
     writer.setDaemon(true);
     writer.start();
     await().until(() -> writer.getState() == Thread.State.WAITING);
-    assertTimeoutPreemptively(Duration.ofSeconds(10), () -> log.store.cutBefore(20));
+    assertTimeoutPreemptively(Duration.ofSeconds(60), () -> log.store.cutBefore(20));
     assertThat(log.store.firstIndex()).isGreaterThan(1);
     creations.release(100);
     writer.join();

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +43,9 @@ class SegmentPreparerTest {
       try (LogFile taken = preparer.take()) {
         assertThat(taken.size()).isEqualTo(32 * MIB);
       }
-      assertThat(Files.readAllBytes(next)).containsOnly(0);
+      assertThat(Arrays.mismatch(Files.readAllBytes(next), new byte[32 << 20]))
+          .as("first byte that is not zero")
+          .isEqualTo(-1);
     }
   }
 

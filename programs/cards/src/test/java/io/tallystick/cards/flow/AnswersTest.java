@@ -1,13 +1,13 @@
 package io.tallystick.cards.flow;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,9 +31,16 @@ class AnswersTest {
         .contains(cause);
   }
 
-  @Test
-  void aChainThatSettledBeforeIsSettled() {
-    assertThatCode(() -> Answers.allSettled(chain("exists linked_event_failed")))
-        .doesNotThrowAnyException();
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({
+    "created created, true",
+    "exists linked_event_failed, true",
+    "linked_event_failed exists, false",
+    "exists exceeds_credits, false",
+  })
+  void theFirstRowShowsThatAChainSettledBefore(String results, boolean settled) {
+    TallystickException refusal =
+        catchThrowableOfType(TallystickException.class, () -> Answers.allSettled(chain(results)));
+    assertThat(refusal == null).isEqualTo(settled);
   }
 }

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Measures and logs the throughput of a group of one that fsyncs every entry. {@code
  * -Dtallystick.throughput.seconds=N} sets the duration of each measurement.
  */
-class GroupOfOneThroughputTest {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupOfOneThroughputTest.class);
+class GroupOfOneBenchmark {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupOfOneBenchmark.class);
   private static final int SECONDS = Integer.getInteger("tallystick.throughput.seconds", 1);
 
   /** Maximum time for an entry on a busy machine, s. */

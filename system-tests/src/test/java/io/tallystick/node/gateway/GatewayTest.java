@@ -215,7 +215,7 @@ class GatewayTest {
     declare();
     answersLost = true;
     HttpResponse<String> found =
-        post("/v1/transfers", two("t-9", "t-10"), "Request-Timeout", "700");
+        post("/v1/transfers", two("t-9", "t-10"), "Request-Timeout", "3000");
     assertThat(found.statusCode()).isEqualTo(200);
     assertThat(found.body()).contains("\"exists\"");
     HttpResponse<String> account =
@@ -223,7 +223,7 @@ class GatewayTest {
             "/v1/accounts",
             "{\"id\":\"late:1\",\"ledger\":\"EUR\",\"code\":1}",
             "Request-Timeout",
-            "700");
+            "3000");
     assertThat(account.body()).contains("\"exists\"");
     answersLost = false;
     assertThat(post("/v1/transfers", transfer("t-9")).body()).contains("\"exists\"");
@@ -236,7 +236,7 @@ class GatewayTest {
     declare();
     answersLost = true;
     lookups.close();
-    HttpResponse<String> open = post("/v1/transfers", two("t-7", "t-8"), "Request-Timeout", "500");
+    HttpResponse<String> open = post("/v1/transfers", two("t-7", "t-8"), "Request-Timeout", "3000");
     assertThat(open.statusCode()).isEqualTo(504);
     assertThat(open.body()).contains("outcome_unknown");
     answersLost = false;
