@@ -165,10 +165,13 @@ class NothingDeadTest {
     return names;
   }
 
+  /** Options on all pages but the command reference, which lists whatever the help has. */
   private static Set<String> onPages() throws IOException {
     Set<String> names = new TreeSet<>();
     for (Path page : PagesTest.pages()) {
-      NAME.matcher(Files.readString(page)).results().forEach(name -> names.add(name.group()));
+      if (!page.endsWith("commands.md")) {
+        NAME.matcher(Files.readString(page)).results().forEach(name -> names.add(name.group()));
+      }
     }
     return names;
   }

@@ -6,20 +6,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every link in the documentation leads to an existing file and heading. */
+/**
+ * Every link in the documentation leads to an existing file and heading, and its names are current.
+ */
 class PagesTest {
   private static final Path ROOT = Path.of("..", "..");
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
   private static final Pattern CITED_TEST = Pattern.compile("]\\((\\S+\\.java) \"(\\w+)\"\\)");
+  private static final Pattern MODULE_OR_TEST =
+      Pattern.compile("`((?:engine|programs|support)/[a-z-]+|[A-Z]\\w+Test)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
   static List<Path> pages() throws IOException {
@@ -59,6 +65,30 @@ class PagesTest {
       assertThat(page.resolveSibling(test.group(1)))
           .content()
           .contains("void " + test.group(2) + "(");
+    }
+  }
+
+  @Test
+  void everyModuleAndTestClassOnAPageExists() throws IOException {
+    Set<String> known = new HashSet<>();
+    for (Path module : modules()) {
+      known.add(ROOT.relativize(module).toString().replace('\\', '/'));
+      if (Files.isDirectory(module.resolve("src/test"))) {
+        try (Stream<Path> files = Files.walk(module.resolve("src/test"))) {
+          files.forEach(file -> known.add(file.getFileName().toString().replace(".java", "")));
+        }
+      }
+    }
+    List<String> named = new ArrayList<>();
+    for (Path page : pages()) {
+      MODULE_OR_TEST.matcher(text(page)).results().forEach(found -> named.add(found.group(1)));
+    }
+    assertThat(named).hasSizeGreaterThan(100).filteredOn(name -> !known.contains(name)).isEmpty();
+  }
+
+  private static List<Path> modules() throws IOException {
+    try (Stream<Path> poms = Files.find(ROOT, 3, (file, kind) -> file.endsWith("pom.xml"))) {
+      return poms.map(Path::getParent).toList();
     }
   }
 

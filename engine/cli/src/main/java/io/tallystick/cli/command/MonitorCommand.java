@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
     description = {
       "Read a server's sealed batches as an auditor, verify them as verify does, and compare them"
           + " with the newest signed checkpoint.",
-      "Goes on where the last run ended, so a history that was changed since is found. Exits with 1"
-          + " if something is wrong, and with 3 if the server does not respond."
+      "Continues where the last run ended, and so detects later changes to that history. Exits with"
+          + " 1 if something is wrong, and with 3 if the server does not respond."
     },
     footer = {
       "",

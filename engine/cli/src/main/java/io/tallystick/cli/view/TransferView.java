@@ -30,7 +30,9 @@ public final class TransferView {
     table.fact("why", refused ? Refusals.words(result) : "");
     table.fact("debit account", Json.text(transfer, "debit_account_id"));
     table.fact("credit account", Json.text(transfer, "credit_account_id"));
-    table.fact("amount", ledger.amountWithCode(amountOf(transfer)));
+    // A refused post or void names no ledger.
+    String unit = ledger.code().equals("0") ? "minor units" : ledger.code();
+    table.fact("amount", ledger.amount(amountOf(transfer)) + " " + unit);
     table.fact("code", Json.text(transfer, "code"));
     table.fact("flags", String.join(", ", Json.texts(transfer, "flags")));
     table.fact("pending id", unlessZero(Json.text(transfer, "pending_id")));

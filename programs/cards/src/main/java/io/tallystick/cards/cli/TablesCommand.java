@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     name = "tables",
     description = {
       "Show which tables are in force, or one of them as CSV.",
-      "The CSV can be changed and loaded again: cards tables members > tables/members.csv"
+      "Save the CSV as tables/members.csv, for example, then edit and load it."
     })
 final class TablesCommand extends LedgerCommand {
   @Parameters(

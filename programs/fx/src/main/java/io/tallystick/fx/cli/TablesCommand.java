@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     name = "tables",
     description = {
       "List the tables in force, or print one as CSV.",
-      "Edit the CSV and load it again: fx tables rates > tables/rates.csv"
+      "Save the CSV as tables/rates.csv, for example, then edit and load it."
     })
 final class TablesCommand extends LedgerCommand {
   @Parameters(

@@ -8,32 +8,18 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import org.junit.jupiter.api.Test;
 
-/** Permitted dependencies between the packages of {@code fx}. */
+/**
+ * Permitted dependencies between the packages of {@code fx} and of {@code queue}, which it uses.
+ */
 class FxRoomsTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(new DoNotIncludeTests())
-          .importPackages("io.tallystick.fx");
+          .importPackages("io.tallystick.fx", "io.tallystick.queue");
 
   @Test
   void packagesHaveNoCycles() {
-    slices().matching("io.tallystick.fx.(**)").should().beFreeOfCycles().check(CLASSES);
-  }
-
-  @Test
-  void theQueueKnowsNothingOfTrades() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.tallystick.queue..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "io.tallystick.fx.currency..",
-            "io.tallystick.fx.calendar..",
-            "io.tallystick.fx.trade..",
-            "io.tallystick.fx.net..",
-            "io.tallystick.fx.risk..")
-        .check(CLASSES);
+    slices().matching("io.tallystick.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test

@@ -74,6 +74,7 @@ final class OpenItemCommands {
 
     @Option(
         names = "--amount",
+        paramLabel = "PART",
         description = "Book only this part, without a sign; the rest stays open.")
     String part;
 
@@ -124,7 +125,7 @@ final class OpenItemCommands {
   @Command(
       name = "dismiss",
       description = {
-        "Discard a notice, a duplicate or a statement that is wrong, and take back what it credited.",
+        "Discard a notice, a duplicate or a statement that is wrong, and reverse its credit.",
         APPROVAL
       })
   static final class Dismiss extends About {

@@ -110,7 +110,7 @@ final class OrderEndCommands {
   @Command(
       name = "confirm",
       description = {
-        "End a debited order as executed, and take back a refund that the bank will not credit.",
+        "End a debited order as executed, and reverse a refund that the bank will not credit.",
         "A second person approves it."
       })
   static final class Confirm extends About {

@@ -32,13 +32,22 @@ final class ReturnCommand extends LedgerCommand {
   @Parameters(paramLabel = "ITEM", description = "As bank items names it.")
   String item;
 
-  @Option(names = "--account", description = "The payer's account (default: the statement's).")
+  @Option(
+      names = "--account",
+      paramLabel = "ACCOUNT",
+      description = "The payer's account (default: the statement's).")
   String account = "";
 
-  @Option(names = "--bic", description = "The payer's bank (default: the statement's).")
+  @Option(
+      names = "--bic",
+      paramLabel = "BIC",
+      description = "The payer's bank (default: the statement's).")
   String bic = "";
 
-  @Option(names = "--name", description = "The payer's name (default: the statement's).")
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "The payer's name (default: the statement's).")
   String name = "";
 
   @Option(

@@ -59,7 +59,7 @@ final class ChartCommand implements Callable<Integer> {
       description = "The SVG file to write (default: ${DEFAULT-VALUE}).")
   Path output;
 
-  @Option(names = "--json", description = "Answer in JSON, for programs, and draw nothing.")
+  @Option(names = "--json", description = "Print JSON instead of drawing the chart.")
   boolean json;
 
   @Spec CommandSpec spec;

@@ -46,6 +46,16 @@ public final class LsmMain {
    * @param err failures and notes
    */
   public static int run(PrintWriter out, PrintWriter err, String... arguments) {
+    CommandLine root = create(out, err);
+    if (arguments.length == 0) {
+      root.usage(err);
+      return CommandLine.ExitCode.USAGE;
+    }
+    return root.execute(arguments);
+  }
+
+  /** Assembles the commands. */
+  public static CommandLine create(PrintWriter out, PrintWriter err) {
     CommandLine root =
         new CommandLine(new LsmMain())
             .addSubcommand(new SolveCommand())
@@ -62,11 +72,7 @@ public final class LsmMain {
         (thrown, command, parsed) ->
             print(explain(thrown), err, command.getParseResult().hasMatchedOption(JSON)));
     InternalErrors.separate(root);
-    if (arguments.length == 0) {
-      root.usage(err);
-      return CommandLine.ExitCode.USAGE;
-    }
-    return root.execute(arguments);
+    return root;
   }
 
   /** These messages have one line, so a line break in one comes from the input. */

@@ -1,0 +1,74 @@
+package io.tallystick.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.commands.Transcript.Kind;
+import io.tallystick.commands.Transcript.Step;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The transcripts leave out no command and no example. This test only reads them. */
+@Tag("short")
+final class CommandCoverageTest {
+  private static final Pattern CALL = Pattern.compile("\\./tallystick ([^|;)]*)");
+  private static final Pattern EXAMPLE =
+      Pattern.compile("(\\w+=\\S+ )*(\\./tallystick|\\./mvnw|curl|load-tests/\\S+)( .*)?");
+
+  @Test
+  void everyCommandIsRunWithAnExpectedOutput() throws IOException {
+    List<String> commands =
+        Programs.roots().stream()
+            .flatMap(root -> Programs.commands(root).stream())
+            .map(Programs::name)
+            .toList();
+    assertThat(commands).hasSizeGreaterThan(100);
+    Set<String> missing = new TreeSet<>(commands);
+    steps()
+        .filter(step -> !step.expected().isEmpty() || !step.ready().isEmpty())
+        .flatMap(step -> step.script().stream())
+        .flatMap(line -> CALL.matcher(line.replaceFirst("(^| )#.*", "")).results())
+        .map(call -> call.group(1) + " ")
+        .filter(call -> !call.contains("--help"))
+        .flatMap(
+            call ->
+                commands.stream()
+                    .filter(name -> call.startsWith(name + " "))
+                    .max(Comparator.comparingInt(String::length))
+                    .stream())
+        .forEach(missing::remove);
+    assertThat(missing).as("run these commands in %s", Transcript.FOLDER).isEmpty();
+  }
+
+  @Test
+  void everyShBlockIsRun() throws IOException {
+    Set<String> missing = new TreeSet<>();
+    CodeBlock.ofAllPages().stream()
+        .filter(CodeBlock::isRun)
+        .forEach(block -> missing.add(block.section()));
+    assertThat(missing).hasSizeGreaterThan(20);
+    steps().filter(step -> step.kind() == Kind.SECTION).map(Step::title).forEach(missing::remove);
+    assertThat(missing).as("add \"@ SECTION\" to a file in %s", Transcript.FOLDER).isEmpty();
+  }
+
+  @Test
+  void noBareFenceHidesAnExample() throws IOException {
+    assertThat(
+            CodeBlock.ofAllPages().stream()
+                .filter(block -> block.language().isEmpty())
+                .filter(block -> block.lines().stream().anyMatch(EXAMPLE.asMatchPredicate()))
+                .map(CodeBlock::section))
+        .as("mark these blocks sh, or bash if no test can run them")
+        .isEmpty();
+  }
+
+  private static Stream<Step> steps() throws IOException {
+    return Transcript.all().stream().flatMap(transcript -> transcript.steps().stream());
+  }
+}

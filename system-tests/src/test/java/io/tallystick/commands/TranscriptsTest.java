@@ -1,0 +1,51 @@
+package io.tallystick.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs all transcripts, or some: {@code -Dtranscripts=cards,fx}. Logs go to target/transcripts. */
+final class TranscriptsTest {
+  private static final Path LOGS = Path.of("target", "transcripts");
+
+  /** Examples settle on today's date, with a cut-off at 23:59 UTC. */
+  private static final LocalTime LAST_START = LocalTime.of(23, 55);
+
+  @TempDir static Path archives;
+
+  static Stream<Named<Transcript>> transcripts() throws IOException {
+    String names = System.getProperty("transcripts", ".*").replace(',', '|');
+    return Transcript.all().stream()
+        .filter(one -> one.name().matches(names))
+        .map(one -> Named.of(one.name(), one));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("transcripts")
+  void runsAsWritten(Transcript transcript, @TempDir Path folder) throws IOException {
+    await()
+        .atMost(Duration.ofMinutes(10))
+        .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LAST_START));
+    Path file = Files.createDirectories(LOGS).resolve(transcript.name() + ".log");
+    try (Writer log = Files.newBufferedWriter(file);
+        Shell shell = new Shell(folder, archives)) {
+      List<String> differences = Replay.differences(transcript, shell, log);
+      assertThat(differences)
+          .withFailMessage("%s%nThe whole session: %s", String.join("\n", differences), file)
+          .isEmpty();
+    }
+  }
+}
