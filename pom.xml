@@ -21,6 +21,7 @@
     <module>engine</module>
     <module>programs</module>
     <module>load-tests</module>
+    <module>system-tests/campaigns</module>
     <module>gatling</module>
     <module>dist</module>
     <module>system-tests</module>

@@ -7,10 +7,12 @@ here="$root/$module"
 # The lock of ./tallystick, which builds some of the same jars.
 lock="$root/target/launcher.lock"
 
-say() { printf '%s: %s\n' "${module/-/ }" "$*" >&2; }
+artifact="${module##*/}"
+
+say() { printf '%s: %s\n' "${artifact/-/ }" "$*" >&2; }
 
 # Before the first build there are none, which is not an error.
-newest_jar() { ls -t "$here/target/tallystick-$module"-*.jar 2>/dev/null | head -1 || true; }
+newest_jar() { ls -t "$here/target/tallystick-$artifact"-*.jar 2>/dev/null | sed '/-tests\.jar$/d' | head -1 || true; }
 
 # shellcheck disable=SC2086 # several folders
 is_built() {
@@ -61,7 +63,7 @@ build() {
 checkout_of() {
   folder=$1
   if [ ! -x "$folder/tallystick" ]; then
-    folder=$here/target/releases/$1
+    folder=$root/load-tests/target/releases/$1
     if [ ! -x "$folder/tallystick" ]; then
       git -C "$root" cat-file -e "$1^{commit}" 2>/dev/null || return 1
       mkdir -p "$folder"

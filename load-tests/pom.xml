@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-load-tests</artifactId>
-  <name>Tallystick: load driver, crash campaigns, JMH</name>
+  <name>Tallystick: load driver, comparisons, JMH</name>
   <properties>
     <test.compiler.tier>4</test.compiler.tier>
     <test.jvms>2</test.jvms>
@@ -23,15 +23,9 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Groups of real nodes that lose one: .ci/run names these classes after the tests of all modules. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludes>
-            <exclude>**/DownedNodeTest.java</exclude>
-            <exclude>**/GroupCampaignTest.java</exclude>
-          </excludes>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>test-classes</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <!-- Stand-ins for production classes, for load-tests/costs: each to a folder of its own, none into a jar. -->

@@ -29,20 +29,27 @@ final class BuildScriptTest {
         new String[] {
           "load-tests/src/main",
           "load-tests/src/parts-off",
+          "system-tests/campaigns/src/main",
           "engine/cli/src/main",
+          "support/base/src/main",
           "persistence/src/main",
           "cluster-config/src/main",
           "bin"
         }) {
       Files.createDirectories(project.resolve(folder));
     }
-    for (String script : new String[] {"common.sh", "driver", "upgrade", "by-turns"}) {
+    for (String script :
+        new String[] {"common.sh", "campaigns.sh", "driver", "upgrade", "by-turns"}) {
       Files.copy(
           Path.of(script),
           project.resolve("load-tests").resolve(script),
           StandardCopyOption.COPY_ATTRIBUTES);
     }
-    script("mvnw", "echo build >>builds; mkdir -p load-tests/target; " + "echo >" + jar());
+    script(
+        "mvnw",
+        "echo build >>builds; mkdir -p load-tests/target system-tests/campaigns/target; echo >"
+            + jar()
+            + "; echo >system-tests/campaigns/target/tallystick-campaigns-1.jar");
     script("bin/java", "echo driver runs");
   }
 

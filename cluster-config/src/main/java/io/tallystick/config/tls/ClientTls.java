@@ -1,16 +1,15 @@
 package io.tallystick.config.tls;
 
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.base.tls.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * TLS for clients, from a folder like those created by {@code tls dev}: {@code ca.crt} contains the
@@ -40,7 +39,7 @@ public final class ClientTls {
         folder,
         () ->
             certificate.isPresent()
-                ? OwnPair.of(certificate.get(), key.orElseThrow())
+                ? KeyStores.presenting(certificate.get(), key.orElseThrow())
                 : folder.isPresent() ? own(folder.get()) : new KeyManager[0]);
   }
 
@@ -52,7 +51,7 @@ public final class ClientTls {
     Optional<Path> authorities = folder.map(path -> path.resolve("ca.crt"));
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      TrustManager[] trust = authorities.isPresent() ? trust(authorities.get()) : null;
+      TrustManager[] trust = authorities.isPresent() ? KeyStores.trusting(authorities.get()) : null;
       context.init(shown.read(), trust, null);
       return context;
     } catch (IOException | GeneralSecurityException problem) {
@@ -61,25 +60,11 @@ public final class ClientTls {
     }
   }
 
-  /** Trusts certificates issued by any certificate in a file. */
-  static TrustManager[] trust(Path file) throws IOException, GeneralSecurityException {
-    KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-    trusted.load(null, null);
-    int number = 0;
-    for (X509Certificate authority : PemFiles.certificates(file)) {
-      trusted.setCertificateEntry("ca-" + number++, authority);
-    }
-    TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(trusted);
-    return factory.getTrustManagers();
-  }
-
   private static KeyManager[] own(Path folder) throws IOException, GeneralSecurityException {
     Path certificate = folder.resolve("tls.crt");
     if (!Files.exists(certificate)) {
       return new KeyManager[0];
     }
-    return OwnPair.of(certificate, folder.resolve("tls.key"));
+    return KeyStores.presenting(certificate, folder.resolve("tls.key"));
   }
 }

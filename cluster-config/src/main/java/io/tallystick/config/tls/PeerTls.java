@@ -1,5 +1,7 @@
 package io.tallystick.config.tls;
 
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.base.tls.PemFiles;
 import io.tallystick.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,10 +55,10 @@ public final class PeerTls implements BiFunction<String, Integer, SSLEngine> {
     try {
       KeyManager[] keys =
           own.isPresent()
-              ? OwnPair.of(own.get().certificate(), own.get().key())
+              ? KeyStores.presenting(own.get().certificate(), own.get().key())
               : new KeyManager[0];
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keys, ClientTls.trust(authorities), null);
+      context.init(keys, KeyStores.trusting(authorities), null);
       return context;
     } catch (IOException | GeneralSecurityException problem) {
       throw PemFiles.malformed(authorities, problem.getMessage(), problem);

@@ -1,6 +1,8 @@
 package io.tallystick.config.tls;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.base.tls.PemFiles;
 import io.tallystick.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,9 +52,9 @@ public final class ServerTls implements Supplier<SSLEngine> {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
-          OwnPair.of(files.certificate(), files.key()),
+          KeyStores.presenting(files.certificate(), files.key()),
           files.clientCa().isPresent()
-              ? ClientTls.trust(files.clientCa().get())
+              ? KeyStores.trusting(files.clientCa().get())
               : new TrustManager[0],
           null);
       return context;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.tls.PemFiles;
 import io.tallystick.config.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;

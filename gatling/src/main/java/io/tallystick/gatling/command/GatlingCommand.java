@@ -4,6 +4,10 @@ import com.typesafe.config.ConfigFactory;
 import io.gatling.core.Predef$;
 import io.gatling.core.config.GatlingConfiguration;
 import io.gatling.javaapi.core.Simulation;
+import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Launcher;
+import io.tallystick.base.process.NodeProcess;
+import io.tallystick.base.process.Ports;
 import io.tallystick.baseline.ComparisonOptions;
 import io.tallystick.baseline.Kind;
 import io.tallystick.gatling.ledger.NoServerException;
@@ -16,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -156,7 +161,7 @@ final class GatlingCommand implements Callable<Integer> {
     if (!own) {
       return comparison.run(kind, out, values -> run.run(out, values));
     }
-    try (OwnNode node = startNode(folder, out)) {
+    try (NodeProcess node = startNode(folder, out)) {
       return comparison.run(kind, out, values -> run.run(out, values));
     }
   }
@@ -181,7 +186,7 @@ final class GatlingCommand implements Callable<Integer> {
    * Sets the properties of the simulation and of Gatling. Returns whether the run starts its own
    * node.
    */
-  private boolean setProperties() throws IOException {
+  private boolean setProperties() {
     properties.forEach(System::setProperty);
     set("url", url);
     set("tls", tls);
@@ -191,7 +196,7 @@ final class GatlingCommand implements Callable<Integer> {
       throw wrong("--without-cassandra cannot be combined with --url");
     }
     if (own) {
-      System.setProperty("url", "http://127.0.0.1:" + OwnNode.freePort());
+      System.setProperty("url", "http://127.0.0.1:" + Ports.free(0));
     }
     return own;
   }
@@ -229,7 +234,7 @@ final class GatlingCommand implements Callable<Integer> {
     return Path.of(System.getProperty("tallystick.results", "gatling-results")).toAbsolutePath();
   }
 
-  private OwnNode startNode(Path folder, PrintWriter out) throws InterruptedException {
+  private NodeProcess startNode(Path folder, PrintWriter out) {
     String launcher = System.getProperty("tallystick.launcher");
     if (launcher == null) {
       throw wrong("--url is required: this command has no server of its own");
@@ -238,8 +243,14 @@ final class GatlingCommand implements Callable<Integer> {
     out.flush();
     int port = URI.create(System.getProperty("url")).getPort();
     try {
-      return OwnNode.start(Path.of(launcher), folder, port, !withoutCassandra);
-    } catch (IOException e) {
+      return NodeProcess.start(
+              Launcher.of(Path.of(launcher)),
+              folder.resolve("data"),
+              port,
+              folder.resolve("node.log"),
+              withoutCassandra ? List.of("--without-cassandra") : List.of())
+          .requireReady();
+    } catch (TallystickException e) {
       throw new NoServerException(e.getMessage(), e);
     }
   }

@@ -2,12 +2,12 @@ package io.tallystick.load.compare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
-import io.tallystick.load.crash.MeasuredPart;
-import io.tallystick.load.process.NodeCommand;
+import io.tallystick.base.process.Launcher;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.RunFiles;
 import io.tallystick.load.process.RunFolder;
 import io.tallystick.load.report.ComparePage;
+import io.tallystick.load.report.MeasuredPart;
 import io.tallystick.options.WrongUsage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -111,8 +111,7 @@ public final class CompareCommand implements Callable<Integer> {
     Map<Peer, PeerBench.Measurement> peers = new EnumMap<>(Peer.class);
     peers.put(
         Peer.TALLYSTICK,
-        new TallystickPeer(
-            options, seed, NodeCommand.script(checkout), folder.resolve("tallystick")));
+        new TallystickPeer(options, seed, Launcher.in(checkout), folder.resolve("tallystick")));
     peers.put(
         Peer.POSTGRESQL,
         new PostgresPeer(options, seed, PostgresPrograms.require(), folder.resolve("postgresql")));

@@ -2,7 +2,7 @@ package io.tallystick.load.compare;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.load.process.NodeGroup;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
 import io.tallystick.persistence.file.FileTree;
@@ -77,7 +77,7 @@ final class PostgresServer implements AutoCloseable {
 
   private void awaitReady() {
     boolean ready =
-        NodeGroup.await(() -> !process.isAlive() || answers(), READY_MS_MAX) && process.isAlive();
+        Waiting.until(() -> !process.isAlive() || answers(), READY_MS_MAX) && process.isAlive();
     if (!ready) {
       kill();
       throw TallystickException.of(

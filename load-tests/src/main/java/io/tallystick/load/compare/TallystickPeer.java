@@ -1,13 +1,13 @@
 package io.tallystick.load.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.process.Launcher;
+import io.tallystick.base.process.NodeProcess;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.load.driver.DriverFigures;
 import io.tallystick.load.driver.Setup;
 import io.tallystick.load.http.JsonClient;
-import io.tallystick.load.process.NodeCommand;
-import io.tallystick.load.process.NodeGroup;
-import io.tallystick.load.process.NodeProcess;
-import io.tallystick.load.process.Ports;
+import io.tallystick.load.process.ProcFs;
 import io.tallystick.load.process.Required;
 import io.tallystick.persistence.file.FileTree;
 import java.io.IOException;
@@ -15,23 +15,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /** A node with the settings of {@code ./tallystick start}, measured by the load driver. */
 final class TallystickPeer implements PeerBench.Measurement {
-  private static final long READY_MS_MAX = 240_000;
-  private static final long STOP_MS_MAX = 60_000;
+
   private static final long SEALED_MS_MAX = 10_000;
 
   private final CompareOptions options;
   private final long seed;
-  private final NodeCommand command;
+  private final Launcher command;
   private final Path folder;
 
   /**
    * @param folder contains the node's data while it runs, and its output
    */
-  TallystickPeer(CompareOptions options, long seed, NodeCommand command, Path folder) {
+  TallystickPeer(CompareOptions options, long seed, Launcher command, Path folder) {
     this.options = options;
     this.seed = seed;
     this.command = command;
@@ -44,17 +42,12 @@ final class TallystickPeer implements PeerBench.Measurement {
     Path data = folder.resolve("data");
     Path output = folder.resolve(workload.word() + "-" + repetition + ".log");
     JsonNode figures;
-    try (NodeProcess node =
-        NodeProcess.start(
-            command, data, Ports.free(0, new SplittableRandom()), output, List.of())) {
+    try (NodeProcess node = NodeProcess.start(command, data, 0, output, List.of()).requireReady()) {
       Required.that(
-          node.awaitReady(READY_MS_MAX),
-          "node_not_ready",
-          "the node did not start; see " + output.toAbsolutePath());
-      Required.that(node.cassandra().isPresent(), "no_journal", "the node has no Cassandra");
+          ProcFs.cassandraOf(node.pid()).isPresent(), "no_journal", "the node has no Cassandra");
       figures = drive(node, workload, repetition);
       check(node, workload, figures);
-      node.stop(STOP_MS_MAX);
+      node.stop();
     }
     FileTree.remove(data);
     return new PeerRun(
@@ -94,7 +87,7 @@ final class TallystickPeer implements PeerBench.Measurement {
           ledger.path("debits_posted").asText(),
           ledger.path("credits_posted").asText());
       String created = figures.path("created").asText();
-      NodeGroup.await(() -> transfers(client, workload).equals(created), SEALED_MS_MAX);
+      Waiting.until(() -> transfers(client, workload).equals(created), SEALED_MS_MAX);
       PeerCheck.same(
           Peer.TALLYSTICK, "the number of transfers", transfers(client, workload), created);
     }

@@ -2,7 +2,7 @@ package io.tallystick.load.cost;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.load.process.NodeCommand;
+import io.tallystick.base.process.Launcher;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -14,12 +14,11 @@ import java.util.List;
  * Starts the node of each variant. All use the same Java, options and classes, except for the
  * stand-ins that come first on the class path.
  *
- * @param root the checkout
  * @param jvmOptions options of every node's JVM
  * @param production class path of production
  * @param partsOff folder with the stand-ins
  */
-record CostNodes(Path root, List<String> jvmOptions, String production, Path partsOff) {
+record CostNodes(List<String> jvmOptions, String production, Path partsOff) {
   /** The JVM options of {@code ./tallystick start}. */
   static final List<String> SERVER_OPTIONS =
       List.of(
@@ -42,23 +41,21 @@ record CostNodes(Path root, List<String> jvmOptions, String production, Path par
   /** Uses the packaged classes of a checkout. */
   static CostNodes packaged(Path root) {
     return new CostNodes(
-        root,
         SERVER_OPTIONS,
         root + "/engine/cli/target/*" + File.pathSeparator + root + "/engine/cli/target/lib/*",
         root.resolve("load-tests/target").resolve(Variant.FOLDER));
   }
 
-  NodeCommand command(Variant variant) {
+  Launcher command(Variant variant) {
     if (!variant.hasStandIns()) {
-      return NodeCommand.java(root, jvmOptions, production, List.of(PRODUCTION_MAIN));
+      return Launcher.java(jvmOptions, production, List.of(PRODUCTION_MAIN));
     }
     Path standIns = partsOff.resolve(variant.part());
     if (!Files.isDirectory(standIns)) {
       throw TallystickException.of(
           ErrorKind.UNAVAILABLE, "stand_ins_missing", standIns + " is missing; build load-tests");
     }
-    return NodeCommand.java(
-        root,
+    return Launcher.java(
         jvmOptions,
         String.join(File.pathSeparator, standIns.toString(), production, own()),
         List.of(CostNode.class.getName(), variant.part()));

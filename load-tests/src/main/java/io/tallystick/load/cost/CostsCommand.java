@@ -1,8 +1,8 @@
 package io.tallystick.load.cost;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.load.crash.MeasuredPart;
 import io.tallystick.load.process.RunFolder;
+import io.tallystick.load.report.MeasuredPart;
 import io.tallystick.options.WrongUsage;
 import io.tallystick.persistence.file.FileTree;
 import java.io.IOException;

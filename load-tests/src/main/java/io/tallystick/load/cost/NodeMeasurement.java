@@ -1,9 +1,11 @@
 package io.tallystick.load.cost;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.process.NodeProcess;
+import io.tallystick.base.process.Ports;
 import io.tallystick.load.driver.DriverFigures;
-import io.tallystick.load.process.NodeProcess;
-import io.tallystick.load.process.Ports;
+import io.tallystick.load.process.ProcFs;
+import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
 import io.tallystick.persistence.file.FileTree;
 import java.io.IOException;
@@ -11,15 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.SplittableRandom;
 
 /**
  * Starts a node of a variant on a new folder, runs the load driver against it, and removes the
  * folder.
  */
 final class NodeMeasurement implements CostBench.Measurement {
-  private static final long READY_MS_MAX = 180_000;
-  private static final long STOP_MS_MAX = 60_000;
 
   private final CostOptions options;
   private final long seed;
@@ -45,23 +44,22 @@ final class NodeMeasurement implements CostBench.Measurement {
     JsonNode figures;
     try (NodeProcess node =
         NodeProcess.start(
-            nodes.command(variant),
-            data,
-            Ports.free(options.port, new SplittableRandom()),
-            output,
-            CostNodes.arguments(variant))) {
-      Required.that(
-          node.awaitReady(READY_MS_MAX), "node_not_ready", "the node did not start" + log);
-      OptionalLong cassandra = node.cassandra();
+                nodes.command(variant),
+                data,
+                Ports.free(options.port),
+                output,
+                CostNodes.arguments(variant))
+            .requireReady()) {
+      OptionalLong cassandra = ProcFs.cassandraOf(node.pid());
       Required.that(
           cassandra.isEmpty() == (variant == Variant.JOURNAL_OFF),
           "journal_not_as_asked",
           variant.title() + ", but its Cassandra is " + cassandra + log);
       figures = drive(node, log);
+      Required.that(node.stop().isPresent(), "node_not_stopped", "it is still running" + log);
       Required.that(
-          node.stop(STOP_MS_MAX).isPresent(), "node_not_stopped", "it is still running" + log);
-      Required.that(
-          cassandra.isEmpty() || NodeProcess.awaitGone(cassandra.getAsLong(), STOP_MS_MAX) >= 0,
+          cassandra.isEmpty()
+              || Programs.awaitGone(cassandra.getAsLong(), NodeProcess.STOP_MS_MAX) >= 0,
           "cassandra_not_stopped",
           "its Cassandra is still running" + log);
     }

@@ -115,19 +115,10 @@ public final class DriverCommand implements Callable<Integer> {
     people.println(
         nodes == 1 ? "starting a node for this run" : "starting " + nodes + " nodes for this run");
     people.flush();
-    try (OwnServer server = startOwn(seed)) {
-      options.url = server.url();
-      options.serverPid = server.pid();
-      options.key = server.key().orElse(null);
+    try (OwnServer server = new OwnServer(root, seed)) {
+      server.start(options);
       return run(seed, out, err);
     }
-  }
-
-  private OwnServer startOwn(long seed) throws IOException {
-    boolean cassandra = !options.withoutCassandra;
-    return options.nodes() == 1
-        ? OwnNode.start(root, seed, cassandra, options.signed())
-        : OwnGroup.start(root, seed, cassandra, options.nodes());
   }
 
   private int run(long seed, PrintWriter out, PrintWriter err) throws IOException {

@@ -1,35 +1,52 @@
 package io.tallystick.load.process;
 
+import io.tallystick.base.process.Ports;
+import io.tallystick.cli.cluster.ClusterFolder;
+import io.tallystick.cli.cluster.ClusterPlan;
+import io.tallystick.cli.cluster.ClusterPorts;
+import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The nodes of a group on this machine; with the ports of {@code ./tallystick cluster start}.
+ * The nodes of a group on this machine, with the ports and folders of {@code ./tallystick cluster
+ * start}.
  *
  * @param nodes 1, 3 or 5; a single node has no peers
- * @param basePort HTTP of node N at basePort + N - 1, its remoting ten above, Cassandra's two at
- *     basePort + 20 and + 21
- * @param folder for everything; absolute
  * @param javaOptions options of each node's JVM, without spaces in any
- * @param faultyLinks whether every link between nodes has a {@link LinkProxy}
  */
 public record GroupPlan(
-    int nodes, int basePort, Path folder, List<String> javaOptions, boolean faultyLinks) {
+    int nodes, ClusterPorts ports, ClusterFolder folder, List<String> javaOptions) {
   /** JVM options that {@code ./tallystick cluster start} gives its nodes. */
-  public static final List<String> CLUSTER_JAVA_OPTIONS = List.of("-Xms256m", "-Xmx1g");
+  public static final List<String> CLUSTER_JAVA_OPTIONS =
+      List.of("-Xms256m", "-Xmx" + ClusterPlan.HEAP_DEFAULT);
 
-  /** Number of ports above the base that a group uses. */
-  public static final int PORTS = 22;
-
-  private static final int REMOTING = 10;
-  private static final int CQL = 20;
-  private static final int STORAGE = 21;
+  /** JVM options that prevent elections on a busy machine while the leader is alive. */
+  public static final List<String> PATIENT_ELECTIONS =
+      List.of(
+          "-Dtallystick.log.election-timeout-min=2s", "-Dtallystick.log.election-timeout-max=5s");
 
   public GroupPlan {
     javaOptions = List.copyOf(javaOptions);
+  }
+
+  /**
+   * A group with the JVM options of a cluster's nodes.
+   *
+   * @param port the first of its ports; 0 for free ones
+   */
+  public static GroupPlan of(int nodes, int port, Path folder) {
+    ClusterPorts ports = new ClusterPorts(Ports.freeRange(port, ClusterPorts.COUNT));
+    return new GroupPlan(nodes, ports, new ClusterFolder(folder), CLUSTER_JAVA_OPTIONS);
+  }
+
+  /** The same group with further JVM options. */
+  public GroupPlan with(List<String> more) {
+    return new GroupPlan(
+        nodes, ports, folder, Stream.concat(javaOptions.stream(), more.stream()).toList());
   }
 
   /** The nodes' numbers. */
@@ -37,79 +54,29 @@ public record GroupPlan(
     return IntStream.rangeClosed(1, nodes).boxed().toList();
   }
 
-  int http(int node) {
-    return basePort + node - 1;
+  public URI url(int node) {
+    return URI.create("http://127.0.0.1:" + ports.http(node));
   }
 
-  /** HTTP port of gateway 1 or 2: the last two ports below remoting. */
-  public int gatewayHttp(int gateway) {
-    return basePort + REMOTING - gateway;
-  }
-
-  int remoting(int node) {
-    return basePort + REMOTING + node - 1;
-  }
-
-  int cql() {
-    return basePort + CQL;
-  }
-
-  int storage() {
-    return basePort + STORAGE;
+  /** The URLs of all nodes, node 1 first. */
+  public List<URI> urls() {
+    return numbers().stream().map(this::url).toList();
   }
 
   /** A node's data folder. */
   public Path data(int node) {
-    return folder.resolve("node-" + node);
+    return folder.node(node);
   }
 
-  /** Output of a node, across restarts. */
-  public Path log(int node) {
-    return folder.resolve("node-" + node + ".log");
+  /** A file of the run in the group's folder. */
+  public Path file(String name) {
+    return folder.root().resolve(name);
   }
 
-  Path settings() {
-    return folder.resolve("node.conf");
-  }
-
-  Path cassandra() {
-    return folder.resolve("cassandra");
-  }
-
-  private String peers() {
+  /** The value of {@code --peers}. */
+  public String peers(Network network) {
     return numbers().stream()
-        .map(node -> node + "=" + host(node) + ":" + remoting(node))
+        .map(node -> node + "=" + network.host(node) + ":" + ports.remoting(node))
         .collect(Collectors.joining(","));
-  }
-
-  private String host(int node) {
-    return faultyLinks ? LinkMesh.name(node) : "127.0.0.1";
-  }
-
-  /** Arguments of {@code start} other than data folder and port. */
-  List<String> arguments(int node, String cassandra) {
-    List<String> words = new ArrayList<>(List.of("--config", settings().toString()));
-    if (nodes > 1) {
-      words.addAll(List.of("--node", Integer.toString(node), "--peers", peers()));
-    }
-    words.addAll(
-        cassandra.isEmpty() ? List.of("--without-cassandra") : List.of("--cassandra", cassandra));
-    return words;
-  }
-
-  /** Arguments of {@code start} for a gateway in the cluster. */
-  public List<String> gatewayInCluster(int number) {
-    return List.of("--role", "gateway", "--node", Integer.toString(number), "--peers", peers());
-  }
-
-  /** Arguments of {@code start} for a gateway that knows the nodes' URLs only. */
-  public List<String> gatewayOutside() {
-    return List.of(
-        "--role",
-        "gateway",
-        "--ledger",
-        numbers().stream()
-            .map(node -> "http://127.0.0.1:" + http(node))
-            .collect(Collectors.joining(",")));
   }
 }

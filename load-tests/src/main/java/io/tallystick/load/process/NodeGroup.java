@@ -1,128 +1,137 @@
 package io.tallystick.load.process;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Launcher;
+import io.tallystick.base.process.LogEnd;
+import io.tallystick.base.process.NodeProcess;
+import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.cluster.ClusterProbe;
+import io.tallystick.cli.cluster.ClusterView;
+import io.tallystick.cli.cluster.Members;
+import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.client.ApiClient;
-import io.tallystick.load.http.JsonClient;
-import io.tallystick.persistence.file.FileTree;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
- * Real nodes of one group, each in its own process, started like {@code ./tallystick cluster
- * start}. Each can be killed, frozen, stopped, wiped and started. Not thread-safe.
+ * Real nodes of one group, each in a child process, started like {@code ./tallystick cluster
+ * start}. Not thread-safe.
  */
 public final class NodeGroup implements AutoCloseable {
-  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
-  private static final long POLL_MS = 50;
-  private static final long STOP_MS_MAX = 60_000;
+  private static final long LEADER_MS_MAX = 120_000;
+
+  /** Pause between two scrapes of metrics, which cost a node much more than its status. */
+  private static final long SCRAPE_MS = 300;
+
   private static final String SETTINGS = "include classpath(\"three-local-nodes.conf\")\n";
 
   private final GroupPlan plan;
-  private final NodeCommand command;
-  private final LinkMesh links;
+  private final Network network;
   private final SharedCassandra cassandra;
   private final Map<Integer, NodeProcess> processes = new ConcurrentSkipListMap<>();
   private final Map<Integer, ApiClient> clients = new TreeMap<>();
-  private final Map<Integer, NodeCommand> programs = new TreeMap<>();
+  private final Map<Integer, Launcher> launchers = new TreeMap<>();
   private final Thread onExit = new Thread(this::killAll, "kill-nodes");
 
-  private NodeGroup(
-      GroupPlan plan, NodeCommand command, LinkMesh links, SharedCassandra cassandra) {
+  private NodeGroup(GroupPlan plan, Launcher launcher, Network network, SharedCassandra cassandra) {
     this.plan = plan;
-    this.command = command;
-    this.links = links;
+    this.network = network;
     this.cassandra = cassandra;
-    plan.numbers().forEach(node -> clients.put(node, new ApiClient(url(node), ANSWER_TIMEOUT)));
+    for (int node : plan.numbers()) {
+      clients.put(node, new ApiClient(plan.url(node), ClusterProbe.ANSWER_TIMEOUT));
+      launchers.put(node, launcher);
+    }
   }
 
   /**
-   * Starts Cassandra and the links between nodes, but no node.
+   * Starts Cassandra, if requested, and all nodes. Waits until they are ready and one leads.
    *
-   * @param seed of the losses on lossy links
-   * @param withCassandra whether to start Cassandra
+   * @throws TallystickException {@code group_not_ready}; all processes have been stopped
    */
-  public static NodeGroup prepare(
-      GroupPlan plan, NodeCommand command, boolean withCassandra, long seed) throws IOException {
-    Files.createDirectories(plan.folder());
-    Files.writeString(plan.settings(), SETTINGS);
-    LinkMesh links =
-        plan.faultyLinks()
-            ? LinkMesh.start(
-                plan.folder(), plan.numbers().stream().map(plan::remoting).toList(), seed)
-            : null;
+  public static NodeGroup start(
+      GroupPlan plan, Launcher launcher, Network network, boolean withCassandra)
+      throws IOException {
+    Files.createDirectories(plan.folder().root());
+    Files.writeString(plan.folder().settings(), SETTINGS);
     SharedCassandra cassandra =
-        withCassandra ? SharedCassandra.start(plan.cassandra(), plan.cql(), plan.storage()) : null;
-    NodeGroup group = new NodeGroup(plan, command, links, cassandra);
+        withCassandra
+            ? SharedCassandra.start(
+                plan.folder().cassandra(), plan.ports().cql(), plan.ports().storage())
+            : null;
+    NodeGroup group = new NodeGroup(plan, launcher, network, cassandra);
     Runtime.getRuntime().addShutdownHook(group.onExit);
-    return group;
+    try {
+      plan.numbers().forEach(group::launch);
+      Required.that(
+          group.awaitHealthy(NodeProcess.START_MS_MAX),
+          "group_not_ready",
+          "not all nodes became ready: " + group.describe());
+      return group;
+    } catch (RuntimeException failed) {
+      group.close();
+      throw failed;
+    }
   }
 
   public GroupPlan plan() {
     return plan;
   }
 
-  /** The URL of a node. */
-  public URI url(int node) {
-    return URI.create("http://127.0.0.1:" + plan.http(node));
-  }
-
-  /** The URLs of all nodes, node 1 first. */
-  public List<URI> urls() {
-    return plan.numbers().stream().map(this::url).toList();
-  }
-
-  /** The links between nodes; requires proxies. */
-  public LinkMesh links() {
-    return Optional.ofNullable(links).orElseThrow();
-  }
-
-  /** The Cassandra, if there is one. */
   public Optional<SharedCassandra> cassandra() {
     return Optional.ofNullable(cassandra);
   }
 
+  /** The arguments of {@code start} and {@code verify} that select the group's journal. */
+  public List<String> journalArguments() {
+    return cassandra == null
+        ? List.of("--without-cassandra")
+        : List.of("--cassandra", cassandra.address());
+  }
+
+  /** The launcher of a node's next start. */
+  public Launcher launcher(int node) {
+    return launchers.get(node);
+  }
+
   /** Makes a node run another release from its next start on. */
-  public void upgrade(int node, NodeCommand program) {
-    programs.put(node, program);
+  public void upgrade(int node, Launcher release) {
+    launchers.put(node, release);
   }
 
   /** Starts a node's process; does not wait for it. */
   public void launch(int node) {
-    List<String> options = new ArrayList<>(plan.javaOptions());
-    if (links != null) {
-      options.add(links.javaOption(node));
+    List<String> arguments =
+        new ArrayList<>(List.of("--config", plan.folder().settings().toString()));
+    if (plan.nodes() > 1) {
+      arguments.addAll(List.of("--node", Integer.toString(node), "--peers", plan.peers(network)));
     }
+    arguments.addAll(journalArguments());
+    Launcher launcher =
+        launcher(node)
+            .withJavaOptions(plan.javaOptions())
+            .withJavaOptions(network.javaOptions(node));
     processes.put(
         node,
         NodeProcess.start(
-            programs.getOrDefault(node, command).withJavaOptions(options),
+            launcher,
             plan.data(node),
-            plan.http(node),
-            plan.log(node),
-            plan.arguments(node, cassandra == null ? "" : cassandra.address())));
+            plan.ports().http(node),
+            plan.folder().nodeLog(node),
+            arguments));
   }
 
-  /** Starts all nodes and waits until they are ready and one leads. */
-  public void start(long timeoutMs) {
-    plan.numbers().forEach(this::launch);
-    Required.that(
-        awaitHealthy(timeoutMs), "group_not_ready", "not all nodes got ready: " + states());
-  }
-
-  /** The process of a node, which may have ended. */
+  /** The newest process of a node, which may have ended. */
   public NodeProcess process(int node) {
     return processes.get(node);
   }
@@ -131,127 +140,97 @@ public final class NodeGroup implements AutoCloseable {
     return processes.containsKey(node) && processes.get(node).alive();
   }
 
-  /** Kills a node (SIGKILL). */
-  public void kill(int node) {
-    processes.get(node).killNode();
+  public boolean allAlive() {
+    return plan.numbers().stream().allMatch(this::alive);
   }
 
-  /** Stops a node and waits. Returns its exit code; empty if it had to be killed. */
-  public OptionalInt stop(int node) {
-    OptionalInt exit = processes.get(node).stop(STOP_MS_MAX);
-    if (exit.isEmpty()) {
-      kill(node);
-    }
-    return exit;
+  /** The state of all nodes, as {@code cluster status} shows it. */
+  public ClusterView view() {
+    return new ClusterView(plan.numbers().stream().map(this::view).toList());
   }
 
-  /** SIGSTOP. */
-  public void freeze(int node) throws IOException {
-    Programs.freeze(processes.get(node).pid());
-  }
-
-  /** SIGCONT. */
-  public void thaw(int node) throws IOException {
-    Programs.thaw(processes.get(node).pid());
-  }
-
-  /** Deletes all data of a stopped node. */
-  public void wipe(int node) throws IOException {
-    try (var files = Files.list(plan.data(node))) {
-      for (var file : files.toList()) {
-        FileTree.remove(file);
-      }
-    }
-  }
-
-  /** The state of a node; empty if it does not respond. */
-  public Optional<NodeState> state(int node) {
+  public NodeView view(int node) {
+    long pid = alive(node) ? process(node).pid() : 0;
     try {
-      return Optional.of(NodeState.of(node, clients.get(node).get("/v1/status")));
+      return new NodeView(node, plan.url(node), pid, clients.get(node).get("/v1/status"), "");
     } catch (TallystickException silent) {
+      return new NodeView(node, plan.url(node), pid, null, silent.code());
+    }
+  }
+
+  private Optional<JsonNode> get(int node, String path) {
+    try {
+      return Optional.of(clients.get(node).get(path));
+    } catch (TallystickException refusedOrSilent) {
       return Optional.empty();
     }
   }
 
-  /** The states of all nodes that respond. */
-  public List<NodeState> states() {
-    return plan.numbers().stream().map(this::state).flatMap(Optional::stream).toList();
+  /** The leader's number; 0 if there is none. */
+  public int leader() {
+    return view().leader().map(NodeView::node).orElse(0);
   }
 
-  /** The leader; if several nodes claim to lead, the one with the newest term. */
-  public OptionalInt leader() {
-    return states().stream()
-        .filter(NodeState::leads)
-        .max(Comparator.comparingLong(NodeState::term))
-        .map(state -> OptionalInt.of(state.node()))
-        .orElse(OptionalInt.empty());
-  }
-
-  /** Waits for a leader and returns it. */
-  public int awaitLeader(long timeoutMs) {
+  /** Waits for a leader and returns its number. */
+  public int awaitLeader() {
     int[] found = {0};
-    boolean any =
-        await(
-            () -> {
-              found[0] = leader().orElse(0);
-              return found[0] != 0;
-            },
-            timeoutMs);
-    Required.that(any, "no_leader", "no node led within " + timeoutMs + " ms: " + states());
+    Waiting.until(
+        () -> {
+          found[0] = leader();
+          return found[0] != 0;
+        },
+        LEADER_MS_MAX);
+    if (found[0] == 0) {
+      throw TallystickException.of(
+          ErrorKind.UNAVAILABLE,
+          "no_leader",
+          "no node led within " + LEADER_MS_MAX + " ms: " + describe());
+    }
     return found[0];
   }
 
-  /** Whether a node reports that it accepts transfers. */
+  /** Requests a transfer of leadership, which the leader may refuse. */
+  public void handOver(int to) {
+    int leader = leader();
+    clients
+        .get(leader == 0 ? to : leader)
+        .post("/v1/cluster/leader", JsonNodeFactory.instance.objectNode().put("node", to));
+  }
+
+  /** Whether a node passes its readiness check. */
   public boolean ready(int node) {
-    try {
-      clients.get(node).get("/health/ready");
-      return true;
-    } catch (TallystickException e) {
-      return false;
-    }
-  }
-
-  /** Number of voting members according to the leader; 0 if it does not respond. */
-  public int voters() {
-    int leader = leader().orElse(0);
-    if (leader == 0) {
-      return 0;
-    }
-    try {
-      int voters = 0;
-      for (var member : clients.get(leader).get("/v1/cluster").path("nodes")) {
-        voters += member.path("voter").asBoolean() ? 1 : 0;
-      }
-      return voters;
-    } catch (TallystickException silent) {
-      return 0;
-    }
-  }
-
-  /** Each node's view of the group, as text. */
-  public String views() {
-    StringBuilder text = new StringBuilder();
-    for (int node : plan.numbers()) {
-      text.append(node).append(", which has ").append(inReach(node)).append(" in reach: ");
-      try {
-        text.append(clients.get(node).get("/v1/cluster"));
-      } catch (TallystickException silent) {
-        text.append(silent.code());
-      }
-      text.append(' ');
-    }
-    return text.toString();
+    return get(node, "/health/ready").isPresent();
   }
 
   /** Whether all nodes are ready and exactly one of them leads. */
   public boolean healthy() {
     return plan.numbers().stream().allMatch(this::ready)
-        && states().stream().filter(NodeState::leads).count() == 1;
+        && view().nodes().stream().filter(NodeView::isLeader).count() == 1;
   }
 
-  /** Waits until {@link #healthy}; false if it took too long or a node ended. */
+  /** Waits until {@link #healthy}; false on a timeout, or if a node ended. */
   public boolean awaitHealthy(long timeoutMs) {
-    return await(() -> healthy() || !allAlive(), timeoutMs) && allAlive();
+    return Waiting.until(() -> healthy() || !allAlive(), timeoutMs) && allAlive();
+  }
+
+  /** Whether the leader counts every node as a voting member. */
+  public boolean allVote() {
+    int leader = leader();
+    return leader != 0
+        && get(leader, "/v1/cluster")
+            .map(Members::new)
+            .filter(members -> plan.numbers().stream().allMatch(members::votes))
+            .isPresent();
+  }
+
+  /**
+   * Waits until a node has applied everything that was settled at the time of this call; false on a
+   * timeout, or if it ended.
+   */
+  public boolean awaitCaughtUp(int node, long timeoutMs) {
+    long goal = view().settled();
+    return Waiting.until(() -> !alive(node) || view(node).applied() >= goal, timeoutMs)
+        && alive(node);
   }
 
   /**
@@ -260,70 +239,68 @@ public final class NodeGroup implements AutoCloseable {
    * an isolated node may still restart.
    */
   public boolean awaitWhole(long timeoutMs) {
-    return await(
-        () -> plan.numbers().stream().allMatch(node -> inReach(node) == plan.nodes()), timeoutMs);
+    return Waiting.until(
+        () -> plan.numbers().stream().allMatch(node -> inReach(node) == plan.nodes()),
+        timeoutMs,
+        () -> Waiting.pause(SCRAPE_MS));
   }
 
   /** Number of members that a node sees as up and reachable; 0 if unknown. */
   private int inReach(int node) {
-    try (JsonClient client = new JsonClient(url(node))) {
-      String metrics = client.text("/metrics").orElse("");
-      return (int)
-          (Gauges.value(metrics, Gauges.CLUSTER_MEMBERS).orElse(0)
-              - Gauges.value(metrics, Gauges.CLUSTER_UNREACHABLE).orElse(0));
-    } catch (IOException | TallystickException silent) {
-      return 0;
+    String metrics = metrics(node);
+    return (int)
+        (Gauges.value(metrics, Gauges.CLUSTER_MEMBERS).orElse(0)
+            - Gauges.value(metrics, Gauges.CLUSTER_UNREACHABLE).orElse(0));
+  }
+
+  /** A node's metrics in Prometheus' text format; empty if it does not respond. */
+  public String metrics(int node) {
+    try {
+      return new String(
+          clients.get(node).getBytes("/metrics", "text/plain"), StandardCharsets.UTF_8);
+    } catch (TallystickException silent) {
+      return "";
     }
   }
 
-  /** Ends all processes after Ctrl-C. */
+  /** Each node's state and its view of the group, for the message of a failure. */
+  public String describe() {
+    return plan.numbers().stream().map(this::describe).collect(Collectors.joining("; "));
+  }
+
+  private String describe(int node) {
+    if (!alive(node)) {
+      return "node " + node + " has ended: " + LogEnd.lastLine(plan.folder().nodeLog(node));
+    }
+    NodeView view = view(node);
+    return "node %d reaches %d members, status %s, cluster %s"
+        .formatted(
+            node,
+            inReach(node),
+            view.reachable() ? view.status() : view.trouble(),
+            get(node, "/v1/cluster").map(JsonNode::toString).orElse("unknown"));
+  }
+
+  /** Signals all nodes before it waits for any: the last one alone would wait for a majority. */
+  public void stopNodes() {
+    processes.values().forEach(NodeProcess::askToStop);
+    processes.values().forEach(NodeProcess::close);
+  }
+
+  /** After Ctrl-C. SIGKILL, since a node may be frozen. */
   private void killAll() {
-    processes.values().stream().filter(NodeProcess::alive).forEach(NodeProcess::killNode);
-    if (cassandra != null) {
-      cassandra.kill();
-    }
-  }
-
-  /** Whether all nodes' processes are running. */
-  public boolean allAlive() {
-    return plan.numbers().stream().allMatch(this::alive);
-  }
-
-  /** Requests a transfer of leadership, which the leader may refuse. */
-  public void handOver(int to) {
-    int leader = leader().orElse(to);
-    clients
-        .get(leader)
-        .post("/v1/cluster/leader", JsonNodeFactory.instance.objectNode().put("node", to));
-  }
-
-  /** Waits for a condition; false on a timeout. */
-  public static boolean await(BooleanSupplier holds, long timeoutMs) {
-    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-    while (!holds.getAsBoolean()) {
-      if (System.nanoTime() - endNanos > 0) {
-        return false;
-      }
-      Sleep.forMs(POLL_MS);
-    }
-    return true;
+    processes.values().forEach(NodeProcess::kill);
+    cassandra().ifPresent(SharedCassandra::kill);
   }
 
   @Override
-  public void close() throws IOException {
-    // All are stopped before waiting for any, since the last one alone would wait for a majority.
-    processes.values().forEach(NodeProcess::askToStop);
-    processes.values().forEach(NodeProcess::close);
-    if (cassandra != null) {
-      cassandra.close();
-    }
-    if (links != null) {
-      links.close();
-    }
+  public void close() {
+    stopNodes();
+    cassandra().ifPresent(SharedCassandra::close);
     try {
       Runtime.getRuntime().removeShutdownHook(onExit);
     } catch (IllegalStateException ending) {
-      // After Ctrl-C the hook is already running and closes everything.
+      // After Ctrl-C the hook is already running and ends everything.
       return;
     }
   }

@@ -1,16 +1,12 @@
 package io.tallystick.load.process;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.cassandra.CassandraChildSettings;
 import java.nio.file.Path;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 
 /** The shared Cassandra of a group: a child of this process, restarted when it is killed. */
 public final class SharedCassandra implements AutoCloseable {
-  private static final long POLL_MS = 50;
 
   private final CassandraChild child;
 
@@ -37,19 +33,13 @@ public final class SharedCassandra implements AutoCloseable {
 
   /** Kills it (SIGKILL). It restarts within seconds. */
   public void kill() {
-    NodeProcess.kill(OptionalLong.of(child.pid()));
+    Programs.kill(child.pid());
   }
 
   /** Waits until it responds after a kill. */
   public void awaitUp(long timeoutMs) {
-    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-    while (!child.isAlive() || !child.trouble().isEmpty()) {
-      if (System.nanoTime() - endNanos > 0) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE, "cassandra_not_up", "The Cassandra " + child.trouble());
-      }
-      Sleep.forMs(POLL_MS);
-    }
+    boolean up = Waiting.until(() -> child.isAlive() && child.trouble().isEmpty(), timeoutMs);
+    Required.that(up, "cassandra_not_up", "The Cassandra " + child.trouble());
   }
 
   @Override

@@ -1,4 +1,2 @@
-/**
- * Process information from Linux: processor time, memory, listening ports, parents and children.
- */
+/** Groups of nodes for a run, their folders, and what Linux reports about their processes. */
 package io.tallystick.load.process;

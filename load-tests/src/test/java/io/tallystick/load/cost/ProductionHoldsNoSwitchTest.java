@@ -27,12 +27,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  * it replaces.
  */
 final class ProductionHoldsNoSwitchTest {
-  private static final Path ENGINE = ProbedNode.ROOT.resolve("engine/cli/target");
-  private static final Path SCRIPT = ProbedNode.ROOT.resolve("tallystick");
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path PARTS_OFF = ROOT.resolve("load-tests/target").resolve(Variant.FOLDER);
+  private static final Path ENGINE = ROOT.resolve("engine/cli/target");
+  private static final Path SCRIPT = ROOT.resolve("tallystick");
 
   /** Functions and options that the script shares with the package's. */
-  private static final Path COMMANDS =
-      ProbedNode.ROOT.resolve("dist/src/main/launcher/commands.sh");
+  private static final Path COMMANDS = ROOT.resolve("dist/src/main/launcher/commands.sh");
 
   /** Lines of production classes that may be missing where nothing is synced. */
   private static final String ABOUT_FORCING = ".*(force|FORCE|syncFolder|FileChannel\\.open\\().*";
@@ -58,8 +59,7 @@ final class ProductionHoldsNoSwitchTest {
     List<Path> jars = distribution();
     for (Variant variant : Variant.values()) {
       for (Class<?> one : variant.replaced()) {
-        byte[] standIn =
-            Files.readAllBytes(ProbedNode.PARTS_OFF.resolve(variant.part()).resolve(entry(one)));
+        byte[] standIn = Files.readAllBytes(PARTS_OFF.resolve(variant.part()).resolve(entry(one)));
         int found = 0;
         for (Path jar : jars) {
           try (ZipFile zip = new ZipFile(jar.toFile())) {
@@ -108,13 +108,13 @@ final class ProductionHoldsNoSwitchTest {
   @Test
   void everythingOnAndJournalOffRunProductionAlone() {
     CostNodes nodes = CostNodes.packaged(Path.of("/checkout"));
-    List<String> production = nodes.command(Variant.EVERYTHING_ON).words();
+    List<String> production = nodes.command(Variant.EVERYTHING_ON).prefix();
     assertThat(production)
         .endsWith(
             "-cp",
             "/checkout/engine/cli/target/*:/checkout/engine/cli/target/lib/*",
             "io.tallystick.cli.Main");
-    assertThat(nodes.command(Variant.JOURNAL_OFF).words()).isEqualTo(production);
+    assertThat(nodes.command(Variant.JOURNAL_OFF).prefix()).isEqualTo(production);
     assertThat(CostNodes.arguments(Variant.EVERYTHING_ON)).isEmpty();
     assertThat(CostNodes.arguments(Variant.JOURNAL_OFF)).containsExactly("--without-cassandra");
   }
@@ -131,7 +131,7 @@ final class ProductionHoldsNoSwitchTest {
   @EnumSource(names = {"HASHING_OFF", "FSYNC_OFF", "INDEX_OFF"})
   void aStandInHasEveryPublicMemberOfItsClass(Variant variant) throws Exception {
     String classPath = System.getProperty("java.class.path");
-    Path standIns = ProbedNode.PARTS_OFF.resolve(variant.part());
+    Path standIns = PARTS_OFF.resolve(variant.part());
     try (URLClassLoader with = loader(standIns + File.pathSeparator + classPath)) {
       for (Class<?> one : variant.replaced()) {
         Class<?> standIn = with.loadClass(one.getName());
@@ -143,12 +143,12 @@ final class ProductionHoldsNoSwitchTest {
 
   @Test
   void theFilesOfFsyncOffDifferInForcingOnly() throws IOException {
-    Path standIns = ProbedNode.ROOT.resolve("load-tests/src/parts-off/fsync");
+    Path standIns = ROOT.resolve("load-tests/src/parts-off/fsync");
     for (String file :
         List.of(
             "engine/ordering/src/main/java/io/tallystick/ordering/log/DiskLogFiles.java",
             "persistence/src/main/java/io/tallystick/persistence/file/FileAccess.java")) {
-      Set<String> missing = code(ProbedNode.ROOT.resolve(file));
+      Set<String> missing = code(ROOT.resolve(file));
       missing.removeAll(code(standIns.resolve(file.substring(file.indexOf("io/tallystick/")))));
       assertThat(missing).as(file).allMatch(line -> line.matches(ABOUT_FORCING));
     }

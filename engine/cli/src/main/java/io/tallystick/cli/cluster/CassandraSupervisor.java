@@ -2,6 +2,7 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.cassandra.CassandraChildSettings;
 import io.tallystick.persistence.cassandra.StartProgress;

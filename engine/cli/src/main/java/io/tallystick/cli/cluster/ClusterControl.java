@@ -2,6 +2,10 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Launcher;
+import io.tallystick.base.process.LogEnd;
+import io.tallystick.base.process.NodeProcess;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.persistence.cassandra.CqlProbe;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +18,6 @@ import java.util.function.Supplier;
 
 /** Starts and stops the processes of a cluster and records them in its file. */
 public final class ClusterControl {
-  /** Time for a node to stop before it is killed. */
-  public static final long NODE_STOP_MS_MAX = 60_000;
 
   /** Time for Cassandra and its supervisor to stop before the supervisor is killed. */
   public static final long CASSANDRA_STOP_MS_MAX = 60_000;
@@ -26,24 +28,18 @@ public final class ClusterControl {
   private static final long KILLED_MS_MAX = 10_000;
   private static final int LOG_LINES_SHOWN = 12;
 
-  /** JVM options that the launcher script adds for a server; the cluster's own come first. */
-  private static final String JAVA_OPTIONS = "TALLYSTICK_JAVA_OPTS";
-
   private final ClusterFolder folder;
   private final ClusterStore store;
-  private final ProcessStarter starter;
-  private final Supplier<CommandLines> lines;
+  private final Supplier<Launcher> launcher;
   private final Map<Integer, Process> started = new ConcurrentHashMap<>();
 
   /**
-   * @param lines evaluated only when a process is started
+   * @param launcher evaluated only when a process is started
    */
-  public ClusterControl(
-      ClusterFolder folder, ProcessStarter starter, Supplier<CommandLines> lines) {
+  public ClusterControl(ClusterFolder folder, Supplier<Launcher> launcher) {
     this.folder = folder;
     this.store = new ClusterStore(folder);
-    this.starter = starter;
-    this.lines = lines;
+    this.launcher = launcher;
   }
 
   public ClusterFolder folder() {
@@ -73,10 +69,10 @@ public final class ClusterControl {
           "Node " + number + " is already running as process " + node.process().pid() + ".");
     }
     Process process =
-        starter.start(
-            lines.get().node(folder, file, node),
-            Map.of(JAVA_OPTIONS, file.javaOptions()),
-            folder.nodeLog(number));
+        launcher
+            .get()
+            .withJavaOptions(List.of(file.javaOptions()))
+            .startDetached(folder.nodeLog(number), CommandLines.node(folder, file, node));
     started.put(number, process);
     ProcessNote note = ProcessNote.of(process.toHandle());
     store.update(now -> now.withNode(now.node(number).withProcess(note)));
@@ -130,7 +126,7 @@ public final class ClusterControl {
         stopping.put(number, note);
       }
     }
-    long end = System.nanoTime() + Waiting.nanos(NODE_STOP_MS_MAX);
+    long end = System.nanoTime() + Waiting.nanos(NodeProcess.STOP_MS_MAX);
     stopping.forEach(
         (number, note) -> {
           long leftMs = Math.max(0, (end - System.nanoTime()) / Waiting.nanos(1));
@@ -161,7 +157,7 @@ public final class ClusterControl {
   }
 
   private static boolean awaitEnd(ProcessNote note, long waitMs) {
-    return Waiting.until(() -> note.running().isEmpty(), waitMs, () -> {});
+    return Waiting.until(() -> note.running().isEmpty(), waitMs);
   }
 
   private static TallystickException notEnding(String what, long pid) {
@@ -182,8 +178,9 @@ public final class ClusterControl {
     }
     ProcessNote keeper =
         ProcessNote.of(
-            starter
-                .start(lines.get().cassandraKeeper(folder), Map.of(), folder.cassandraLog())
+            launcher
+                .get()
+                .startDetached(folder.cassandraLog(), CommandLines.cassandraKeeper(folder))
                 .toHandle());
     store.update(now -> now.withCassandra(now.cassandra().withKeeper(keeper)));
     int port = file.cassandra().cqlPort();
@@ -209,9 +206,7 @@ public final class ClusterControl {
       return OptionalInt.empty();
     }
     // The system reports the end of a process slightly before its exit code.
-    return Waiting.until(() -> !process.isAlive(), KILLED_MS_MAX, () -> {})
-        ? OptionalInt.of(process.exitValue())
-        : OptionalInt.empty();
+    return Waiting.forExit(process, KILLED_MS_MAX);
   }
 
   /** The last lines of a node's log. */

@@ -18,25 +18,28 @@ public record ClusterPorts(int base) {
   private static final int CQL = 20;
   private static final int STORAGE = 21;
 
+  /** Number of ports from the base on that a cluster may use. */
+  public static final int COUNT = STORAGE + 1;
+
   public static final int BASE_MAX = 65_535 - STORAGE;
 
   public ClusterPorts {
     Checks.inRange(base, BASE_MIN, BASE_MAX, "base port");
   }
 
-  int http(int node) {
+  public int http(int node) {
     return base + node - 1;
   }
 
-  int remoting(int node) {
+  public int remoting(int node) {
     return base + REMOTING + node - 1;
   }
 
-  int cql() {
+  public int cql() {
     return base + CQL;
   }
 
-  int storage() {
+  public int storage() {
     return base + STORAGE;
   }
 }

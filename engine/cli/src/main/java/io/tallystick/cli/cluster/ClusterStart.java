@@ -2,13 +2,12 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Ports;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.persistence.file.DataFolderLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +97,7 @@ public final class ClusterStart {
     List<String> taken = new ArrayList<>();
     ports.forEach(
         (port, what) -> {
-          if (!isFree(port)) {
+          if (!Ports.isFree(port)) {
             taken.add(port + " (" + what + ")");
           }
         });
@@ -109,16 +108,6 @@ public final class ClusterStart {
           "Ports in use by other processes: "
               + String.join(", ", taken)
               + ". A cluster cannot change its ports: start a new one with another --data folder.");
-    }
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-      return true;
-    } catch (IOException inUse) {
-      return false;
     }
   }
 

@@ -2,6 +2,7 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.client.Json;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

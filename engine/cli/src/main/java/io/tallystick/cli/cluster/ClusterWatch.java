@@ -1,6 +1,7 @@
 package io.tallystick.cli.cluster;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;

@@ -1,10 +1,9 @@
 package io.tallystick.cli.command;
 
+import io.tallystick.base.process.Launcher;
 import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterFolder;
 import io.tallystick.cli.cluster.ClusterProbe;
-import io.tallystick.cli.cluster.CommandLines;
-import io.tallystick.cli.cluster.DetachedProcesses;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.format.ProgressLine;
 import java.nio.file.Path;
@@ -54,8 +53,7 @@ abstract class ClusterWork implements Callable<Integer> {
 
   @Override
   public final Integer call() {
-    ClusterControl control =
-        new ClusterControl(folder(), new DetachedProcesses(), CommandLines::ofThisProcess);
+    ClusterControl control = new ClusterControl(folder(), Launcher::ofThisProcess);
     try (ClusterProbe probe = new ClusterProbe()) {
       return run(control, probe);
     }

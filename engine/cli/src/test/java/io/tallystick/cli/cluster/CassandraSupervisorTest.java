@@ -2,6 +2,7 @@ package io.tallystick.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.process.Waiting;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,8 @@ package io.tallystick.program.demo;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Launcher;
+import io.tallystick.base.process.NodeProcess;
 import io.tallystick.baseline.ComparisonOptions;
 import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
@@ -12,7 +14,10 @@ import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.remote.FirstAnswer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -65,11 +70,32 @@ public abstract class ServerDemo implements Callable<Integer> {
       return isServing(compared) ? serve(options, new CountDownLatch(1)::await) : compared;
     }
     tell("starting a server with its data in " + data);
-    try (LedgerServer server = LedgerServer.start(data, !withoutCassandra)) {
+    return runOnOwnServer(data, kind);
+  }
+
+  private int runOnOwnServer(Path data, Kind kind) throws IOException, InterruptedException {
+    Launcher launcher = Launcher.ofThisProcess();
+    List<String> journal = withoutCassandra ? List.of("--without-cassandra") : List.of();
+    // Only read during the start: the server's log is in its data folder.
+    Path output = Files.createTempFile("tallystick-server", ".log");
+    output.toFile().deleteOnExit();
+    try (NodeProcess server = NodeProcess.start(launcher, data, 0, output, journal)) {
+      // The replay of a long history has no time limit.
+      while (!server.awaitListening(NodeProcess.START_MS_MAX)) {
+        if (!server.alive()) {
+          throw TallystickException.of(
+              ErrorKind.UNAVAILABLE,
+              "server_not_started",
+              "The ledger's server ended: " + server.lastLine());
+        }
+      }
       ClientOptions options = ClientOptions.of(server.url());
       int compared = measure(kind, options);
       tell("verifying all batches");
-      int exitCode = Math.max(compared, server.verify());
+      List<String> verify = new ArrayList<>(List.of("verify", "--data", data.toString()));
+      verify.addAll(List.of("--url", server.url().toString()));
+      verify.addAll(journal);
+      int exitCode = Math.max(compared, launcher.runInForeground(verify));
       return isServing(exitCode) ? serve(options, server::awaitEnd) : exitCode;
     }
   }

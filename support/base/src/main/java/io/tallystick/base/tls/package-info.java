@@ -1,0 +1,2 @@
+/** Reads the certificates and keys of TLS, for nodes, commands and Gatling simulations. */
+package io.tallystick.base.tls;

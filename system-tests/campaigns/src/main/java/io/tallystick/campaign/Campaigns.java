@@ -1,0 +1,36 @@
+package io.tallystick.campaign;
+
+import io.tallystick.campaign.bench.RunCommand;
+import io.tallystick.campaign.crash.CampaignCommand;
+import io.tallystick.campaign.fault.FaultCommand;
+import io.tallystick.campaign.group.GroupCampaignCommand;
+import io.tallystick.campaign.group.UpgradeCommand;
+import io.tallystick.campaign.nodes.NodesCommand;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * The process behind the scripts in {@code load-tests}; the first argument is the script's name.
+ */
+public final class Campaigns {
+  private Campaigns() {}
+
+  public static void main(String[] arguments) {
+    String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
+    RunCommand command =
+        switch (arguments[0]) {
+          case "campaign" ->
+              GroupCampaignCommand.isMeant(options)
+                  ? new GroupCampaignCommand()
+                  : new CampaignCommand();
+          case "faults" -> new FaultCommand();
+          case "nodes" -> new NodesCommand();
+          case "upgrade" -> new UpgradeCommand();
+          default -> throw new IllegalArgumentException("no campaign is named " + arguments[0]);
+        };
+    PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
+    PrintWriter err = new PrintWriter(System.err, false, StandardCharsets.UTF_8);
+    System.exit(command.execute(out, err, options));
+  }
+}

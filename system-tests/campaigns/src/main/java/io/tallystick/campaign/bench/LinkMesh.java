@@ -1,0 +1,119 @@
+package io.tallystick.campaign.bench;
+
+import io.tallystick.load.process.GroupPlan;
+import io.tallystick.load.process.Network;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A {@link LinkProxy} for each directed link between nodes on this machine.
+ *
+ * <p>Remoting accepts a message only if it is addressed to the receiver's own canonical address, so
+ * all nodes must use the same name for a node. Each node's JVM has its own hosts file ({@code
+ * jdk.net.hosts.file}): the node's own name resolves to its listening address, the other names to
+ * the proxies of its links, at 127.77.FROM.TO. This requires Linux, where all of 127.0.0.0/8 is the
+ * loopback network.
+ */
+public final class LinkMesh implements Network, AutoCloseable {
+  private static final String LISTENING_HOST = "127.0.0.1";
+
+  private record Link(int from, int to, LinkProxy proxy) {}
+
+  private final List<Link> links = new ArrayList<>();
+  private final Path folder;
+
+  private LinkMesh(Path folder) {
+    this.folder = folder;
+  }
+
+  /** Starts the proxies between the nodes of a group. */
+  public static LinkMesh start(GroupPlan plan, long seed) throws IOException {
+    Path folder = Files.createDirectories(plan.folder().root());
+    return start(folder, plan.numbers().stream().map(plan.ports()::remoting).toList(), seed);
+  }
+
+  /**
+   * Starts all proxies and writes the hosts files.
+   *
+   * @param folder for the hosts files
+   * @param remotingPorts of the nodes, node 1 first
+   */
+  static LinkMesh start(Path folder, List<Integer> remotingPorts, long seed) throws IOException {
+    LinkMesh mesh = new LinkMesh(folder);
+    int nodes = remotingPorts.size();
+    for (int from = 1; from <= nodes; from++) {
+      StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
+      hosts.append(LISTENING_HOST).append(' ').append(name(from)).append('\n');
+      for (int to = 1; to <= nodes; to++) {
+        if (to != from) {
+          mesh.link(from, to, remotingPorts.get(to - 1), seed + from * nodes + to);
+          hosts.append(address(from, to)).append(' ').append(name(to)).append('\n');
+        }
+      }
+      Files.writeString(mesh.hosts(from), hosts);
+    }
+    return mesh;
+  }
+
+  private void link(int from, int to, int port, long seed) throws IOException {
+    InetAddress at = InetAddress.getByName(address(from, to));
+    InetSocketAddress target = new InetSocketAddress(InetAddress.getByName(LISTENING_HOST), port);
+    links.add(new Link(from, to, LinkProxy.start(new InetSocketAddress(at, port), target, seed)));
+  }
+
+  private static String address(int from, int to) {
+    return "127.77." + from + "." + to;
+  }
+
+  @Override
+  public String host(int node) {
+    return name(node);
+  }
+
+  private static String name(int node) {
+    return "tallystick-" + node;
+  }
+
+  private Path hosts(int node) {
+    return folder.resolve("hosts-" + node);
+  }
+
+  @Override
+  public List<String> javaOptions(int node) {
+    return List.of("-Djdk.net.hosts.file=" + hosts(node));
+  }
+
+  /** Changes one link in one direction. */
+  public void set(int from, int to, LinkProxy.Mode mode) {
+    links.stream()
+        .filter(link -> link.from == from && link.to == to)
+        .forEach(link -> link.proxy.mode(mode));
+  }
+
+  /** Changes the links from a node to all others. */
+  public void setFrom(int node, LinkProxy.Mode mode) {
+    links.stream().filter(link -> link.from == node).forEach(link -> link.proxy.mode(mode));
+  }
+
+  /** Changes the links from all others to a node. */
+  public void setTo(int node, LinkProxy.Mode mode) {
+    links.stream().filter(link -> link.to == node).forEach(link -> link.proxy.mode(mode));
+  }
+
+  /** Changes all links. */
+  public void setAll(LinkProxy.Mode mode) {
+    links.forEach(link -> link.proxy.mode(mode));
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Link link : links) {
+      link.proxy.close();
+    }
+  }
+}

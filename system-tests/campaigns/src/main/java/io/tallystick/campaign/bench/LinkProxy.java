@@ -1,0 +1,213 @@
+package io.tallystick.campaign.bench;
+
+import io.tallystick.base.Checks;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.random.RandomGenerator;
+
+/**
+ * TCP proxy for one direction between two nodes. It can pass, hold, cut, drop or delay traffic.
+ * Remoting uses a separate connection for each direction, so a link can be cut in one direction.
+ */
+public final class LinkProxy implements AutoCloseable {
+  /** Treatment of the traffic on the link. */
+  public enum Mode {
+    /** Passes everything immediately. */
+    OPEN,
+    /** Holds everything and delivers it later, like packets that are lost and retransmitted. */
+    HELD,
+    /** Closes all existing and new connections. */
+    BROKEN,
+    /** Closes connections at random, with the data in flight. */
+    LOSSY,
+    /** Passes each piece of data after a delay. */
+    SLOW
+  }
+
+  private static final int PIECE_BYTES = 64 * 1024;
+  private static final int CONNECT_MS_MAX = 1_000;
+  private static final long SLOW_MS = 25;
+
+  /** On a lossy link, one piece in this many closes its connection. */
+  private static final int LOST_ONE_IN = 40;
+
+  private final ServerSocket listener;
+  private final SocketAddress target;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+  private final java.util.Set<Socket> open = new java.util.HashSet<>();
+  private final RandomGenerator random;
+  private Mode mode = Mode.OPEN;
+  private boolean closed;
+
+  private LinkProxy(ServerSocket listener, SocketAddress target, long seed) {
+    this.listener = listener;
+    this.target = target;
+    this.random = new SplittableRandom(seed);
+  }
+
+  /**
+   * Starts to listen.
+   *
+   * @param at address for the sender
+   * @param target address of the receiver
+   * @param seed of the random losses
+   */
+  public static LinkProxy start(InetSocketAddress at, InetSocketAddress target, long seed)
+      throws IOException {
+    ServerSocket listener = new ServerSocket();
+    listener.setReuseAddress(true);
+    listener.bind(at);
+    LinkProxy proxy = new LinkProxy(listener, target, seed);
+    proxy.thread(proxy::accept, "accept");
+    return proxy;
+  }
+
+  private void thread(Runnable task, String what) {
+    Thread thread = new Thread(task, "link-" + listener.getLocalSocketAddress() + "-" + what);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Changes the behaviour, also for open connections. */
+  public void mode(Mode next) {
+    lock.lock();
+    try {
+      mode = next;
+      if (next == Mode.BROKEN) {
+        endAll();
+      }
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void endAll() {
+    open.forEach(LinkProxy::end);
+    open.clear();
+  }
+
+  private void accept() {
+    while (!listener.isClosed()) {
+      try {
+        Socket from = listener.accept();
+        // Connecting may be slow while the target does not respond.
+        thread(() -> connect(from), "connect");
+      } catch (IOException e) {
+        // Closed, or the other side gave up before it was accepted.
+        continue;
+      }
+    }
+  }
+
+  private void connect(Socket from) {
+    Socket to = new Socket();
+    try {
+      if (!enter(from, to)) {
+        throw new IOException("the link is broken");
+      }
+      to.connect(target, CONNECT_MS_MAX);
+      from.setTcpNoDelay(true);
+      to.setTcpNoDelay(true);
+      thread(() -> pump(from, to), "there");
+      thread(() -> pump(to, from), "back");
+    } catch (IOException e) {
+      leave(from, to);
+    }
+  }
+
+  private boolean enter(Socket from, Socket to) {
+    lock.lock();
+    try {
+      if (closed || mode == Mode.BROKEN) {
+        return false;
+      }
+      open.add(from);
+      open.add(to);
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void leave(Socket one, Socket other) {
+    lock.lock();
+    try {
+      open.remove(one);
+      open.remove(other);
+    } finally {
+      lock.unlock();
+    }
+    end(one);
+    end(other);
+  }
+
+  private void pump(Socket from, Socket to) {
+    byte[] piece = new byte[PIECE_BYTES];
+    try {
+      InputStream in = from.getInputStream();
+      OutputStream out = to.getOutputStream();
+      int bytes;
+      while ((bytes = in.read(piece)) >= 0 && passes()) {
+        out.write(piece, 0, bytes);
+      }
+    } catch (IOException e) {
+      // Closed by one side or by the link: close both sides.
+      Checks.that(from != to, "two sides");
+    } finally {
+      leave(from, to);
+    }
+  }
+
+  /** Waits for the link's delay. Returns false if the piece and its connection are lost. */
+  private boolean passes() {
+    lock.lock();
+    try {
+      while (mode == Mode.HELD && !closed) {
+        changed.awaitUninterruptibly();
+      }
+      if (mode == Mode.SLOW) {
+        changed.awaitNanos(TimeUnit.MILLISECONDS.toNanos(SLOW_MS));
+      }
+      boolean lost = mode == Mode.LOSSY && random.nextInt(LOST_ONE_IN) == 0;
+      return !closed && !lost && mode != Mode.BROKEN;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static void end(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      // It is being discarded anyway.
+      return;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.lock();
+    try {
+      closed = true;
+      endAll();
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+    listener.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** What campaigns share: their command, checks of whole nodes, faulty links, disks and files. */
+package io.tallystick.campaign.bench;

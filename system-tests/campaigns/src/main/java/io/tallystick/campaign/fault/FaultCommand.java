@@ -1,0 +1,77 @@
+package io.tallystick.campaign.fault;
+
+import io.tallystick.campaign.bench.Markdown;
+import io.tallystick.campaign.bench.RunCommand;
+import io.tallystick.load.report.MeasuredPart;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+    name = "load-tests/faults",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Damages files, fills the disk, revokes write permission or suspends Cassandra, and checks"
+          + " how a real node reacts.",
+      "Example: load-tests/faults --case torn-files --seed 7"
+    })
+public final class FaultCommand extends RunCommand {
+  private static final List<FaultCase> CASES =
+      List.of(
+          new TornFiles(),
+          new LogDamaged(),
+          new FullDisk(),
+          new ReadOnlyFolder(),
+          new CassandraPaused());
+
+  @Mixin FaultOptions options = new FaultOptions();
+
+  @Override
+  protected Request request() {
+    List<String> names = CASES.stream().map(FaultCase::name).toList();
+    String problem =
+        Arrays.stream(options.cases)
+            .filter(name -> !names.contains(name))
+            .findFirst()
+            .map(name -> "unknown case " + name + "; choose from " + names)
+            .orElse(null);
+    return new Request("faults", options.seed, options.data, problem);
+  }
+
+  @Override
+  protected boolean deletesFolder() {
+    return false;
+  }
+
+  @Override
+  protected int run(long seed, Path folder) throws IOException {
+    Files.createDirectories(folder);
+    FaultBench bench = new FaultBench(options, seed, launcher(), folder, out());
+    Markdown text = new Markdown();
+    text.line(
+        "`load-tests/faults --case %s --seed %d --seconds %d`%n",
+        String.join(",", options.cases), seed, options.seconds);
+    text.line("| case | fault | outcome | what the node did |%n|---|---|---|---|");
+    for (FaultCase one : CASES) {
+      if (List.of(options.cases).contains(one.name())) {
+        say(one.name());
+        for (FaultResult row : one.run(bench)) {
+          text.line(
+              "| %s | %s | %s | %s |",
+              one.name(), row.what(), row.outcome(), row.detail().replace("|", "\\|"));
+        }
+      }
+    }
+    text.line("%n%d findings.", bench.findings().count());
+    text.list(bench.findings());
+    say(text.toString());
+    if (options.report != null) {
+      new MeasuredPart("faults").write(options.report, text.toString());
+    }
+    return bench.findings().count() == 0 ? CLEAN : FINDINGS;
+  }
+}

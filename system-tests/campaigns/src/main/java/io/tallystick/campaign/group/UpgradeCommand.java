@@ -1,0 +1,97 @@
+package io.tallystick.campaign.group;
+
+import io.tallystick.base.process.Launcher;
+import io.tallystick.campaign.bench.RunCommand;
+import io.tallystick.campaign.history.Findings;
+import io.tallystick.load.process.GroupPlan;
+import io.tallystick.load.process.Network;
+import io.tallystick.load.process.NodeGroup;
+import io.tallystick.persistence.file.FileTree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "load-tests/upgrade",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Upgrades three real nodes under load, one at a time, and moves the leader between nodes of"
+          + " both releases. Checks that every confirmed transfer exists exactly once, that all"
+          + " nodes end with the same head, and that each folder verifies.",
+      "Example: load-tests/upgrade --from b8628f67"
+    })
+public final class UpgradeCommand extends RunCommand {
+  private static final int NODES = 3;
+
+  /**
+   * Nodes start in half the time without the optimizing compiler. The long pause keeps a busy
+   * machine from downing a node.
+   */
+  private static final List<String> JAVA_OPTIONS =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-Dakka.cluster.failure-detector.acceptable-heartbeat-pause=60s");
+
+  @Option(
+      names = "--from",
+      required = true,
+      paramLabel = "RELEASE",
+      description =
+          "The release that the nodes run at first: a commit, or the folder of a checkout (default:"
+              + " each released one in turn).")
+  Path from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "FOLDER",
+      description = "Checkout of the release that they are upgraded to (default: this one).")
+  Path to;
+
+  @Option(
+      names = "--with-cassandra",
+      description = "Add a journal in Cassandra, which nodes of both releases write.")
+  boolean withCassandra;
+
+  @Option(
+      names = "--seconds",
+      defaultValue = "3",
+      description = "Seconds of load after each change of the leader (default: ${DEFAULT-VALUE}).")
+  int seconds;
+
+  @Option(names = "--seed", description = "Seed of the clients' requests (default: the clock).")
+  Long seed;
+
+  @Option(
+      names = "--data",
+      description = "Folder for the nodes' data (default: one under load-tests/target).")
+  Path data;
+
+  @Override
+  protected Request request() {
+    return new Request("upgrade", seed, data, null);
+  }
+
+  @Override
+  protected int run(long usedSeed, Path folder) throws IOException {
+    GroupPlan plan =
+        GroupPlan.of(NODES, 0, folder).with(JAVA_OPTIONS).with(GroupPlan.PATIENT_ELECTIONS);
+    Launcher later = to == null ? launcher() : Launcher.in(to);
+    Findings findings;
+    try (NodeGroup group =
+            NodeGroup.start(plan, Launcher.in(from), Network.LOOPBACK, withCassandra);
+        RollingUpgrade upgrade =
+            new RollingUpgrade(group, later, 1_000 * seconds, usedSeed, out())) {
+      findings = upgrade.run();
+    }
+    findings.kept().forEach(found -> say("found: " + found));
+    if (findings.count() > 0) {
+      say(findings.count() + " findings");
+      return FINDINGS;
+    }
+    say("no findings");
+    FileTree.remove(folder);
+    return CLEAN;
+  }
+}

@@ -1,0 +1,37 @@
+package io.tallystick.campaign.history;
+
+import java.net.URI;
+import java.util.List;
+
+/**
+ * Target nodes, requests and pacing of the clients.
+ *
+ * @param servers one or more nodes; client N starts with the Nth and moves to the next when a node
+ *     does not accept a body
+ * @param open whether bodies are due on a fixed schedule, whatever the outcome of earlier ones;
+ *     otherwise a client's next body is due after the response
+ * @param answerMsMax response timeout; after it the outcome is unknown
+ * @param backOffMsMax longest pause between two attempts
+ * @param uniformRows plain transfers in every body; 0 for a mix of all kinds of requests
+ */
+public record LoadPlan(
+    List<URI> servers, boolean open, long answerMsMax, long backOffMsMax, int uniformRows) {
+  public LoadPlan {
+    servers = List.copyOf(servers);
+  }
+
+  /** A single node. Clients wait for its response. */
+  public static LoadPlan single(URI server) {
+    return new LoadPlan(List.of(server), false, 45_000, 500, 0);
+  }
+
+  /** The nodes of a group. Clients move to another node when one does not respond. */
+  public static LoadPlan group(List<URI> servers) {
+    return new LoadPlan(servers, true, 5_000, 500, 0);
+  }
+
+  /** For measuring an outage: clients retry so often that their pauses hardly add to it. */
+  public static LoadPlan failover(List<URI> servers, int rows) {
+    return new LoadPlan(servers, true, 3_000, 25, rows);
+  }
+}

@@ -1,0 +1,269 @@
+package io.tallystick.campaign.nodes;
+
+import io.tallystick.base.process.Launcher;
+import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.bench.GroupCheck;
+import io.tallystick.campaign.history.Availability;
+import io.tallystick.campaign.history.Findings;
+import io.tallystick.campaign.history.GuardedClient;
+import io.tallystick.campaign.history.HistoryCheck;
+import io.tallystick.campaign.history.LoadPlan;
+import io.tallystick.campaign.history.LoadSession;
+import io.tallystick.load.http.JsonClient;
+import io.tallystick.load.process.GroupPlan;
+import io.tallystick.load.process.Network;
+import io.tallystick.load.process.NodeGroup;
+import io.tallystick.load.process.Required;
+import io.tallystick.load.process.Sleep;
+import io.tallystick.protocol.Id;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Kills nodes that host guarded accounts under load, alternating between the leader and a follower.
+ */
+final class GuardedFailover {
+  private static final long SETTLED_MS_MAX = 60_000;
+  private static final long BACK_MS_MAX = 180_000;
+
+  /**
+   * Minimum time for which accounts are observed after a kill: longer than the split-brain resolver
+   * takes to decide.
+   */
+  private static final long WATCH_MS = 20_000;
+
+  private static final long WARM_UP_MS = 5_000;
+  private static final int PERIOD_MS = 500;
+
+  /**
+   * A node is killed once no account has moved for this time. It exceeds two rounds of Cluster
+   * Sharding's rebalancing (5 s each) plus the time for nodes to locate the shards (2 s). A shard
+   * that moves while its coordinator dies is unavailable until the resolver has decided, wherever
+   * it was.
+   */
+  private static final long UNMOVED_MS = 12_000;
+
+  /**
+   * Debits that the policy of a tight account allows. More are attempted, so an actor that lost
+   * track of earlier grants would exceed the limit.
+   */
+  private static final long TIGHT_MAX = 150;
+
+  /** Debits that the policy of a measured account allows. */
+  private static final long MEASURED_MAX = 100_000_000;
+
+  private final NodesOptions options;
+  private final GroupPlan group;
+  private final long seed;
+  private final Launcher command;
+  private final Consumer<GuardedRun> told;
+  private final Findings findings = new Findings();
+
+  GuardedFailover(
+      NodesOptions options,
+      GroupPlan group,
+      long seed,
+      Launcher command,
+      Consumer<GuardedRun> told) {
+    this.options = options;
+    this.group = group;
+
+    this.seed = seed;
+    this.command = command;
+    this.told = told;
+  }
+
+  GuardedResult measure() throws IOException {
+    Path record = group.file("requests.rec");
+    try (NodeGroup nodes = NodeGroup.start(group, command, Network.LOOPBACK, true);
+        LoadSession session =
+            new LoadSession(LoadPlan.failover(group.urls(), 1), record, findings, seed)) {
+      GuardedClient load = session.guarded(options.accounts + options.tightAccounts());
+      List<GuardedRun> runs = new ArrayList<>();
+      try (load) {
+        setPolicies(load.accounts());
+        load.start(PERIOD_MS, this::isTight);
+        Sleep.forMs(WARM_UP_MS);
+        for (int number = 1; number <= options.kills; number++) {
+          GuardedRun run = kill(nodes, load, number);
+          runs.add(run);
+          told.accept(run);
+        }
+      }
+      session.checkNoRowRefused();
+      long created = check(nodes, record, load.accounts());
+      long unknown = session.count("unknown_outcomes") + session.count("http.504");
+      return new GuardedResult(runs, findings, load.sent(), unknown, created);
+    }
+  }
+
+  /** The accounts whose availability is measured; the tight ones follow them. */
+  private IntStream measured() {
+    return IntStream.range(0, options.accounts);
+  }
+
+  private boolean isTight(int account) {
+    return account >= options.accounts;
+  }
+
+  private long limit(int account) {
+    return isTight(account) ? TIGHT_MAX : MEASURED_MAX;
+  }
+
+  private static String policyPath(Id account) {
+    return "/v1/accounts/" + account.toHex() + "/policy";
+  }
+
+  private void setPolicies(List<Id> accounts) {
+    try (JsonClient client = new JsonClient(group.url(1))) {
+      for (int account = 0; account < accounts.size(); account++) {
+        String path = policyPath(accounts.get(account));
+        String policy =
+            "{\"version\":0,\"windows\":[{\"seconds\":86400,\"amount_max\":\"%d\"}]}"
+                .formatted(limit(account));
+        Required.that(
+            Waiting.until(() -> set(client, path, policy), SETTLED_MS_MAX),
+            "setup_refused",
+            "no policy for account " + account);
+      }
+    }
+  }
+
+  private static boolean set(JsonClient client, String path, String policy) {
+    try {
+      JsonClient.Answer answer = client.post(path, policy);
+      return answer.ok() || answer.body().toString().contains("version_conflict");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private GuardedRun kill(NodeGroup nodes, GuardedClient load, int number) {
+    int leader = nodes.awaitLeader();
+    boolean led = number % 2 == 1;
+    int victim = led ? leader : leader % group.nodes() + 1;
+    List<URI> survivors =
+        group.numbers().stream().filter(node -> node != victim).map(group::url).toList();
+    int[] homes = awaitShare(load, survivors.get(0), victim);
+    load.sendTo(survivors);
+    nodes.process(victim).kill();
+    long killNanos = System.nanoTime();
+    measured().forEach(account -> load.availability(account).begin(killNanos));
+    boolean back =
+        Waiting.until(() -> measured().allMatch(account -> isBack(load, account)), SETTLED_MS_MAX);
+    Required.that(
+        back,
+        "accounts_not_back",
+        back ? "" : "within " + SETTLED_MS_MAX + " ms: " + silent(load, homes, survivors));
+    Sleep.forMs(WATCH_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killNanos));
+    long endNanos = System.nanoTime();
+    List<GuardedRun.Outage> lost = new ArrayList<>();
+    List<GuardedRun.Outage> others = new ArrayList<>();
+    measured()
+        .forEach(
+            account ->
+                (homes[account] == victim ? lost : others)
+                    .add(outage(load.availability(account), killNanos, endNanos)));
+    nodes.launch(victim);
+    Required.that(
+        nodes.awaitHealthy(BACK_MS_MAX), "node_not_back", "node " + victim + " did not come back");
+    load.sendTo(group.urls());
+    return new GuardedRun(number, victim, led, lost, others);
+  }
+
+  private static boolean isBack(GuardedClient load, int account) {
+    return load.availability(account).firstNewNanos().isPresent();
+  }
+
+  private static GuardedRun.Outage outage(Availability account, long killNanos, long endNanos) {
+    long firstNanos = account.firstNewNanos().getAsLong();
+    return new GuardedRun.Outage(
+        TimeUnit.NANOSECONDS.toMillis(firstNanos - killNanos), account.end(endNanos));
+  }
+
+  /**
+   * Accounts that did not respond, which node hosted them, and what the other nodes report about
+   * them.
+   */
+  private String silent(GuardedClient load, int[] homes, List<URI> survivors) {
+    return measured()
+        .filter(account -> !isBack(load, account))
+        .mapToObj(
+            account ->
+                "account %d of node %d, now on %s"
+                    .formatted(
+                        account,
+                        homes[account],
+                        survivors.stream()
+                            .map(
+                                node -> {
+                                  try (JsonClient client = new JsonClient(node)) {
+                                    return home(client, load.accounts().get(account));
+                                  }
+                                })
+                            .toList()))
+        .collect(Collectors.joining("; "));
+  }
+
+  /**
+   * Waits until a node hosts accounts and none of them moves any more; returns the node of each
+   * account.
+   */
+  private int[] awaitShare(GuardedClient load, URI node, int victim) {
+    int[] homes = new int[options.accounts];
+    AtomicLong movedNanos = new AtomicLong(System.nanoTime());
+    try (JsonClient client = new JsonClient(node)) {
+      boolean shared =
+          Waiting.until(
+              () -> {
+                int there = 0;
+                for (int account = 0; account < options.accounts; account++) {
+                  int home = home(client, load.accounts().get(account));
+                  if (home != homes[account]) {
+                    homes[account] = home;
+                    movedNanos.set(System.nanoTime());
+                  }
+                  there += home == victim ? 1 : 0;
+                }
+                long unmovedMs =
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - movedNanos.get());
+                return there > 0 && unmovedMs > UNMOVED_MS;
+              },
+              BACK_MS_MAX);
+      Required.that(shared, "no_share", "node " + victim + " hosts none of the guarded accounts");
+    }
+    return homes;
+  }
+
+  private static int home(JsonClient client, Id account) {
+    try {
+      return client.get(policyPath(account)).body().path("node").asInt();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  /** Returns the number of settled debits. Each has the amount 1. */
+  private long check(NodeGroup nodes, Path record, List<Id> accounts) throws IOException {
+    GroupCheck check = new GroupCheck(nodes, findings);
+    check.awaitLevel("after the kills");
+    HistoryCheck history = HistoryCheck.ofGroup(record, findings, true);
+    history.check(group.data(1), group.url(1));
+    for (int account = 0; account < accounts.size(); account++) {
+      long debited = history.debitsPosted(accounts.get(account));
+      if (debited > limit(account)) {
+        findings.add("account " + account + " was debited " + debited + ", above its limit");
+      }
+    }
+    check.stopAndVerify();
+    return history.createdTransfers();
+  }
+}

@@ -1,0 +1,44 @@
+package io.tallystick.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.cli.cluster.ClusterPorts;
+import io.tallystick.load.process.GroupPlan;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A short run of {@code load-tests/campaign --nodes 3} on the package. */
+@EnabledOnOs(OS.LINUX)
+final class GroupCampaignTest {
+  @Test
+  void nothingIsLostWhenTheLeaderIsKilled(@TempDir Path folder) {
+    try (Running campaign =
+        Launcher.in(folder)
+            .startMain(
+                Campaigns.class,
+                "campaign",
+                "--root=" + Launcher.PACKAGE.resolve("bin"),
+                "--data=" + folder.resolve("campaign"),
+                "--port=" + FreePorts.range(ClusterPorts.COUNT),
+                "--nodes=3",
+                "--rounds=1",
+                "--seconds=1",
+                "--seed=1",
+                "--clients=3",
+                "--rows-per-second=600",
+                "--fault=kill-leader",
+                "--without-cassandra",
+                "--java-options=-XX:TieredStopAtLevel=1,"
+                    + String.join(",", GroupPlan.PATIENT_ELECTIONS))) {
+      assertThat(campaign.awaitEnd().ok().out())
+          .containsPattern("acknowledged rows checked \\| [1-9]")
+          .contains("| kill-leader | 1 |", "No findings");
+    }
+  }
+}
