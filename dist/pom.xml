@@ -114,6 +114,23 @@
                   <linkTarget>/opt/tallystick/bin/tallystick</linkTarget>
                   <symlink>true</symlink>
                 </data>
+                <data>
+                  <src>${project.basedir}/src/main/systemd/tallystick.service</src>
+                  <type>file</type>
+                  <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/src/main/systemd/default/tallystick</src>
+                  <type>file</type>
+                  <conffile>true</conffile>
+                  <mapper><type>perm</type><prefix>/etc/default</prefix><filemode>644</filemode></mapper>
+                </data>
+                <data>
+                  <src>${project.basedir}/src/main/systemd/node.conf</src>
+                  <type>file</type>
+                  <conffile>true</conffile>
+                  <mapper><type>perm</type><prefix>/etc/tallystick</prefix><filemode>644</filemode></mapper>
+                </data>
               </dataSet>
             </configuration>
           </execution>

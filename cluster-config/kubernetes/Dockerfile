@@ -5,4 +5,4 @@ RUN useradd --system --uid 10001 --home-dir /var/lib/tallystick tallystick
 ADD dist/target/tallystick-0.1.0-SNAPSHOT.tar.gz /opt/
 RUN ln -s tallystick-0.1.0-SNAPSHOT /opt/tallystick
 USER 10001:10001
-ENTRYPOINT ["java", "-cp", "/opt/tallystick/lib/*", "io.tallystick.cli.Main"]
+ENTRYPOINT ["/opt/tallystick/bin/tallystick"]

@@ -47,15 +47,15 @@ spec:
           command: ["/bin/sh", "-c"]
           args:
             - >-
-              exec java $JAVA_OPTIONS -cp "/opt/tallystick/lib/*" io.tallystick.cli.Main start
+              exec /opt/tallystick/bin/tallystick start
               --role gateway
               --config /etc/tallystick/gateway.conf
               --port 8443
           env:
             - name: JAVA_OPTIONS
-              value: >-
-                -Xms512m -Xmx512m -XX:+UseG1GC -XX:G1HeapRegionSize=4m -XX:+ExitOnOutOfMemoryError
-                --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
+              value: -Xms512m -Xmx512m -XX:MaxDirectMemorySize=512m
+            - name: TALLYSTICK_JAVA_OPTS
+              value: $(JAVA_OPTIONS)
             - name: TALLYSTICK_TLS_FOLDER
               value: /etc/tallystick/tls
           ports:

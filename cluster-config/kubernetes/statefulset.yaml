@@ -9,7 +9,8 @@ metadata:
 spec:
   serviceName: tallystick
   replicas: 3
-  # Starts all pods at the same time, because the first start needs a majority. Updates still restart one pod at a time.
+  # No pod is ready without a majority, so a first start and a restart of all pods must not wait for the first one.
+  # Updates still restart one pod at a time.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -61,7 +62,7 @@ spec:
           command: ["/bin/sh", "-c"]
           args:
             - >-
-              exec java $JAVA_OPTIONS -cp "/opt/tallystick/lib/*" io.tallystick.cli.Main start
+              exec /opt/tallystick/bin/tallystick start
               --data /var/lib/tallystick
               --config /etc/tallystick/node.conf
               --port 8443
@@ -71,9 +72,9 @@ spec:
             - name: JAVA_OPTIONS
               # Memory for the heap and, outside it, the id index (128 MiB, and 350 MB per 100 million transfers; see
               # -XX:MaxDirectMemorySize in docs/operating.md), direct buffers, and page cache.
-              value: >-
-                -Xms3g -Xmx3g -XX:+UseG1GC -XX:G1HeapRegionSize=4m -XX:+ExitOnOutOfMemoryError
-                --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
+              value: -Xms3g -Xmx3g -XX:MaxDirectMemorySize=3g
+            - name: TALLYSTICK_JAVA_OPTS
+              value: $(JAVA_OPTIONS)
             - name: TALLYSTICK_POD_NAME
               valueFrom:
                 fieldRef:
@@ -104,8 +105,8 @@ spec:
             preStop:
               exec:
                 command: ["/bin/sh", "-c", "sleep 5"]
-          # The port opens when the node can settle. A long replay or catch-up must not be mistaken for a hang: this
-          # allows an hour; increase it for a large ledger.
+          # The port opens once the node has the history. A long replay or catch-up must not be mistaken for a hang:
+          # this allows an hour; increase it for a large ledger.
           startupProbe:
             httpGet:
               path: /health/live
@@ -121,7 +122,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 6
-          # Whether it can settle. Without a leader, or with a full disk or journal, clients use other pods.
+          # Whether it votes, knows a leader and has caught up: only then may another pod be stopped.
           readinessProbe:
             httpGet:
               path: /health/ready

@@ -7,6 +7,7 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -197,6 +198,59 @@ final class KubernetesFilesTest {
     Object mounted = at(named(container().get("volumeMounts"), "log-keys"), "mountPath");
     assertThat(Files.readString(FOLDER.resolve("node.conf")))
         .contains("\ninclude file(\"" + mounted + "/log.conf\")\n");
+  }
+
+  @Test
+  void everyProcessStartsThroughTheLauncher() throws IOException {
+    assertThat(FOLDER.resolve("Dockerfile"))
+        .content()
+        .contains("ENTRYPOINT [\"/opt/tallystick/bin/tallystick\"]");
+    for (String file : List.of("statefulset.yaml", "gateways.yaml")) {
+      assertThat(
+              (String)
+                  at(
+                      documents(file).get(0),
+                      "spec",
+                      "template",
+                      "spec",
+                      "containers",
+                      0,
+                      "args",
+                      0))
+          .startsWith("exec /opt/tallystick/bin/tallystick start ");
+    }
+  }
+
+  @Test
+  void theProductionOverlayRequiresSignaturesAndVerifiesWithTheNodesImage() throws Exception {
+    Map<Object, Object> byKind = new HashMap<>();
+    new Yaml(new SafeConstructor(new LoaderOptions()))
+        .loadAll(Programs.succeed("kubectl", "kustomize", "kubernetes-production"))
+        .forEach(document -> byKind.put(at(document, "kind"), at(document, "spec")));
+
+    for (Map.Entry<String, String> each :
+        Map.of("StatefulSet", "node.conf", "Deployment", "gateway.conf").entrySet()) {
+      Object pod = at(byKind.get(each.getKey()), "template", "spec");
+      Object mounted =
+          at(named(at(pod, "containers", 0, "volumeMounts"), "production"), "mountPath");
+      assertThat(FOLDER.resolve(each.getValue()))
+          .content()
+          .endsWith("include file(\"" + mounted + "/signed.conf\")\n");
+      assertThat((String) at(named(at(pod, "volumes"), "production"), "configMap", "name"))
+          .startsWith("tallystick-production-");
+    }
+    assertThat(
+            NodeConfiguration.ofFile(Path.of("kubernetes-production/signed.conf"))
+                .settings()
+                .security()
+                .signed())
+        .isTrue();
+    Object node = at(byKind.get("StatefulSet"), "template", "spec");
+    Object job = at(byKind.get("CronJob"), "jobTemplate", "spec", "template", "spec");
+    assertThat(at(job, "containers", 0, "image")).isEqualTo(at(node, "containers", 0, "image"));
+    assertThat(named(at(job, "volumes"), "config")).isEqualTo(named(at(node, "volumes"), "config"));
+    assertThat(at(named(at(job, "containers", 0, "volumeMounts"), "data"), "readOnly"))
+        .isEqualTo(true);
   }
 
   private static Object named(Object list, String name) {

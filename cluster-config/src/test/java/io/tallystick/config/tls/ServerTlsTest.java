@@ -11,7 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -93,6 +97,30 @@ final class ServerTlsTest {
                 Handshake.of(
                     client(out.resolve("ca.crt"), Optional.of(other.resolve("client"))), tls.get()))
         .isInstanceOf(SSLException.class);
+  }
+
+  @Test
+  void theExpiryIsThatOfTheCertificateInUse() throws Exception {
+    AtomicLong nanos = new AtomicLong();
+    NodeSettings.Tls own = files("node-1", true);
+    // The CA was created first, and is valid for as long.
+    Instant end = PemFiles.certificates(out.resolve("ca.crt")).get(0).getNotAfter().toInstant();
+    CertificateExpiry expiry =
+        new CertificateExpiry(own.certificate(), own.key(), own.clientCa(), nanos::get);
+    assertThat(expiry.get()).isEqualTo(end);
+
+    Path renewed = folder.resolve("renewed");
+    new DevCertificates(new SecureRandom(), Clock.offset(Clock.systemUTC(), Duration.ofDays(30)))
+        .make(renewed, 1, List.of());
+    Files.write(own.certificate(), Files.readAllBytes(renewed.resolve("node-1/tls.crt")));
+    Files.setLastModifiedTime(own.certificate(), FileTime.fromMillis(1_000));
+    nanos.addAndGet(RenewedContext.LOOK_NANOS);
+    assertThat(expiry.get()).isEqualTo(end);
+
+    Files.write(own.key(), Files.readAllBytes(renewed.resolve("node-1/tls.key")));
+    Files.write(own.clientCa().orElseThrow(), Files.readAllBytes(renewed.resolve("ca.crt")));
+    nanos.addAndGet(RenewedContext.LOOK_NANOS);
+    assertThat(expiry.get()).isAfter(end);
   }
 
   @Test

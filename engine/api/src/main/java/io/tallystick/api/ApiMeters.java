@@ -11,8 +11,10 @@ import io.tallystick.api.endpoint.OpenStreams;
 import io.tallystick.api.http.BodyBudget;
 import io.tallystick.api.http.Connections;
 import io.tallystick.api.http.RequestHandler;
+import io.tallystick.base.BuildVersion;
 import io.tallystick.settlement.NodeState;
 import io.tallystick.settlement.Views.StatusRow;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /** Registers the gauges of {@code /metrics}; request timings are recorded elsewhere. */
@@ -67,7 +69,22 @@ final class ApiMeters {
         RequestHandler::inFlight);
     gauge(registry, "http.body.bytes", "Bytes of bodies in flight", budget, BodyBudget::held);
     gauge(registry, "http.streams", "Open streams of batches", streams, OpenStreams::subscribers);
+    identity(registry, node);
     return collections;
+  }
+
+  private static void identity(MeterRegistry registry, NodeState node) {
+    Gauge.builder("tallystick.build.info", () -> 1)
+        .description("Version and commit of this node")
+        .tags("version", BuildVersion.text(), "commit", BuildVersion.commit())
+        .register(registry);
+    for (String role : List.of("leader", "follower", "candidate", "gateway")) {
+      // A pre_candidate counts as a candidate.
+      Gauge.builder("tallystick.role", () -> node.status().role().endsWith(role) ? 1 : 0)
+          .description("1 for this node's present role")
+          .tag("role", role)
+          .register(registry);
+    }
   }
 
   private static double ready(NodeState node) {

@@ -7,6 +7,7 @@ import io.tallystick.api.endpoint.Activity;
 import io.tallystick.api.endpoint.ApprovalList;
 import io.tallystick.api.endpoint.BatchReads;
 import io.tallystick.api.endpoint.BatchStream;
+import io.tallystick.api.endpoint.ChangeReads;
 import io.tallystick.api.endpoint.ClusterEndpoints;
 import io.tallystick.api.endpoint.ConsoleReads;
 import io.tallystick.api.endpoint.EdgeContext;
@@ -77,6 +78,7 @@ final class Routes {
         .get("/v1/transfers/{id}", transfers::transfer)
         .get("/v1/transfers/{id}/proof", transfers::proof)
         .get("/v1/transfers/{id}/chain", transfers::chain)
+        .get("/v1/changes", new ChangeReads(reads)::changes)
         .get("/v1/batches", batches::batches)
         .get(STREAM, stream::open)
         .get("/v1/batches/{height}", batches::batch)
@@ -135,6 +137,7 @@ final class Routes {
         .get("/v1/transfers/{id}", proxy::get)
         .get("/v1/transfers/{id}/proof", proxy::get)
         .get("/v1/transfers/{id}/chain", proxy::get)
+        .get("/v1/changes", proxy::get)
         .get("/v1/batches", proxy::get)
         .get(STREAM, proxy::open)
         .get("/v1/batches/{height}", proxy::get)

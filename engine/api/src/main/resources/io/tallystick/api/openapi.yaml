@@ -1130,6 +1130,35 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/changes:
+    get:
+      operationId: listChanges
+      tags: [transfers]
+      summary: Settled transfers and expiries after a cursor, in settlement order and without gaps.
+      parameters:
+        - name: after
+          in: query
+          description: The `cursor` of an earlier page or change, from any node; `start` for the beginning.
+          schema: {type: string, default: start}
+        - name: limit
+          in: query
+          description: Maximum number of records to examine, including those that the caller may not see.
+          schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}
+        - $ref: '#/components/parameters/RequestTimeout'
+      responses:
+        '200':
+          description: One page, which may be empty although more follow.
+          headers:
+            Tallystick-Height: {$ref: '#/components/headers/ReadHeight'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChangePage'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/OtherHistory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/status:
     get:
       operationId: getStatus
@@ -1677,7 +1706,8 @@ components:
     OtherHistory:
       description: |
         The given batch is not part of this ledger's history: a different batch has settled at its height
-        (`history_differs`), or none has (`height_not_settled`). Read everything again.
+        (`history_differs`), or none has (`height_not_settled`), or a cursor belongs to another ledger
+        (`cursor_of_other_ledger`). Read everything again.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2397,6 +2427,7 @@ components:
         participants (`participant_changed`) and keys (`key_changed`).
       required: [type, timestamp, time, number, height]
       properties:
+        cursor: {type: string, description: 'Only in /v1/changes: continues after this record.'}
         type:
           type: string
           x-extensible-enum: [ledger_declared, account_created, transfer_created, transfer_refused, pending_expired, actor_claimed, key_changed, setting_changed, participant_changed, account_restricted]
@@ -2482,6 +2513,16 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Record'}
         cursor: {type: [string, 'null']}
+    ChangePage:
+      type: object
+      additionalProperties: true
+      required: [changes, cursor, more]
+      properties:
+        changes:
+          type: array
+          items: {$ref: '#/components/schemas/Record'}
+        cursor: {type: string, description: The value of `after` for the next request.}
+        more: {type: boolean, description: False if the page reaches the newest settled record.}
     BatchRecords:
       type: object
       additionalProperties: true
@@ -2547,6 +2588,17 @@ components:
         node: {type: string}
         role: {type: string}
         version: {type: string}
+        commit: {type: string, description: The commit from which this node was built; missing if the build does not know.}
+        members:
+          type: array
+          description: The members of a cluster. A commit is missing for an earlier release, and until a node has reported it.
+          items:
+            type: object
+            additionalProperties: true
+            required: [node]
+            properties:
+              node: {type: integer}
+              commit: {type: string}
         upgrade_waits_for:
           type: array
           items: {type: integer}
@@ -2657,6 +2709,7 @@ components:
               url: {type: string, description: Where its HTTP is; empty while not known.}
               match_index: {type: integer, format: int64, description: Its log equals the leader's up to here; given where it is known.}
               active: {type: boolean, description: Whether it was heard of lately.}
+              commit: {type: string, description: The commit from which it was built; given where it is known.}
     Health:
       type: object
       additionalProperties: true

@@ -22,12 +22,15 @@ import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.ProofRow;
+import io.tallystick.settlement.Views.SealedRecord;
 import io.tallystick.settlement.Views.StatusRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -297,6 +300,20 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   }
 
   @Override
+  public synchronized CompletionStage<List<SealedRecord>> recordsFrom(long firstNumber, int limit) {
+    return now(
+        records.values().stream()
+            .flatMap(List::stream)
+            .filter(row -> row.number() >= firstNumber)
+            .limit(limit)
+            .map(
+                row ->
+                    new SealedRecord(
+                        row, new UUID(0, 0), batches.get((int) row.height() - 1).hash()))
+            .toList());
+  }
+
+  @Override
   public AutoCloseable subscribe(Consumer<BatchRow> consumer) {
     subscribers.add(consumer);
     return () -> subscribers.remove(consumer);
@@ -328,7 +345,8 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
         0,
         1,
         "test",
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   @Override

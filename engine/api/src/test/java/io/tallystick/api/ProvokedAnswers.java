@@ -167,7 +167,11 @@ final class ProvokedAnswers {
     }
     switch (status) {
       case 400 -> concrete += "?nonsense=1";
-      case 409 -> concrete += "?after=999";
+      case 409 ->
+          concrete +=
+              path.equals("/v1/changes")
+                  ? "?after=00000000-999999-" + "0".repeat(16)
+                  : "?after=999";
       case 422 -> {
         if (path.contains("{id}")) {
           server.engine.queriesFail =

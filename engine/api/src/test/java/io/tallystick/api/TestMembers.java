@@ -25,9 +25,16 @@ public final class TestMembers implements Members {
         5,
         99,
         List.of(
-            new Row(1, "follower", true, "127.0.0.1:1", "http://127.0.0.1:81", 98, true),
+            new Row(1, "follower", true, "127.0.0.1:1", "http://127.0.0.1:81", 98, true, "b8628f6"),
             new Row(
-                LEADER, "leader", true, "127.0.0.1:2", "http://127.0.0.1:82", Row.UNKNOWN, true)));
+                LEADER,
+                "leader",
+                true,
+                "127.0.0.1:2",
+                "http://127.0.0.1:82",
+                Row.UNKNOWN,
+                true,
+                "")));
   }
 
   @Override

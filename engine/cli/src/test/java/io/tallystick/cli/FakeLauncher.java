@@ -91,6 +91,11 @@ public final class FakeLauncher implements NodeLauncher {
   }
 
   @Override
+  public RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress) {
+    return rebuild(options, progress);
+  }
+
+  @Override
   public RebuildReport rebuild(RebuildOptions options, VerifyProgress progress) {
     rebuilt = options;
     return new RebuildReport(

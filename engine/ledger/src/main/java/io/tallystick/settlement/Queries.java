@@ -12,6 +12,7 @@ import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.ProofRow;
+import io.tallystick.settlement.Views.SealedRecord;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +128,9 @@ public interface Queries extends Lookups {
 
   /** The stored records of one batch, newest last. */
   CompletionStage<List<TransferRow>> batchRecords(long height, int limit);
+
+  /** Up to {@code limit} consecutive stored records, oldest first; none beyond the newest. */
+  CompletionStage<List<SealedRecord>> recordsFrom(long firstNumber, int limit);
 
   /**
    * Calls the consumer for each batch sealed from now on, on a thread that it must not block. Close

@@ -3,6 +3,8 @@ package io.tallystick.settlement;
 import io.tallystick.ledger.member.KeyView;
 import io.tallystick.ledger.member.ParticipantView;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
 /**
  * Results of queries. All numbers are as stored: minor units, nanoseconds since 1970, unsigned
@@ -162,6 +164,9 @@ public final class Views {
       byte[] sideDigest,
       byte[] headerBytes) {}
 
+  /** A stored record, with the ledger group and the hash of the batch that contains it. */
+  public record SealedRecord(TransferRow row, UUID group, byte[] batchHash) {}
+
   /**
    * An RFC 6962 inclusion proof of record {@code number} in the log of {@code treeSize} records
    * under the batch's root.
@@ -173,6 +178,7 @@ public final class Views {
    * A node's status. Heights are 0 before the first batch.
    *
    * @param upgradeWaitsFor numbers of the nodes that keep the group from using the newest format
+   * @param commits of a cluster's members by node; an empty text if unknown
    */
   public record StatusRow(
       String node,
@@ -197,5 +203,6 @@ public final class Views {
       long indexOffHeapBytes,
       long diskFreeBytes,
       String version,
-      List<Integer> upgradeWaitsFor) {}
+      List<Integer> upgradeWaitsFor,
+      Map<Integer, String> commits) {}
 }

@@ -29,4 +29,9 @@ public interface NodeLauncher {
 
   /** Rebuilds a data folder from the journal in Cassandra, in a new epoch. */
   RebuildReport rebuild(RebuildOptions options, VerifyProgress progress);
+
+  /**
+   * Starts a new epoch in the only data folder that a group has left; it becomes the only member.
+   */
+  RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress);
 }

@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Options of a rebuild from the journal.
+ * Options of a rebuild.
  *
- * @param data target folder, without settled batches
+ * @param data target folder: without settled batches, or the survivor's
  * @param cassandra the journal's Cassandra: the child in the data folder, or an existing cluster
  * @param config an operator's HOCON file over the defaults, as for the node; empty for the defaults
  */

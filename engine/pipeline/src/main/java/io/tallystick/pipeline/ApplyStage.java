@@ -42,6 +42,7 @@ final class ApplyStage implements EventHandler<CommitSlot> {
   private final AccountOwners accountOwners;
   private final LedgerClock clock;
   private final Runnable pokeAgain;
+  private final TransferResultCounts results = new TransferResultCounts();
   private final EntryReader entry = new EntryReader();
   private final EntrySide side = new EntrySide(Body.ROWS_MAX);
 
@@ -101,6 +102,10 @@ final class ApplyStage implements EventHandler<CommitSlot> {
     return accountOwners;
   }
 
+  TransferResultCounts results() {
+    return results;
+  }
+
   @Override
   public void onEvent(CommitSlot slot, long sequence, boolean endOfBatch) {
     if (slot.entry != null) {
@@ -137,7 +142,7 @@ final class ApplyStage implements EventHandler<CommitSlot> {
         entry.sharesPendings(),
         firstNumber,
         slot.output);
-    applyBodies(callers);
+    applyBodies(callers, slot.output);
     ledger.endBatch();
     height = slot.height;
     unitOpen = !entry.closesJournalUnit();
@@ -158,12 +163,15 @@ final class ApplyStage implements EventHandler<CommitSlot> {
     slot.checkpoint = checkpoints.afterBatch(ledger, slot.entry, height, unitOpen);
   }
 
-  private void applyBodies(PendingBatch callers) {
+  private void applyBodies(PendingBatch callers, ApplyOutput output) {
     side.read(entry);
     int body = 0;
     while (entry.nextBody()) {
       boolean balances = callers != null && callers.callers().get(body).balances();
       apply(entry.bodyKind(), balances);
+      if (callers != null && entry.bodyKind() == BodyKind.TRANSFERS.wireNumber()) {
+        results.add(output.results(), entry.bodyFirstEvent(), entry.bodyRows());
+      }
       body++;
     }
   }

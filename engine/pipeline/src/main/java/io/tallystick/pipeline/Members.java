@@ -1,6 +1,8 @@
 package io.tallystick.pipeline;
 
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -10,6 +12,15 @@ import java.util.concurrent.CompletionStage;
 public interface Members {
   /** The membership known to this node, from memory. */
   View view();
+
+  /** The commit of each member of a cluster by node, as in {@link Row}; empty on a single node. */
+  default SortedMap<Integer, String> commits() {
+    SortedMap<Integer, String> commits = new TreeMap<>();
+    view().nodes().stream()
+        .filter(row -> !row.address().isEmpty())
+        .forEach(row -> commits.put(row.node(), row.commit()));
+    return commits;
+  }
 
   /**
    * Like {@link #view}, but includes every change settled before the call.
@@ -66,6 +77,7 @@ public interface Members {
    * @param matchIndex its log equals the leader's up to this index; {@link #UNKNOWN} unless the
    *     responding node leads
    * @param active whether it was heard from recently
+   * @param commit from which it was built; empty if unknown
    */
   record Row(
       int node,
@@ -74,7 +86,8 @@ public interface Members {
       String address,
       String url,
       long matchIndex,
-      boolean active) {
+      boolean active,
+      String commit) {
     /** Known only to the leader. */
     public static final long UNKNOWN = -1;
   }

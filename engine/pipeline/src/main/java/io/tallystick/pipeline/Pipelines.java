@@ -207,6 +207,10 @@ public final class Pipelines implements AutoCloseable {
     return stages.apply.gauge();
   }
 
+  public TransferResultCounts transferResults() {
+    return stages.apply.results();
+  }
+
   /** Whether the ledger has a guarded account, as applied here. */
   public boolean anyGuardedAccount() {
     return stages.apply.accountOwners().anyGuarded();

@@ -23,6 +23,7 @@ import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.ProofRow;
+import io.tallystick.settlement.Views.SealedRecord;
 import io.tallystick.settlement.Views.StatusRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.List;
@@ -248,6 +249,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
   @Override
   public CompletionStage<List<TransferRow>> batchRecords(long height, int limit) {
     return batches.records(height, limit);
+  }
+
+  @Override
+  public CompletionStage<List<SealedRecord>> recordsFrom(long firstNumber, int limit) {
+    return batches.recordsFrom(firstNumber, limit);
   }
 
   @Override

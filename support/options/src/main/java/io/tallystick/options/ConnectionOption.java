@@ -80,7 +80,12 @@ public class ConnectionOption {
    * @throws ParameterException if the options contradict each other
    */
   public final ClientOptions client() throws IOException {
-    ConnectionChoice.Typed typed = new ConnectionChoice.Typed(url, key, certificate, tls);
+    return clientAt(url);
+  }
+
+  /** The same credentials for another server. */
+  public final ClientOptions clientAt(String server) throws IOException {
+    ConnectionChoice.Typed typed = new ConnectionChoice.Typed(server, key, certificate, tls);
     try {
       return ConnectionChoice.of(typed, ClientConfig.load())
           .options(ClientTls::of)

@@ -39,9 +39,26 @@ public final class RecordJson {
   public void write(
       JsonGenerator json, TransferRow row, PendingState pending, TransferRow resolution)
       throws IOException {
+    json.writeStartObject();
+    fields(json, row, pending, resolution);
+    json.writeEndObject();
+  }
+
+  /**
+   * Writes a record of {@code /v1/changes}. Readers of a torn line rely on the cursor being first.
+   */
+  public void writeChange(JsonGenerator json, String cursor, TransferRow row) throws IOException {
+    json.writeStartObject();
+    json.writeStringField("cursor", cursor);
+    fields(json, row, null, null);
+    json.writeEndObject();
+  }
+
+  private void fields(
+      JsonGenerator json, TransferRow row, PendingState pending, TransferRow resolution)
+      throws IOException {
     byte[] record = row.record();
     int type = StoredRecord.type(record, 0);
-    json.writeStartObject();
     json.writeStringField("type", RecordType.wireName(type));
     switch (type) {
       case RecordType.LEDGER_DECLARED -> ledger(json, record);
@@ -64,7 +81,6 @@ public final class RecordJson {
     Fields.time(json, StoredRecord.timestamp(record, 0));
     json.writeNumberField("number", row.number());
     json.writeNumberField("height", row.height());
-    json.writeEndObject();
   }
 
   private void submitter(JsonGenerator json, TransferRow row) throws IOException {

@@ -2,8 +2,10 @@ package io.tallystick.api.encode;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.api.format.Json;
+import io.tallystick.base.BuildVersion;
 import io.tallystick.settlement.Views.StatusRow;
 import java.io.IOException;
+import java.util.Map;
 
 /** Writes a node's status. */
 public final class StatusJson {
@@ -25,6 +27,8 @@ public final class StatusJson {
     json.writeStringField("node", row.node());
     json.writeStringField("role", row.role());
     json.writeStringField("version", row.version());
+    commit(json, BuildVersion.commit());
+    members(json, row.commits());
     if (!row.upgradeWaitsFor().isEmpty()) {
       json.writeArrayFieldStart("upgrade_waits_for");
       for (int node : row.upgradeWaitsFor()) {
@@ -53,5 +57,25 @@ public final class StatusJson {
     json.writeNumberField("index_off_heap_bytes", row.indexOffHeapBytes());
     json.writeNumberField("disk_free_bytes", row.diskFreeBytes());
     json.writeEndObject();
+  }
+
+  private static void members(JsonGenerator json, Map<Integer, String> commits) throws IOException {
+    if (commits.isEmpty()) {
+      return;
+    }
+    json.writeArrayFieldStart("members");
+    for (Map.Entry<Integer, String> member : commits.entrySet()) {
+      json.writeStartObject();
+      json.writeNumberField("node", member.getKey());
+      commit(json, member.getValue());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private static void commit(JsonGenerator json, String commit) throws IOException {
+    if (!commit.isEmpty()) {
+      json.writeStringField("commit", commit);
+    }
   }
 }

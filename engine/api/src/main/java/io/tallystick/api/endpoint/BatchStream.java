@@ -20,6 +20,7 @@ import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.api.http.ErrorLog;
 import io.tallystick.api.http.Problem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -129,7 +130,9 @@ public final class BatchStream implements OpenStreams {
                   return event;
                 })
             .recover(
-                new PFBuilder<Throwable, ByteString>().matchAny(BatchStream::failedEvent).build())
+                new PFBuilder<Throwable, ByteString>()
+                    .matchAny(failure -> failedEvent(request, failure))
+                    .build())
             .via(end.flow())
             .viaMat(KillSwitches.single(), Keep.right())
             .watchTermination(
@@ -252,9 +255,10 @@ public final class BatchStream implements OpenStreams {
         "id: " + id + "\nevent: batch\ndata: " + new String(data, StandardCharsets.UTF_8) + "\n\n");
   }
 
-  private static ByteString failedEvent(Throwable failure) {
-    return ByteString.fromString(
-        "event: failed\ndata: {\"code\":\"" + Problem.from(failure).code() + "\"}\n\n");
+  private static ByteString failedEvent(ApiRequest request, Throwable failure) {
+    Problem problem = Problem.from(failure);
+    ErrorLog.fault("GET /v1/batches/stream", request::header, problem);
+    return ByteString.fromString("event: failed\ndata: {\"code\":\"" + problem.code() + "\"}\n\n");
   }
 
   private static ByteString droppedEvent(EventId last) {

@@ -129,6 +129,9 @@ public final class ClusterEndpoints {
         json.writeNumberField("match_index", row.matchIndex());
       }
       json.writeBooleanField("active", row.active());
+      if (!row.commit().isEmpty()) {
+        json.writeStringField("commit", row.commit());
+      }
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -117,7 +117,8 @@ final class LostOutcome {
         null,
         RETRY_AFTER_MS,
         true,
-        more);
+        more,
+        null);
   }
 
   static boolean isUnknown(Answer answer) {

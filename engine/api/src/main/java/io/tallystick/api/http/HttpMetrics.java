@@ -51,6 +51,11 @@ final class HttpMetrics {
       this.template = template;
     }
 
+    /** Method and path template. */
+    String route() {
+      return method + " " + template;
+    }
+
     void record(int status, long nanos) {
       int group = Math.min(status / CLASS_SIZE, CLASSES - 1);
       Timer timer = timers[group];

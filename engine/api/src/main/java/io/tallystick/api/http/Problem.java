@@ -13,8 +13,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An error as an RFC 9457 problem document. {@code code} is stable and intended for programs;
@@ -30,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * @param retryAfterMs 0 if a retry makes no sense
  * @param retrySafe whether the response says that the same request may be sent again
  * @param more additional members, or null
+ * @param fault the cause of a 500, for the {@link ErrorLog}; otherwise null
  */
 public record Problem(
     int status,
@@ -40,7 +39,8 @@ public record Problem(
     String value,
     long retryAfterMs,
     boolean retrySafe,
-    Json.Document more)
+    Json.Document more,
+    Throwable fault)
     implements Answer {
 
   public static final ContentType CONTENT_TYPE =
@@ -48,7 +48,7 @@ public record Problem(
               "application", "problem+json", HttpCharsets.UTF_8, Map.of(), false)
           .toContentType();
 
-  private static final Logger LOG = LoggerFactory.getLogger(Problem.class);
+  private static final String SEE_LOG = "The server failed; see its log for the reason.";
   private static final int INTERNAL_STATUS = 500;
   private static final int UNAUTHENTICATED_STATUS = 401;
   private static final String CHALLENGE = "Signature realm=\"tallystick\"";
@@ -57,31 +57,42 @@ public record Problem(
   /** A problem that concerns no field. */
   public static Problem of(int status, String code, String detail) {
     return new Problem(
-        status, code, detail, null, TallystickException.NO_ROW, null, 0, false, null);
+        status, code, detail, null, TallystickException.NO_ROW, null, 0, false, null, null);
   }
 
-  /** Converts an exception; unknown ones are logged and become a plain 500. */
+  private static Problem ofFault(String code, String detail, Throwable fault) {
+    return new Problem(
+        INTERNAL_STATUS,
+        code,
+        detail,
+        null,
+        TallystickException.NO_ROW,
+        null,
+        0,
+        false,
+        null,
+        fault);
+  }
+
+  /** Converts an exception; unknown ones become a plain 500. */
   public static Problem from(Throwable failure) {
     Throwable cause = unwrap(failure);
     if (cause instanceof TallystickException e) {
       return from(e);
     }
-    LOG.error("A request failed", cause);
-    return of(INTERNAL_STATUS, "internal_error", "The server failed; see its log for the reason.");
+    return ofFault("internal_error", SEE_LOG, cause);
   }
 
   private static Problem from(TallystickException e) {
     if (e.kind() == ErrorKind.INTERNAL) {
-      LOG.error("A request failed", e);
-      return of(INTERNAL_STATUS, e.code(), "The server failed; see its log for the reason.");
+      return ofFault(e.code(), SEE_LOG, e);
     }
     if (e.kind() == ErrorKind.DAMAGED) {
       // Files are named only in the node's log, not to its clients.
-      LOG.error("A request requires damaged data: {}", e.getMessage());
-      return of(
-          INTERNAL_STATUS,
+      return ofFault(
           e.code(),
-          "This request requires stored data that is damaged on this node; see its log.");
+          "This request requires stored data that is damaged on this node; see its log.",
+          e);
     }
     boolean retrySafe = e.kind() == ErrorKind.OUTCOME_UNKNOWN || e.retryAfterMs() > 0;
     return new Problem(
@@ -93,6 +104,7 @@ public record Problem(
         e.value(),
         e.retryAfterMs(),
         retrySafe,
+        null,
         null);
   }
 

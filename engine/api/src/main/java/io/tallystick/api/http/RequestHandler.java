@@ -31,6 +31,7 @@ public final class RequestHandler {
   private final HttpMetrics metrics;
   private final Map<Router.Route, HttpMetrics.RouteTimers> timers = new HashMap<>();
   private final HttpMetrics.RouteTimers unmatched;
+  private final ErrorLog errors = new ErrorLog(System::nanoTime);
   private final AtomicInteger inFlight = new AtomicInteger();
   private volatile boolean draining;
 
@@ -128,6 +129,9 @@ public final class RequestHandler {
   private Pending ended(ApiRequest request, Answer answer, HttpMetrics.RouteTimers routeTimers) {
     bodies.release(request);
     inFlight.decrementAndGet();
+    if (answer instanceof Problem problem) {
+      errors.failed(routeTimers.route(), request::header, problem);
+    }
     return new Pending(request, answer, routeTimers);
   }
 
@@ -160,11 +164,11 @@ public final class RequestHandler {
     try {
       response = pending.answer().toResponse();
     } catch (RuntimeException e) {
-      response = Problem.from(e).toResponse();
+      response = replaced(pending, Problem.from(e));
     }
     Problem problem = unread.take(response, pending.request().head().reads());
     if (problem != null) {
-      response = problem.toResponse();
+      response = replaced(pending, problem);
     } else if (pending.answer() instanceof Problem answered) {
       problem = answered;
     }
@@ -174,6 +178,11 @@ public final class RequestHandler {
     int status = response.status().intValue();
     pending.timers().record(status, System.nanoTime() - pending.request().startNanos());
     return response;
+  }
+
+  private HttpResponse replaced(Pending pending, Problem problem) {
+    errors.failed(pending.timers().route(), pending.request()::header, problem);
+    return problem.toResponse();
   }
 
   /** The operating system has accepted the response, or the response was lost. */

@@ -67,7 +67,8 @@ public record Members(JsonNode json) {
 
   public void print(PrintWriter out) {
     TextTable table =
-        TextTable.titled(">node", "role", "vote", "address", "url", ">log up to", "answers");
+        TextTable.titled(
+            ">node", "role", "vote", "address", "url", ">log up to", "answers", "commit");
     for (JsonNode node : json.path("nodes")) {
       table.row(
           Json.text(node, "node"),
@@ -76,7 +77,8 @@ public record Members(JsonNode json) {
           Json.text(node, "address", "-"),
           Json.text(node, "url", "-"),
           node.has("match_index") ? Quantities.count(Json.number(node, "match_index")) : "-",
-          node.path("active").asBoolean() ? "yes" : "no");
+          node.path("active").asBoolean() ? "yes" : "no",
+          Json.text(node, "commit", "unknown"));
     }
     table.print(out);
     out.println(

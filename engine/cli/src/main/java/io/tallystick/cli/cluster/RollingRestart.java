@@ -76,7 +76,9 @@ public final class RollingRestart {
         Waiting.until(
             () -> {
               last[0] = probe.look(file);
-              return last[0].healthy();
+              // A follower that is not ready cannot stand in for the node that stops next.
+              return last[0].healthy()
+                  && last[0].nodes().stream().allMatch(node -> node.isLeader() || node.ready());
             },
             TRANSFER_MS_MAX,
             () -> progress.accept("waiting until all nodes answer and one leads"));
@@ -84,7 +86,7 @@ public final class RollingRestart {
       throw TallystickException.of(
           ErrorKind.UNAVAILABLE,
           "cluster_not_healthy",
-          "Not all nodes respond with one of them leading, so the restart stops here. See"
+          "Not all nodes are ready with one of them leading, so the restart stops here. See"
               + " ./tallystick cluster status.");
     }
     return last[0];

@@ -51,7 +51,7 @@ final class ClusterRebuildCommand extends ClusterWork {
           RebuildCommand.run(
               console(),
               output,
-              launcher.get(),
+              launcher.get()::rebuild,
               new RebuildOptions(
                   control.folder().node(first),
                   file.cassandra().address(),

@@ -20,12 +20,15 @@ import picocli.CommandLine.Option;
       "Export accounts with their balances, and transfers in settlement order, as CSV with decimal"
           + " amounts.",
       "Transfers include the last batch settled when the export starts; each balance is read"
-          + " later, during the export."
+          + " later, during the export.",
+      "With --follow or --after, write transfers as JSON lines for another system, without gaps: to"
+          + " standard output, or appended to the --transfers file."
     },
     footer = {
       "",
-      "Example:",
-      "  ./tallystick export --accounts accounts.csv --transfers transfers.csv"
+      "Examples:",
+      "  ./tallystick export --accounts accounts.csv --transfers transfers.csv",
+      "  ./tallystick export --follow --transfers changes.jsonl"
     })
 final class ExportCommand extends ClientCommand {
   @Option(names = "--accounts", paramLabel = "FILE", description = "Target file for accounts.")
@@ -35,6 +38,7 @@ final class ExportCommand extends ClientCommand {
   Path transfers;
 
   @Mixin final SpreadsheetOption writing = new SpreadsheetOption();
+  @Mixin final ChangesOption changes = new ChangesOption();
   @Mixin final RetryOption retry = new RetryOption();
 
   ExportCommand(Console console) {
@@ -42,7 +46,23 @@ final class ExportCommand extends ClientCommand {
   }
 
   @Override
-  int run(LedgerClient client) throws IOException {
+  int run(LedgerClient client) throws IOException, InterruptedException {
+    if (!changes.isChosen()) {
+      return exportTables(client);
+    }
+    if (accounts != null || writing.spreadsheet) {
+      throw usage(
+          "--follow and --after write transfers as JSON lines: omit --accounts and --spreadsheet");
+    }
+    requireFolder("--transfers", transfers);
+    changes.export(client.api(), server, retry.retries(), transfers, console());
+    return ExitCode.DONE;
+  }
+
+  private int exportTables(LedgerClient client) throws IOException {
+    if (!changes.fallbacks.isEmpty()) {
+      throw usage("--fallback-url requires --follow or --after");
+    }
     if (accounts == null && transfers == null) {
       throw usage("give --accounts, --transfers or both");
     }

@@ -11,7 +11,9 @@ import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.RebuildOptions;
 import io.tallystick.node.RebuildReport;
+import io.tallystick.node.VerifyProgress;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,14 +28,17 @@ import picocli.CommandLine.Spec;
     description = {
       "Rebuild a data folder from the journal in Cassandra, verifying every link. Starts a new"
           + " epoch and reports what may be missing: transfers that settled but were not"
-          + " journalled."
+          + " journalled.",
+      "With --from-survivor, continue from the one folder that a group has left after most of its"
+          + " disks were lost. Stop all nodes first."
     },
     footer = {
       "",
       "Examples:",
       "  ./tallystick rebuild --from-cassandra",
       "  ./tallystick rebuild --from-cassandra --cassandra 10.0.0.5:9042 \\",
-      "      --data new-data"
+      "      --data new-data",
+      "  ./tallystick rebuild --from-survivor --data node-3 --config node.conf"
     })
 final class RebuildCommand implements Callable<Integer> {
   private static final long NANOS_PER_MS = 1_000_000L;
@@ -46,9 +51,14 @@ final class RebuildCommand implements Callable<Integer> {
 
   @Option(
       names = "--from-cassandra",
-      required = true,
-      description = "Read the journal in Cassandra (the only source available).")
+      description = "Read the journal in Cassandra into an empty folder.")
   boolean fromCassandra;
+
+  @Option(
+      names = "--from-survivor",
+      description =
+          "Keep the folder's history, add what its log and the journal have beyond it, and make its node the only member.")
+  boolean fromSurvivor;
 
   @Spec CommandSpec spec;
 
@@ -63,22 +73,34 @@ final class RebuildCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CassandraChoice choice = cassandra.choice();
-    if (choice.mode() == CassandraChoice.Mode.NONE) {
+    if (fromCassandra == fromSurvivor) {
+      throw new ParameterException(
+          spec.commandLine(), "give either --from-cassandra or --from-survivor");
+    }
+    if (fromCassandra && choice.mode() == CassandraChoice.Mode.NONE) {
       throw new ParameterException(
           spec.commandLine(), "--without-cassandra leaves nothing to rebuild from");
     }
-    run(console, output, launcher.get(), new RebuildOptions(data.folder(), choice, config.file()));
+    NodeLauncher nodes = launcher.get();
+    run(
+        console,
+        output,
+        fromSurvivor ? nodes::rebuildSurvivor : nodes::rebuild,
+        new RebuildOptions(data.folder(), choice, config.file()));
     return ExitCode.DONE;
   }
 
   /** Rebuilds a folder and prints its content. */
   static void run(
-      Console console, OutputOption output, NodeLauncher launcher, RebuildOptions options) {
+      Console console,
+      OutputOption output,
+      BiFunction<RebuildOptions, VerifyProgress, RebuildReport> rebuild,
+      RebuildOptions options) {
     RebuildReport report;
     try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
       VerifyView view = new VerifyView(System::nanoTime);
       report =
-          launcher.rebuild(
+          rebuild.apply(
               options,
               (stage, height, last, records) ->
                   progress.update(() -> view.progress(stage, height, last, records)));

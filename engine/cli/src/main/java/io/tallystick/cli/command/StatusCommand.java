@@ -9,6 +9,10 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.TextTable;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
@@ -64,6 +68,8 @@ final class StatusCommand extends ClientCommand {
     table.fact("heap used", Quantities.bytes(Json.number(status, "heap_used_bytes")));
     table.fact("index off heap", Quantities.bytes(Json.number(status, "index_off_heap_bytes")));
     table.fact("version", Json.text(status, "version"));
+    table.fact("commit", Json.text(status, "commit"));
+    table.fact("members", members(status.path("members")));
     table.fact("upgrade", upgrade(status.path("upgrade_waits_for")));
     return table;
   }
@@ -75,6 +81,18 @@ final class StatusCommand extends ClientCommand {
         + (size > 0 ? ": signed " + Quantities.count(size) + " records" : ": no signature known")
         + (witness.has("signed_at") ? " at " + Json.text(witness, "signed_at") : "")
         + (problem.isEmpty() ? "" : "; " + problem);
+  }
+
+  /** Each member's commit; empty on a single node. */
+  private static String members(JsonNode members) {
+    List<String> each = new ArrayList<>();
+    Set<String> commits = new HashSet<>();
+    for (JsonNode member : members) {
+      String commit = Json.text(member, "commit", "unknown");
+      each.add("node " + Json.text(member, "node") + " " + commit);
+      commits.add(commit);
+    }
+    return String.join(", ", each) + (commits.size() > 1 ? ": not all on the same commit" : "");
   }
 
   /** Empty, and so not shown, once all nodes run this release. */

@@ -1,5 +1,6 @@
 package io.tallystick.node.cluster;
 
+import io.tallystick.base.BuildVersion;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -119,6 +120,7 @@ final class MemberAnnouncer implements AutoCloseable {
       if (node != self.node()) {
         link.tellFormat(node);
         link.tell(node, hello);
+        link.tell(node, new MemberMessage.Built(self.node(), BuildVersion.commit()));
         link.tell(node, service.standing(node, clock.nanos()));
       }
     }

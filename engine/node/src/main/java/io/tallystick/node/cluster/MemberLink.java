@@ -120,6 +120,8 @@ public final class MemberLink {
       service.get().hello(hello);
     } else if (message instanceof MemberMessage.Reads reads) {
       service.get().reads(reads);
+    } else if (message instanceof MemberMessage.Built built) {
+      service.get().built(built);
     } else if (message instanceof MemberMessage.Standing standing) {
       service.get().standing(standing);
     } else if (message instanceof MemberMessage.Invited invited) {

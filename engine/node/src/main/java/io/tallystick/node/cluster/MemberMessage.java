@@ -154,6 +154,13 @@ public sealed interface MemberMessage {
   record Reads(int from, int format) implements MemberMessage {}
 
   /**
+   * The commit from which the sender was built, sent with each {@link Hello}.
+   *
+   * @param commit empty if its build does not know
+   */
+  record Built(int from, String commit) implements MemberMessage {}
+
+  /**
    * An operator has admitted a node that is not a member yet. The leader repeats this every second,
    * so that its successor knows it too.
    *

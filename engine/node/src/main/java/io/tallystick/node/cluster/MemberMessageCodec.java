@@ -39,6 +39,9 @@ final class MemberMessageCodec {
   private static final int INVITED = 13;
   private static final int LOG_CHECKPOINT = 14;
 
+  /** A refusal with this request number is a {@link MemberMessage.Built}. */
+  private static final long BUILT_REQUEST = -1;
+
   private MemberMessageCodec() {}
 
   static byte[] encode(MemberMessage message) {
@@ -97,6 +100,12 @@ final class MemberMessageCodec {
       // Earlier releases log an error for each unknown type, but silently drop a response to a
       // request that they never made. Request numbers are above 0.
       request(out, DONE, reads.from(), -reads.format());
+    } else if (message instanceof MemberMessage.Built built) {
+      // For the same reason; a refusal is the response that can carry a text.
+      refused(
+          out,
+          new MemberMessage.Refused(
+              built.from(), BUILT_REQUEST, ErrorKind.UNAVAILABLE, "built", built.commit(), "", ""));
     } else if (message instanceof MemberMessage.Removed removed) {
       request(out, REMOVED, removed.from(), 0);
       replica(out, removed.replica());
@@ -250,6 +259,9 @@ final class MemberMessageCodec {
     ErrorKind kind = ErrorKind.valueOf(in.readUTF());
     String code = in.readUTF();
     String message = in.readUTF();
+    if (request == BUILT_REQUEST) {
+      return new MemberMessage.Built(from, message);
+    }
     boolean ofField = in.available() > 0;
     return new MemberMessage.Refused(
         from,

@@ -36,6 +36,8 @@ public interface MemberService {
   /** Another node reports the format that it can read. */
   void reads(MemberMessage.Reads reads);
 
+  void built(MemberMessage.Built built);
+
   /** Another node reports its clock and journal position. */
   void standing(MemberMessage.Standing standing);
 

@@ -47,6 +47,7 @@ import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -112,7 +113,7 @@ public final class NodeCluster implements AutoCloseable {
   public interface Ends {
     void removed();
 
-    /** Its batches differ from those of a majority. */
+    /** Its batches differ from those of a majority, or its epoch has ended. */
     void differs(TallystickException how);
 
     /** It lacks entries that are no longer in the leader's log. */
@@ -223,7 +224,15 @@ public final class NodeCluster implements AutoCloseable {
     }
     identity = here.get();
     service.founded(new Founding(identity, members()));
+    EpochWatch epochs = new EpochWatch(identity, folder, this::peers, service);
+    parts.add("epochs", epochs);
+    epochs.start(ends::differs);
     return identity;
+  }
+
+  /** The leader may have joined after this node's list of peers was written. */
+  private List<MemberMessage.IAm> peers() {
+    return Formation.answers(link, place.node(), directory.all().keySet());
   }
 
   private Membership members() {
@@ -252,6 +261,7 @@ public final class NodeCluster implements AutoCloseable {
             new ArteryTransport(orderings.system(), identity.name(), history(), directory),
             store);
     order = ordering;
+    ordering.listen(new ElectionLog(place.node(), System::nanoTime, LOG::warn, LOG::info));
     belonged =
         members().contains(replica())
             || MembershipManager.belongs(replica(), ordering.membership(), ordering.status());
@@ -298,8 +308,7 @@ public final class NodeCluster implements AutoCloseable {
   private HistoryOffers historyOffers() {
     int self = place.node();
     return new HistoryOffers(
-        // The leader may have joined after this node's list of peers was written.
-        () -> Formation.answers(link, self, directory.all().keySet()),
+        this::peers,
         leader ->
             link.ask(
                 leader,

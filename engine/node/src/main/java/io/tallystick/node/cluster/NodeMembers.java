@@ -1,5 +1,6 @@
 package io.tallystick.node.cluster;
 
+import io.tallystick.base.BuildVersion;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
@@ -66,7 +67,16 @@ public final class NodeMembers implements Members {
             status.term(),
             status.membershipIndex(),
             status.commitIndex(),
-            List.of(new Row(1, "leader", true, "", "", status.durableIndex(), true)));
+            List.of(
+                new Row(
+                    1,
+                    "leader",
+                    true,
+                    "",
+                    "",
+                    status.durableIndex(),
+                    true,
+                    BuildVersion.commit())));
       }
 
       @Override
@@ -132,7 +142,8 @@ public final class NodeMembers implements Members {
         addressOf.apply(member.node()),
         service.urlOf(member.node()),
         status.role() == Role.LEADER || me ? match : Row.UNKNOWN,
-        active);
+        active,
+        service.commitOf(member.node()));
   }
 
   @Override

@@ -4,10 +4,12 @@ import akka.actor.ActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.ssl.PeerSubjectVerifier;
 import com.typesafe.config.Config;
+import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.config.tls.MutualTls;
 import io.tallystick.config.tls.RenewedContext;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -35,6 +37,22 @@ public final class RemotingTls implements SSLEngineProvider {
   RemotingTls(ActorSystem system, LongSupplier nanoTime) {
     this.settings = system.settings().config().getConfig(SETTINGS);
     this.nanoTime = nanoTime;
+  }
+
+  /** The expiry of a node's certificate for remoting; empty unless this class provides its TLS. */
+  public static Optional<CertificateExpiry> expiry(Config system) {
+    Config artery = system.getConfig("akka.remote.artery");
+    if (!artery.getString("transport").equals("tls-tcp")
+        || !artery.getString("ssl.ssl-engine-provider").equals(RemotingTls.class.getName())) {
+      return Optional.empty();
+    }
+    Config files = system.getConfig(SETTINGS);
+    return Optional.of(
+        new CertificateExpiry(
+            Path.of(files.getString("cert-file")),
+            Path.of(files.getString("key-file")),
+            Optional.of(Path.of(files.getString("ca-cert-file"))),
+            System::nanoTime));
   }
 
   /** The current files, or the last usable ones. */

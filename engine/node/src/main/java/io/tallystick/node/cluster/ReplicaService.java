@@ -1,5 +1,6 @@
 package io.tallystick.node.cluster;
 
+import io.tallystick.base.BuildVersion;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +43,8 @@ final class ReplicaService implements MemberService, AutoCloseable {
   private final ReplicaId replica;
   private final GroupFormat format;
   private final Map<Integer, Heard> heard = new ConcurrentHashMap<>();
+  private final Map<Integer, String> commits = new ConcurrentHashMap<>();
+  private final Set<Integer> outdated = ConcurrentHashMap.newKeySet();
   private final MemberClocks clocks = new MemberClocks();
   private final JournalReach journalReach = new JournalReach();
   private final Invitations invitations = new Invitations();
@@ -215,9 +219,22 @@ final class ReplicaService implements MemberService, AutoCloseable {
         : now.act(order.act(), order.node(), order.address());
   }
 
+  /**
+   * Notes whether a node runs in an earlier epoch, which released versions do not notice
+   * themselves. Its leader's removals and checkpoints are then ignored.
+   *
+   * @return whether it is newly outdated
+   */
+  boolean markOutdated(int node, boolean isOutdated) {
+    if (!isOutdated) {
+      outdated.remove(node);
+    }
+    return isOutdated && outdated.add(node);
+  }
+
   @Override
   public void removed(MemberMessage.Removed removed) {
-    if (removed.replica().equals(replica)) {
+    if (removed.replica().equals(replica) && !outdated.contains(removed.from())) {
       onRemoved.run();
     }
   }
@@ -233,6 +250,16 @@ final class ReplicaService implements MemberService, AutoCloseable {
   @Override
   public void reads(MemberMessage.Reads reads) {
     format.reported(reads.from(), reads.format(), System.nanoTime());
+  }
+
+  @Override
+  public void built(MemberMessage.Built built) {
+    commits.put(built.from(), built.commit());
+  }
+
+  /** The commit that a node reported last; empty if it has not, as earlier releases never do. */
+  String commitOf(int node) {
+    return node == replica.node() ? BuildVersion.commit() : commits.getOrDefault(node, "");
   }
 
   @Override
@@ -262,7 +289,9 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   @Override
   public void signed(MemberMessage.LogCheckpoint checkpoint) {
-    onCheckpoint.accept(checkpoint.note());
+    if (!outdated.contains(checkpoint.from())) {
+      onCheckpoint.accept(checkpoint.note());
+    }
   }
 
   void onCheckpoint(Consumer<byte[]> receiver) {

@@ -3,6 +3,7 @@ package io.tallystick.node.gateway;
 import io.tallystick.base.BuildVersion;
 import io.tallystick.settlement.Views.StatusRow;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /** Status of a gateway. It stores nothing, so its heights and sizes are 0. */
@@ -45,6 +46,7 @@ final class GatewayStatus {
         0,
         0,
         BuildVersion.text(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.node.journal;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.store.EpochFiles;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LogFolders;
 import io.tallystick.node.store.NodeFolder;
@@ -29,7 +30,13 @@ public final class DataFolders {
   public static Optional<GroupIdentity> known(NodeFolder folder, String groupName) {
     Optional<GroupIdentity> known = GroupIdentity.read(FileAccess.standard(), folder.identity());
     if (known.isPresent()) {
-      requireName(known.get(), groupName, folder);
+      requireCurrent(known.get(), groupName, folder);
+      if (new EpochFiles(folder).isLogRetired(known.get())) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            "rebuild_interrupted",
+            "rebuild --from-survivor was interrupted in " + folder.root() + ". Run it again");
+      }
     } else if (Files.exists(folder.rebuildMark())) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
@@ -75,7 +82,16 @@ public final class DataFolders {
     return created;
   }
 
-  private static void requireName(GroupIdentity identity, String groupName, NodeFolder folder) {
+  /** The history of a folder that has one, even if a rebuild from it was interrupted. */
+  public static GroupIdentity survivor(NodeFolder folder, String groupName) {
+    GroupIdentity identity =
+        GroupIdentity.read(FileAccess.standard(), folder.identity()).orElseThrow();
+    requireCurrent(identity, groupName, folder);
+    return identity;
+  }
+
+  private static void requireCurrent(GroupIdentity identity, String groupName, NodeFolder folder) {
+    new EpochFiles(folder).requireNotSuperseded(identity);
     if (!identity.name().equals(groupName)) {
       throw TallystickException.of(
           ErrorKind.INVALID,

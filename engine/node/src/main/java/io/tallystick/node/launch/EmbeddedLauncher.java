@@ -20,6 +20,7 @@ import io.tallystick.node.offline.OfflineVerify;
 import io.tallystick.node.offline.Rebuild;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
+import io.tallystick.node.survivor.SurvivorRebuild;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.pipeline.WallClock;
@@ -178,6 +179,11 @@ public final class EmbeddedLauncher implements NodeLauncher {
   public Optional<UUID> group(Path data) {
     return GroupIdentity.read(FileAccess.standard(), new NodeFolder(data).identity())
         .map(GroupIdentity::id);
+  }
+
+  @Override
+  public RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress) {
+    return new SurvivorRebuild(options, NodeConfiguration.of(options.config()), progress).run();
   }
 
   @Override

@@ -317,7 +317,9 @@ public final class LocalNode implements RunningNode {
       ActorSystem<Void> system) {
     NodeStatus status =
         new NodeStatus(
-            options.place().node(),
+            options.place(),
+            components.replica(),
+            components.members(),
             folder.root().toFile(),
             identity,
             store,
@@ -327,6 +329,7 @@ public final class LocalNode implements RunningNode {
             journal,
             cassandra,
             admission);
+    teardown.add("status", status);
     EngineQueries queries =
         new EngineQueries(
             pipelines,
@@ -339,6 +342,7 @@ public final class LocalNode implements RunningNode {
     teardown.add("queries", queries);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     NodeMeters.bind(registry, store, ordering, components.replica(), pipelines, journal);
+    NodeMeters.bindLimits(registry, folder, settings);
     EntityJournal policies =
         PolicyJournal.of(cassandra, options.place().isAlone(), folder, identity, teardown);
     NodeAccountActors actors =

@@ -1,14 +1,17 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.HealthServer;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.config.tls.ServerTls;
 import io.tallystick.node.NodeFutures;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.Teardown;
+import io.tallystick.node.cluster.RemotingTls;
 import io.tallystick.settlement.NodeState;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
@@ -60,9 +63,25 @@ final class NodeHttp {
     return name.indexOf(':') < 0 ? name : "[" + name + "]";
   }
 
-  /** Opens the separate port for health and metrics, if configured. */
+  private void bindCertificates(ActorSystem<?> system, MeterRegistry registry) {
+    http.tls()
+        .map(
+            tls ->
+                new CertificateExpiry(
+                    tls.certificate(), tls.key(), tls.clientCa(), System::nanoTime))
+        .ifPresent(expiry -> NodeMeters.bind(registry, "http", expiry));
+    if (!options.place().isAlone() && !options.place().peers().isEmpty()) {
+      RemotingTls.expiry(system.settings().config())
+          .ifPresent(expiry -> NodeMeters.bind(registry, "remoting", expiry));
+    }
+  }
+
+  /**
+   * Adds the certificates to the meters, and opens the port for health and metrics, if configured.
+   */
   void serveHealth(
       ActorSystem<?> system, NodeState node, PrometheusMeterRegistry registry, Teardown teardown) {
+    bindCertificates(system, registry);
     if (http.healthPort() == 0) {
       return;
     }

@@ -3,15 +3,22 @@ package io.tallystick.node.launch;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tallystick.account.AccountActorStats;
+import io.tallystick.config.NodeSettings;
+import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.store.LocalStore;
+import io.tallystick.node.store.NodeFolder;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.TransferResultCounts;
+import io.tallystick.protocol.TransferResult;
+import java.io.File;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +59,11 @@ final class NodeMeters {
         "tallystick.raft.voter",
         "1 if this replica votes",
         () -> ordering.membership().isVoter(replica) ? 1 : 0);
+    gauge(
+        registry,
+        "tallystick.raft.voters",
+        "number of voting members, as known here",
+        () -> ordering.membership().voters().size());
     gauge(
         registry,
         "tallystick.ingress.bodies",
@@ -97,6 +109,56 @@ final class NodeMeters {
         "tallystick.journal.on",
         "1 if a journal is configured",
         () -> journal.isOn() ? 1 : 0);
+    bind(registry, pipelines.transferResults());
+  }
+
+  /**
+   * Every result has a series from the start: {@code increase} misses the first value of a new one.
+   */
+  private static void bind(MeterRegistry registry, TransferResultCounts counts) {
+    for (TransferResult result : TransferResult.values()) {
+      FunctionCounter.builder("tallystick.transfers", counts, all -> all.of(result))
+          .description("results of the transfers that this node ordered as the leader")
+          .tag("result", result.wireName())
+          .register(registry);
+    }
+  }
+
+  /** Adds the disk, and the settings with which alert rules compare other meters. */
+  static void bindLimits(MeterRegistry registry, NodeFolder folder, NodeSettings settings) {
+    File data = folder.root().toFile();
+    gauge(
+        registry,
+        "tallystick.disk.free.bytes",
+        "free space for the data folder",
+        data::getUsableSpace);
+    gauge(
+        registry,
+        "tallystick.disk.size.bytes",
+        "size of the data folder's file system",
+        data::getTotalSpace);
+    gauge(
+        registry,
+        "tallystick.disk.free.min.bytes",
+        "the setting store.free-bytes-min",
+        settings.store()::freeBytesMin);
+    gauge(
+        registry,
+        "tallystick.journal.lag.max.bytes",
+        "the setting journal.backlog-bytes-max",
+        settings.journal()::backlogBytesMax);
+    gauge(
+        registry,
+        "tallystick.pending.transfers.limit",
+        "the setting ledger.pendings-max",
+        settings.ledger()::pendingsMax);
+  }
+
+  static void bind(MeterRegistry registry, String use, CertificateExpiry expiry) {
+    Gauge.builder("tallystick.certificate.expiry.time.seconds", () -> expiry.get().getEpochSecond())
+        .description("when this node's certificate or its CA expires, in seconds since 1970")
+        .tag("use", use)
+        .register(registry);
   }
 
   static void bind(MeterRegistry registry, AccountActorStats actors) {

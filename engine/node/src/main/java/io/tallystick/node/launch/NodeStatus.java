@@ -2,6 +2,7 @@ package io.tallystick.node.launch;
 
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.NodeOptions;
 import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.journal.NodeCassandra;
 import io.tallystick.node.store.GroupIdentity;
@@ -9,10 +10,12 @@ import io.tallystick.node.store.LocalStore;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.members.GroupFormat;
+import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.Admission;
 import io.tallystick.pipeline.LedgerGauge;
+import io.tallystick.pipeline.Members;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.settlement.Views.StatusRow;
 import java.io.File;
@@ -22,10 +25,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Assembles the node's status from memory. Never blocks. */
-final class NodeStatus {
+final class NodeStatus implements AutoCloseable {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   private final int node;
+  private final ReplicaId replica;
+  private final Members members;
+  private final ReplicaLag lag;
   private final GroupIdentity identity;
   private final File folder;
   private final LocalStore store;
@@ -37,7 +43,9 @@ final class NodeStatus {
   private final Admission admission;
 
   NodeStatus(
-      int node,
+      NodeOptions.Place place,
+      ReplicaId replica,
+      Members members,
       File folder,
       GroupIdentity identity,
       LocalStore store,
@@ -47,7 +55,10 @@ final class NodeStatus {
       JournalFollower journal,
       NodeCassandra cassandra,
       Admission admission) {
-    this.node = node;
+    this.node = place.node();
+    this.replica = replica;
+    this.members = members;
+    this.lag = new ReplicaLag(pipelines::appliedBarrier, System::nanoTime);
     this.folder = folder;
     this.identity = identity;
     this.store = store;
@@ -57,6 +68,9 @@ final class NodeStatus {
     this.journal = journal;
     this.cassandra = cassandra;
     this.admission = admission;
+    if (!place.isAlone()) {
+      lag.start();
+    }
   }
 
   StatusRow row() {
@@ -89,7 +103,8 @@ final class NodeStatus {
         store.index().offHeapBytes(),
         folder.getUsableSpace(),
         BuildVersion.text(),
-        format.waitsFor());
+        format.waitsFor(),
+        members.commits());
   }
 
   private String journalText() {
@@ -98,13 +113,19 @@ final class NodeStatus {
   }
 
   Optional<String> notReadyBecause() {
-    if (ordering.status().role() != Role.LEADER) {
-      return ordering.status().leader() == null
-          ? Optional.of("the leader is unknown")
-          : Optional.empty();
-    }
-    TallystickException refusal = admission.refusal();
-    return refusal == null ? Optional.empty() : Optional.of(refusal.getMessage());
+    OrderingStatus order = ordering.status();
+    return new Readiness(
+            order.role() == Role.LEADER,
+            ordering.membership().isVoter(replica),
+            order.leader() != null,
+            Optional.ofNullable(admission.refusal()).map(TallystickException::getMessage),
+            lag.ms())
+        .obstacle();
+  }
+
+  @Override
+  public void close() {
+    lag.close();
   }
 
   private static long nowNanos() {

@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
  * ever has to revoke another one's checkpoint.
  */
 public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
+  static final String CHECKPOINT_FILE = "checkpoint";
+
   private static final Logger LOG = LoggerFactory.getLogger(LogPublisher.class);
   private static final long INTERVAL_MS = 1_000;
 
@@ -82,7 +84,7 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
     this.tree = new StoredTree(history.store());
     this.history = history;
     this.guard = new ForkGuard(folder, origin(), tree, history);
-    this.file = new DurableFile(folder.resolve("checkpoint"));
+    this.file = new DurableFile(folder.resolve(CHECKPOINT_FILE));
     this.former = new FormerLog(folder, origin());
     this.witnesses = new Witnesses(terms.witnesses(), verifiers, tree, clock);
     this.others = others;

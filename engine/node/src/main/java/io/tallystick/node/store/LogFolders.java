@@ -85,7 +85,7 @@ public final class LogFolders {
    *     log
    */
   public void requireLogOf(long storedHeight, long restoredHeight) {
-    if (storedHeight > restoredHeight && isEmpty(log)) {
+    if (storedHeight > restoredHeight && !hasFiles(log)) {
       throw TallystickException.of(
           ErrorKind.DAMAGED,
           "log_ends_early",
@@ -100,12 +100,13 @@ public final class LogFolders {
     }
   }
 
-  private static boolean isEmpty(Path folder) {
+  /** Whether a folder exists and is not empty. */
+  public static boolean hasFiles(Path folder) {
     if (!Files.isDirectory(folder)) {
-      return true;
+      return false;
     }
     try (Stream<Path> all = Files.list(folder)) {
-      return all.findAny().isEmpty();
+      return all.findAny().isPresent();
     } catch (IOException e) {
       throw StorageFailure.reading(folder, e);
     }
@@ -159,14 +160,17 @@ public final class LogFolders {
     }
   }
 
-  /** Damaged logs that were set aside, and remains of an interrupted repair. */
+  /** Logs that were set aside, and remains of an interrupted repair. */
   public List<Path> leftovers() {
     if (!Files.isDirectory(root)) {
       return List.of();
     }
     try (Stream<Path> all = Files.list(root)) {
       return all.filter(
-              path -> path.equals(healing) || path.getFileName().toString().startsWith(DAMAGED))
+              path ->
+                  path.equals(healing)
+                      || path.getFileName().toString().startsWith(DAMAGED)
+                      || path.getFileName().toString().startsWith(EpochFiles.RETIRED_LOG))
           .toList();
     } catch (IOException e) {
       throw StorageFailure.reading(root, e);

@@ -31,9 +31,7 @@ public record ReplicaFile(ReplicaId replica, Optional<Membership> members) {
    * @throws TallystickException INVALID ({@code node_number_differs}), DAMAGED
    */
   public static ReplicaFile open(NodeFolder folder, int node, long incarnation) {
-    FileAccess files = FileAccess.standard();
-    Optional<ReplicaFile> known =
-        ChecksummedFile.read(files, folder.replica()).map(payload -> parse(folder, payload));
+    Optional<ReplicaFile> known = read(folder);
     if (known.isPresent()) {
       if (known.get().replica.node() != node) {
         throw TallystickException.of(
@@ -53,6 +51,12 @@ public record ReplicaFile(ReplicaId replica, Optional<Membership> members) {
       return new ReplicaFile(only, Optional.of(Membership.ofVoters(List.of(only)))).write(folder);
     }
     return new ReplicaFile(new ReplicaId(node, incarnation), Optional.empty()).write(folder);
+  }
+
+  /** Empty for a single node's folder, and for a new one. */
+  public static Optional<ReplicaFile> read(NodeFolder folder) {
+    return ChecksummedFile.read(FileAccess.standard(), folder.replica())
+        .map(payload -> parse(folder, payload));
   }
 
   /** A copy with the group's initial members; durable on return. */

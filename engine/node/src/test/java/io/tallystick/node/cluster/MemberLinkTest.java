@@ -72,6 +72,9 @@ class MemberLinkTest {
     public void reads(MemberMessage.Reads reads) {}
 
     @Override
+    public void built(MemberMessage.Built built) {}
+
+    @Override
     public void signed(MemberMessage.LogCheckpoint checkpoint) {}
 
     @Override

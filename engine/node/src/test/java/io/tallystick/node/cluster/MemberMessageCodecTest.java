@@ -37,6 +37,7 @@ class MemberMessageCodecTest {
         new MemberMessage.Ordered(1, 81, MemberMessage.Act.LEAD, 3, ""),
         new MemberMessage.Done(1, 81),
         new MemberMessage.Reads(2, 2),
+        new MemberMessage.Built(2, "b8628f6"),
         new MemberMessage.Removed(1, REPLICA),
         new MemberMessage.Invited(2, 4, "10.0.0.4:25520"),
         new MemberMessage.Standing(2, 1_795_000_000_123_456_789L, -1, 600_000_000),
@@ -98,6 +99,11 @@ class MemberMessageCodecTest {
     byte[] bytes = MemberMessageCodec.encode(new MemberMessage.Reads(2, 2));
     byte done = 11;
     assertThat(bytes).startsWith(done, 0, 0, 0, 2, -1, -1, -1, -1, -1, -1, -1, -2).hasSize(17);
+    assertThat(MemberMessageCodec.encode(new MemberMessage.Built(2, "b8628f6")))
+        .isEqualTo(
+            MemberMessageCodec.encode(
+                new MemberMessage.Refused(
+                    2, -1, ErrorKind.UNAVAILABLE, "built", "b8628f6", "", "")));
   }
 
   @ParameterizedTest

@@ -23,6 +23,7 @@ import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Views.StatusRow;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -97,7 +98,7 @@ public final class ReplicaUnderTest implements AutoCloseable {
     long height = pipelines.gauge().height();
     return new StatusRow(
         "1", "leader", 1, "main", 1, height, height, height, "", 0, "none", 0, 0, 0, 0, 0, 0, 0, 0,
-        0, 0, "test", List.of());
+        0, 0, "test", List.of(), Map.of());
   }
 
   /** A stage's result, with a timeout of one minute. */

@@ -1,0 +1,119 @@
+# Alert rules for Prometheus: list this file under rule_files. They assume one job for each ledger group; gateways may
+# share it. See docs/monitoring.md.
+groups:
+  - name: tallystick
+    rules:
+      - alert: TallystickAbsent
+        expr: absent(tallystick_ready)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No Tallystick node is scraped.
+      - alert: TallystickDown
+        expr: up == 0 and on (job, instance) last_over_time(tallystick_ready[1d])
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The node does not respond.
+      - alert: TallystickNoLeader
+        expr: max by (job) (tallystick_role{role="leader"} and on (job, instance) tallystick_raft_voter) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The group has no leader, so nothing settles. Start the missing nodes.
+      - alert: TallystickNotReady
+        expr: tallystick_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The node is not ready; /health/ready gives the reason.
+      - alert: TallystickVoterMissing
+        expr: sum by (job) (tallystick_ready * tallystick_raft_voter) < max by (job) (tallystick_raft_voters)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A voting node is down or behind. Do not stop another one.
+      - alert: TallystickFrequentElections
+        expr: max by (job) (changes(tallystick_raft_term[15m])) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: Leaders keep changing. Check disks, network and pauses of the JVM.
+      - alert: TallystickMixedVersions
+        expr: count by (job) (count by (job, version, commit) (tallystick_build_info)) > 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The nodes run different builds. Finish the upgrade.
+      - alert: TallystickReplicasNotCompared
+        expr: tallystick_agreed_height < tallystick_settled_height offset 5m
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: No majority confirms the batches of this node.
+      - alert: TallystickDiskFillsUp
+        expr: predict_linear(tallystick_disk_free_bytes[6h], 3 * 86400) < tallystick_disk_free_min_bytes
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: At this rate the disk is full within three days. See docs/operating.md, Capacity.
+      - alert: TallystickDiskNearlyFull
+        expr: tallystick_disk_free_bytes < 1.5 * tallystick_disk_free_min_bytes
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The node will soon refuse transfers. Free some space.
+      - alert: TallystickSlowFsync
+        expr: histogram_quantile(0.99, rate(tallystick_log_fsync_seconds_bucket[5m])) > 0.01
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Every response waits for a slow disk. Give the log a disk of its own.
+      - alert: TallystickJournalStalled
+        expr: tallystick_journal_lag_batches > 0 and changes(tallystick_journalled_height[5m]) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Nothing reaches Cassandra; status gives the reason.
+      - alert: TallystickJournalBacklog
+        expr: tallystick_journal_lag_bytes > tallystick_journal_lag_max_bytes / 2
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The backlog for Cassandra is half full; at its limit transfers are refused.
+      - alert: TallystickCertificateExpires
+        expr: tallystick_certificate_expiry_time_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: A certificate or its CA expires within 14 days. Renew it.
+      # Not increase(): it misses the first error, with which the series begins.
+      - alert: TallystickOutcomeUnknown
+        expr: |
+          tallystick_http_problems_total{code="outcome_unknown"}
+          unless tallystick_http_problems_total{code="outcome_unknown"}
+            == tallystick_http_problems_total{code="outcome_unknown"} offset 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Callers did not learn whether their transfers settled, and must resend them.
+      - alert: TallystickOverloaded
+        expr: rate(tallystick_http_problems_total{code="queue_full"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The node keeps refusing requests because its queue is full.
+      - alert: TallystickManyHolds
+        expr: tallystick_pending_transfers > 0.8 * tallystick_pending_transfers_limit
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Open holds are near ledger.pendings-max.
+      - alert: TallystickPublicLogForked
+        expr: tallystick_public_log_forked == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The public log signs nothing. See docs/proofs.md, No forks.
+      - alert: TallystickWitnessFailing
+        expr: tallystick_witness_failing == 1 or tallystick_witness_disputes == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A witness does not sign; status gives the reason.

@@ -1,0 +1,335 @@
+# For promtool test rules: each alert fires in its first case and is silent in its second. One sample a minute.
+rule_files: [../../main/resources/prometheus-alerts.yml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series: []
+    alert_rule_test:
+      - alertname: TallystickAbsent
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: No Tallystick node is scraped.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: TallystickAbsent, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="t",instance="a"}', values: 1 0x40}
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 1 stale}
+    alert_rule_test:
+      - alertname: TallystickDown
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: The node does not respond.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="t",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickDown, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_role{job="t",instance="a",role="leader"}', values: 0x40}
+      - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickNoLeader
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: critical}
+            exp_annotations:
+              summary: The group has no leader, so nothing settles. Start the missing nodes.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_role{job="t",instance="a",role="leader"}', values: 0x40}
+      - {series: 'tallystick_role{job="t",instance="b",role="leader"}', values: 1x40}
+      - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_raft_voter{job="t",instance="b"}', values: 1x40}
+      - {series: 'tallystick_role{job="gateways",instance="g",role="leader"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickNoLeader, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - alertname: TallystickNotReady
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: The node is not ready; /health/ready gives the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x27 0x13}
+    alert_rule_test:
+      - {alertname: TallystickNotReady, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 3x40}
+    alert_rule_test:
+      - alertname: TallystickVoterMissing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: warning}
+            exp_annotations:
+              summary: A voting node is down or behind. Do not stop another one.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: TallystickVoterMissing, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_raft_term{job="t",instance="a"}', values: 1+1x40}
+    alert_rule_test:
+      - alertname: TallystickFrequentElections
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: warning}
+            exp_annotations:
+              summary: Leaders keep changing. Check disks, network and pauses of the JVM.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_raft_term{job="t",instance="a"}', values: 1x20 2 3 4x18}
+    alert_rule_test:
+      - {alertname: TallystickFrequentElections, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_build_info{job="t",instance="a",version="1",commit="a"}', values: 1x90}
+      - {series: 'tallystick_build_info{job="t",instance="b",version="1",commit="b"}', values: 1x90}
+    alert_rule_test:
+      - alertname: TallystickMixedVersions
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {job: t, severity: warning}
+            exp_annotations:
+              summary: The nodes run different builds. Finish the upgrade.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_build_info{job="t",instance="a",version="1",commit="a"}', values: 1x90}
+      - {series: 'tallystick_build_info{job="t",instance="b",version="1",commit="a"}', values: 1x90}
+    alert_rule_test:
+      - {alertname: TallystickMixedVersions, eval_time: 80m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_agreed_height{job="t",instance="a"}', values: 5x40}
+      - {series: 'tallystick_settled_height{job="t",instance="a"}', values: 5+100x40}
+    alert_rule_test:
+      - alertname: TallystickReplicasNotCompared
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: No majority confirms the batches of this node.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_agreed_height{job="t",instance="a"}', values: 0+100x40}
+      - {series: 'tallystick_settled_height{job="t",instance="a"}', values: 50+100x40}
+    alert_rule_test:
+      - {alertname: TallystickReplicasNotCompared, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 100000-50x90}
+      - {series: 'tallystick_disk_free_min_bytes{job="t",instance="a"}', values: 1000x90}
+    alert_rule_test:
+      - alertname: TallystickDiskFillsUp
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: At this rate the disk is full within three days. See docs/operating.md, Capacity.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 100000-1x90}
+      - {series: 'tallystick_disk_free_min_bytes{job="t",instance="a"}', values: 1000x90}
+    alert_rule_test:
+      - {alertname: TallystickDiskFillsUp, eval_time: 80m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 1400x40}
+      - {series: 'tallystick_disk_free_min_bytes{job="t",instance="a"}', values: 1000x40}
+    alert_rule_test:
+      - alertname: TallystickDiskNearlyFull
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The node will soon refuse transfers. Free some space.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 1600x40}
+      - {series: 'tallystick_disk_free_min_bytes{job="t",instance="a"}', values: 1000x40}
+    alert_rule_test:
+      - {alertname: TallystickDiskNearlyFull, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_log_fsync_seconds_bucket{job="t",instance="a",le="0.01"}', values: 0+90x40}
+      - {series: 'tallystick_log_fsync_seconds_bucket{job="t",instance="a",le="0.1"}', values: 0+100x40}
+      - {series: 'tallystick_log_fsync_seconds_bucket{job="t",instance="a",le="+Inf"}', values: 0+100x40}
+    alert_rule_test:
+      - alertname: TallystickSlowFsync
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: Every response waits for a slow disk. Give the log a disk of its own.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_log_fsync_seconds_bucket{job="t",instance="a",le="0.01"}', values: 0+100x40}
+      - {series: 'tallystick_log_fsync_seconds_bucket{job="t",instance="a",le="+Inf"}', values: 0+100x40}
+    alert_rule_test:
+      - {alertname: TallystickSlowFsync, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="a"}', values: 1+5x40}
+      - {series: 'tallystick_journalled_height{job="t",instance="a"}', values: 7x40}
+    alert_rule_test:
+      - alertname: TallystickJournalStalled
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: Nothing reaches Cassandra; status gives the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="a"}', values: 5x40}
+      - {series: 'tallystick_journalled_height{job="t",instance="a"}', values: 7+9x40}
+    alert_rule_test:
+      - {alertname: TallystickJournalStalled, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_journal_lag_bytes{job="t",instance="a"}', values: 51x40}
+      - {series: 'tallystick_journal_lag_max_bytes{job="t",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - alertname: TallystickJournalBacklog
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The backlog for Cassandra is half full; at its limit transfers are refused.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_journal_lag_bytes{job="t",instance="a"}', values: 49x40}
+      - {series: 'tallystick_journal_lag_max_bytes{job="t",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - {alertname: TallystickJournalBacklog, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_certificate_expiry_time_seconds{job="t",instance="a",use="http"}', values: 1123200x40}
+    alert_rule_test:
+      - alertname: TallystickCertificateExpires
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, use: http, severity: warning}
+            exp_annotations:
+              summary: A certificate or its CA expires within 14 days. Renew it.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_certificate_expiry_time_seconds{job="t",instance="a",use="http"}', values: 1296000x40}
+    alert_rule_test:
+      - {alertname: TallystickCertificateExpires, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_http_problems_total{job="t",instance="a",code="outcome_unknown"}', values: _x25 1x15}
+    alert_rule_test:
+      - alertname: TallystickOutcomeUnknown
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, code: outcome_unknown, severity: warning}
+            exp_annotations:
+              summary: Callers did not learn whether their transfers settled, and must resend them.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_http_problems_total{job="t",instance="a",code="outcome_unknown"}', values: 3x40}
+    alert_rule_test:
+      - {alertname: TallystickOutcomeUnknown, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_http_problems_total{job="t",instance="a",code="queue_full"}', values: 0+9x40}
+    alert_rule_test:
+      - alertname: TallystickOverloaded
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, code: queue_full, severity: warning}
+            exp_annotations:
+              summary: The node keeps refusing requests because its queue is full.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_http_problems_total{job="t",instance="a",code="queue_full"}', values: 0x25 9x15}
+    alert_rule_test:
+      - {alertname: TallystickOverloaded, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_pending_transfers{job="t",instance="a"}', values: 81x40}
+      - {series: 'tallystick_pending_transfers_limit{job="t",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - alertname: TallystickManyHolds
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: Open holds are near ledger.pendings-max.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_pending_transfers{job="t",instance="a"}', values: 79x40}
+      - {series: 'tallystick_pending_transfers_limit{job="t",instance="a"}', values: 100x40}
+    alert_rule_test:
+      - {alertname: TallystickManyHolds, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_public_log_forked{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickPublicLogForked
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The public log signs nothing. See docs/proofs.md, No forks.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_public_log_forked{job="t",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickPublicLogForked, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_witness_failing{job="t",instance="a",witness="w"}', values: 0x40}
+      - {series: 'tallystick_witness_disputes{job="t",instance="a",witness="w"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickWitnessFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, witness: w, severity: warning}
+            exp_annotations:
+              summary: A witness does not sign; status gives the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_witness_failing{job="t",instance="a",witness="w"}', values: 0x40}
+      - {series: 'tallystick_witness_disputes{job="t",instance="a",witness="w"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickWitnessFailing, eval_time: 30m, exp_alerts: []}
