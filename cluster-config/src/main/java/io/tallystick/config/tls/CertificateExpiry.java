@@ -1,5 +1,6 @@
 package io.tallystick.config.tls;
 
+import io.tallystick.base.tls.PemFiles;
 import io.tallystick.config.NodeSettings;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
