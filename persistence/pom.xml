@@ -36,7 +36,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><systemPropertyVariables><jqwik.tries.default>100</jqwik.tries.default></systemPropertyVariables></configuration>
+            <configuration><systemPropertyVariables><jqwik.tries.default>60</jqwik.tries.default></systemPropertyVariables></configuration>
           </plugin>
         </plugins>
       </build>

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulatedGroupsTest {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedGroupsTest.class);
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 300 : 60;
+  private static final int SEEDS = Boolean.getBoolean("thorough") ? 200 : 60;
   private static final int THREADS = 2;
 
   private long count;

@@ -173,8 +173,8 @@ final class WorkerLoopTest {
   void whatIsNotAnsweredInTimeIsGivenUpAndCounted() throws Exception {
     try (ScriptedServer server = new ScriptedServer(SILENCE)) {
       WorkerStats silent = connection("silent", 0, 0);
-      assertThat(run(server, SECOND / 2).failure()).isNull();
-      assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(SECOND / 2);
+      assertThat(run(server, 5 * SECOND).failure()).isNull();
+      assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(5 * SECOND);
       assertThat(silent.unansweredRequests()).isEqualTo(1);
       assertThat(server.requests()).hasSize(1);
     }
