@@ -296,7 +296,7 @@ final class NodeCommandsTest {
     CliRun run =
         CliRun.with(
             launcher, "verify", "--json", "--data", folder.toString(), "--url", server.url());
-    assertThat(launcher.verified.expected()).isEqualTo(new KnownBatch(2, "ab".repeat(32)));
+    assertThat(launcher.verified.expected()).isEqualTo(new KnownBatch(5, "05".repeat(32)));
     assertThat(MAPPER.readTree(run.out()).path("compared_with_server").asBoolean()).isTrue();
   }
 

@@ -27,6 +27,7 @@ import io.tallystick.settlement.Views.StatusRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -331,7 +332,7 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
         height,
         height,
         height,
-        "00",
+        height == 0 ? "00" : HexFormat.of().formatHex(batches.get(batches.size() - 1).hash()),
         height,
         "none",
         0,

@@ -1,5 +1,6 @@
 package io.tallystick.api;
 
+import io.tallystick.batch.BatchHeader;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.AccountRequest;
@@ -288,7 +289,20 @@ abstract class FakeLedger {
     byte[] hash = new byte[32];
     Arrays.fill(hash, (byte) height);
     return new BatchRow(
-        height, 1, 1, 1, first, count, timestamp, false, hash, hash, hash, hash, hash, hash);
+        height,
+        1,
+        1,
+        1,
+        first,
+        count,
+        timestamp,
+        false,
+        hash,
+        hash,
+        hash,
+        hash,
+        hash,
+        new byte[BatchHeader.BYTES]);
   }
 
   /** Ids of the created transfers, oldest first. */
