@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
  * start}. Not thread-safe.
  */
 public final class NodeGroup implements AutoCloseable {
+  /** Several JVMs start at once, perhaps on a busy machine. */
+  public static final long START_MS_MAX = 600_000;
+
   private static final long LEADER_MS_MAX = 120_000;
 
   /** Pause between two scrapes of metrics, which cost a node much more than its status. */
@@ -74,7 +77,7 @@ public final class NodeGroup implements AutoCloseable {
     try {
       plan.numbers().forEach(group::launch);
       Required.that(
-          group.awaitHealthy(NodeProcess.START_MS_MAX),
+          group.awaitHealthy(START_MS_MAX),
           "group_not_ready",
           "not all nodes became ready: " + group.describe());
       return group;

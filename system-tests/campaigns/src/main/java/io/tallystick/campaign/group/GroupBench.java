@@ -1,7 +1,6 @@
 package io.tallystick.campaign.group;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.bench.LinkMesh;
 import io.tallystick.campaign.bench.Mounts;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
 /** Shared equipment of the faults: the group, randomness, findings, and recovery. */
 final class GroupBench {
   /** Maximum time for a node to start and fetch its history, even on a busy machine. */
-  static final long READY_MS_MAX = NodeProcess.START_MS_MAX;
+  static final long READY_MS_MAX = NodeGroup.START_MS_MAX;
 
   /** Maximum time for the group to recover after the last fault was repaired. */
   static final long RECOVER_MS_MAX = 120_000;
