@@ -5,7 +5,11 @@
   <artifactId>tallystick-dist</artifactId>
   <packaging>pom</packaging>
   <name>Tallystick: the package to install</name>
-  <properties><root>${project.basedir}/..</root></properties>
+  <properties>
+    <root>${project.basedir}/..</root>
+    <!-- Compressing takes as long as the short system tests, which only need target/package. See the profiles. -->
+    <archives.skip>true</archives.skip>
+  </properties>
   <!-- For the order of the build alone: the assembly takes the folders of jars that these modules run with. -->
   <dependencies>
     <dependency>
@@ -68,6 +72,7 @@
             <phase>package</phase>
             <goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>${archives.skip}</skipAssembly>
               <descriptors><descriptor>src/main/assembly/archive.xml</descriptor></descriptors>
               <finalName>tallystick-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
@@ -79,6 +84,7 @@
             <phase>package</phase>
             <goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>${archives.skip}</skipAssembly>
               <descriptors><descriptor>src/main/assembly/gatling.xml</descriptor></descriptors>
               <finalName>tallystick-gatling-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
@@ -97,6 +103,7 @@
             <phase>package</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
+              <skip>${archives.skip}</skip>
               <deb>${project.build.directory}/tallystick-${project.version}.deb</deb>
               <controlDir>${project.basedir}/src/main/debian</controlDir>
               <!-- Jars are compressed already. -->
@@ -138,4 +145,22 @@
       </plugin>
     </plugins>
   </build>
+  <!-- Builds for a release, and those whose tests unpack the archives. -->
+  <profiles>
+    <profile>
+      <id>archives-without-tests</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><archives.skip>false</archives.skip></properties>
+    </profile>
+    <profile>
+      <id>archives-without-test-classes</id>
+      <activation><property><name>maven.test.skip</name></property></activation>
+      <properties><archives.skip>false</archives.skip></properties>
+    </profile>
+    <profile>
+      <id>archives-for-all-tests</id>
+      <activation><property><name>thorough</name></property></activation>
+      <properties><archives.skip>false</archives.skip></properties>
+    </profile>
+  </profiles>
 </project>

@@ -4,6 +4,12 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-system-tests</artifactId>
   <name>Tallystick: tests that start nodes, Cassandra, processes or a browser</name>
+  <properties>
+    <!-- One more than two cores: much of a test is waiting for elections, timeouts and disks. -->
+    <test.jvms>3</test.jvms>
+    <!-- JUnit's expression for the tests to run. -->
+    <system.tags>short</system.tags>
+  </properties>
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -43,9 +49,24 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <groups>${system.tags}</groups>
           <systemPropertyVariables><package>${project.basedir}/../dist/target/tallystick-${project.version}.tar.gz</package></systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The second step of .ci/run. -->
+      <id>thorough</id>
+      <activation><property><name>thorough</name></property></activation>
+      <properties><system.tags>!short</system.tags></properties>
+    </profile>
+    <profile>
+      <!-- A class named by -Dtest runs whatever its tags are. -->
+      <id>named</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><system.tags>any() | none()</system.tags></properties>
+    </profile>
+  </profiles>
 </project>

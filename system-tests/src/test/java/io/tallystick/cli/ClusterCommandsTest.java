@@ -1,5 +1,6 @@
 package io.tallystick.cli;
 
+import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -137,7 +138,7 @@ final class ClusterCommandsTest extends ClusterCase {
   void aClusterWhoseNodesAreAllLostIsBuiltAnewFromItsCassandra() throws IOException {
     CliRun started =
         cluster(
-            "start", "--detach", "--cassandra", "127.0.0.1:9", "--port", Integer.toString(port));
+            "start", "--detach", "--cassandra", "127.0.0.1:" + FreePorts.next(), "--port", Integer.toString(port));
     assertThat(started.exitCode()).as(started.err()).isZero();
     FakeLauncher launcher = new FakeLauncher(null);
     String[] rebuild = {"cluster", "rebuild", "--data", data.toString()};

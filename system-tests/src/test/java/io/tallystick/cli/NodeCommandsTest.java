@@ -1,5 +1,6 @@
 package io.tallystick.cli;
 
+import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -54,9 +55,7 @@ final class NodeCommandsTest {
   }
 
   private static String nobody() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return "http://127.0.0.1:" + socket.getLocalPort();
-    }
+    return "http://127.0.0.1:" + FreePorts.next();
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.tallystick.dist;
 
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -47,7 +49,8 @@ final class PackageTest {
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    return builder.directory(folder.toFile()).start();
+    builder.environment().put("TALLYSTICK_JAVA_OPTS", Launcher.JAVA_OPTIONS);
+return builder.directory(folder.toFile()).start();
   }
 
   private Ran run(String... arguments) throws Exception {
@@ -120,7 +123,7 @@ final class PackageTest {
   void everyKindOfCommandFindsItsClasses() throws Exception {
     assertThat(run("version").output()).matches("tallystick [0-9].*\\s*");
     assertThat(run("--help").output()).contains("demo", "cards", "fx", "lsm", "gatling");
-    assertThat(run("status", "--url", "http://127.0.0.1:1").exitCode()).isEqualTo(3);
+    assertThat(run("status", "--url", "http://127.0.0.1:" + FreePorts.next()).exitCode()).isEqualTo(3);
     assertThat(run("tls", "dev").exitCode()).isZero();
     assertThat(run("simulate", "--help").exitCode()).isZero();
     assertThat(run("import", "--help").exitCode()).isZero();

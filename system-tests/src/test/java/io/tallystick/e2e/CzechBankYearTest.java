@@ -1,5 +1,7 @@
 package io.tallystick.e2e;
 
+import io.tallystick.system.SharedCassandra;
+import io.tallystick.system.Keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -30,20 +32,25 @@ class CzechBankYearTest {
 
   @TempDir Path folder;
 
+ private Keyspace journal;
+ private String config;
+
   @Test
   void theYearImportsWithEveryBalanceAndEveryMonthlyNetPositionExact() throws Exception {
     assumeTrue(
         Files.isDirectory(DATA), "skipped: the data of ../shared/data/czech-bank is not here");
     Path data = folder.resolve("data");
-    try (TestNode node = TestNode.in(data).cassandra(CassandraChoice.child()).embed()) {
+ journal = SharedCassandra.keyspace();
+ config = journal.writeConfig(folder.resolve("journal.conf")).toString();
+    try (TestNode node = TestNode.in(data).journal(journal).embed()) {
       importTheYear(node, 28_205, 0);
       balancesAreExact(node);
       assertThat(node.client("net", "--csv").out().lines().toList())
           .isEqualTo(lines("expected-interbank-net.csv"));
       importTheYear(node, 0, 28_205);
       balancesAreExact(node);
-      everythingIsJournalled(node);
-      verifies(TestNode.command("verify", "--data", data.toString()));
+      node.awaitJournalled();
+      verifies(TestNode.command("verify", "--data", data.toString(), "--config", config));
     }
     rebuildFromCassandraGivesTheSameBalances(data);
   }
@@ -84,17 +91,7 @@ class CzechBankYearTest {
     assertThat(found).containsExactlyInAnyOrderElementsOf(expected);
   }
 
-  private static void everythingIsJournalled(TestNode node) {
-    Awaitility.await()
-        .atMost(java.time.Duration.ofSeconds(60))
-        .untilAsserted(
-            () -> {
-              String status = node.get("/v1/status").body();
-              assertThat(number(status, "journalled_height"))
-                  .isPositive()
-                  .isEqualTo(number(status, "sealed_height"));
-            });
-  }
+  
 
   private static long number(String json, String field) {
     return Long.parseLong(json.replaceAll(".*\"" + field + "\":(\\d+).*", "$1"));
@@ -108,16 +105,16 @@ class CzechBankYearTest {
   private void rebuildFromCassandraGivesTheSameBalances(Path data) throws Exception {
     Path rebuilt = folder.resolve("rebuilt");
     Files.createDirectories(rebuilt);
-    Files.move(data.resolve("cassandra"), rebuilt.resolve("cassandra"));
+    
     leaveMembersOfAGroupThatWasNotFounded(rebuilt.resolve("replica"));
-    Ran ran = TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
+    Ran ran = TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString(), "--config", config);
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
-    try (TestNode node = TestNode.in(rebuilt).cassandra(CassandraChoice.child()).embed()) {
+    try (TestNode node = TestNode.in(rebuilt).journal(journal).embed()) {
       balancesAreExact(node);
       assertThat(node.get("/v1/status").body()).contains("\"epoch\":2");
       importTheYear(node, 0, 28_205);
     }
-    anOldFolderMayNotGoOnBesideTheRebuiltOne(data, rebuilt);
+    anOldFolderMayNotGoOnBesideTheRebuiltOne(data);
     emptyNodesGetTheRestoredHistoryFromTheRebuiltOne(rebuilt);
   }
 
@@ -152,10 +149,9 @@ class CzechBankYearTest {
     }
   }
 
-  private static void anOldFolderMayNotGoOnBesideTheRebuiltOne(Path old, Path rebuilt)
-      throws IOException {
-    Files.move(rebuilt.resolve("cassandra"), old.resolve("cassandra"));
-    assertThatThrownBy(() -> TestNode.in(old).cassandra(CassandraChoice.child()).embed().close())
+  private void anOldFolderMayNotGoOnBesideTheRebuiltOne(Path old) {
+    
+    assertThatThrownBy(() -> TestNode.in(old).journal(journal).embed().close())
         .isInstanceOfSatisfying(
             TallystickException.class,
             refused -> {

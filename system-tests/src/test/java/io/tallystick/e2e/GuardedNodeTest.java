@@ -1,5 +1,6 @@
 package io.tallystick.e2e;
 
+import io.tallystick.system.SharedCassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.node.CassandraChoice;
@@ -134,7 +135,7 @@ class GuardedNodeTest {
       assertThat(single(node, "t:1", 60)).contains("\"result\":\"created\"");
     }
     try (TestNode node =
-        TestNode.in(folder.resolve("node")).cassandra(CassandraChoice.child()).embed()) {
+        TestNode.in(folder.resolve("node")).journal(SharedCassandra.keyspace()).embed()) {
       // The node starts serving before its Cassandra does.
       Awaitility.await()
           .atMost(Duration.ofSeconds(120))

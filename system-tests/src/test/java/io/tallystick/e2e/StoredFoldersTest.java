@@ -1,5 +1,8 @@
 package io.tallystick.e2e;
 
+import io.tallystick.system.StoredFolders;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -25,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * features.
  */
 class StoredFoldersTest {
-  private static final Path STORED = Path.of("../../shared/data/stored");
+  private static final Path SHARED = Path.of("../../shared/data/stored");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PAYMENT =
 """
@@ -34,12 +37,12 @@ class StoredFoldersTest {
 
   @TempDir Path folder;
 
-  /** One folder of each release: e23e52d4, 6c003f9e and b8628f67. */
+  @Tag("short")
   @ParameterizedTest
-  @ValueSource(strings = {"alone", "with-cassandra-6c003f9e", "with-cassandra-b8628f67"})
-  void aFolderAloneGoesOn(String name) throws Exception {
-    Path data = unpack(name);
-    goesOn(name, data, CassandraChoice.none());
+  @ValueSource(strings = {"e23e52d4", "6c003f9e", "b8628f67"})
+  void aFolderAloneGoesOn(String release) throws Exception {
+    Path data = StoredFolders.unpack(release, folder.resolve("data"));
+    goesOn(StoredFolders.answers(release), data, CassandraChoice.none());
     assertThat(
             TestNode.command("verify", "--without-cassandra", "--data", data.toString()).exitCode())
         .isZero();
@@ -48,18 +51,34 @@ class StoredFoldersTest {
     }
   }
 
-  /** The first and the latest release. */
-  @ParameterizedTest
-  @ValueSource(strings = {"with-cassandra", "with-cassandra-b8628f67"})
-  void aFolderWithCassandraGoesOnAndIsRebuiltWithAllItHolds(String name) throws Exception {
-    Path data = unpack(name);
-    goesOn(name, data, CassandraChoice.child());
+  @Test
+  void theJournalOfTheLatestReleaseGoesOn() throws Exception {
+    goesOnAndIsRebuilt(StoredFolders.answers("b8628f67"), StoredFolders.unpack("b8628f67", folder.resolve("data")));
+  }
+
+  /** Too large for the repository. */
+  @Test
+  void theJournalOfTheFirstReleaseGoesOn() throws Exception {
+    goesOnAndIsRebuilt(JSON.readTree(shared("with-cassandra.json").toFile()), unpackShared("with-cassandra"));
+  }
+
+  /** The folder in the repository lacks these keys. */
+  @Test
+  void thePublicLogGoesOnWithItsKeys() throws Exception {
+    Path data = unpackShared("with-cassandra-b8628f67");
+    String key = Files.readString(data.resolve("public-log/ed25519.key"));
+    goesOn(StoredFolders.answers("b8628f67"), data, CassandraChoice.none());
+    assertThat(data.resolve("public-log/ed25519.key")).hasContent(key);
+  }
+
+  private void goesOnAndIsRebuilt(JsonNode answers, Path data) throws Exception {
+    goesOn(answers, data, CassandraChoice.child());
     Path rebuilt = Files.createDirectories(folder.resolve("rebuilt"));
     Files.move(data.resolve("cassandra"), rebuilt.resolve("cassandra"));
     Ran ran = TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString());
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
-    try (TestNode node = TestNode.in(rebuilt).cassandra(CassandraChoice.child()).embed()) {
-      sameAsStored(name, node, "accounts", Set.of("a:0", "a:13"));
+    try (TestNode node = TestNode.in(rebuilt).embed()) {
+      sameAsStored(answers, node, "accounts", Set.of("a:0", "a:13"));
       keepsWhatWasAdded(node);
     }
   }
@@ -70,41 +89,39 @@ class StoredFoldersTest {
     assertThat(node.get("/v1/accounts/a:0").body()).contains("\"restricted\":false");
   }
 
-  private Path unpack(String name) throws Exception {
-    Path archive = STORED.resolve(name + ".tar.xz");
-    assumeTrue(Files.exists(archive), "skipped: the data of ../shared/data/stored is not here");
+  private static Path shared(String file) {
+    assumeTrue(Files.exists(SHARED.resolve(file)), "skipped: the data of ../shared/data/stored is not here");
+    return SHARED.resolve(file);
+  }
+
+  private Path unpackShared(String name) throws Exception {
+    Path archive = shared(name + ".tar.xz");
     Path data = Files.createDirectories(folder.resolve(name));
     String[] tar = {"tar", "-C", data.toString(), "-xJf", archive.toString()};
     assertThat(new ProcessBuilder(tar).inheritIO().start().waitFor()).isZero();
     return data;
   }
 
-  private static void goesOn(String name, Path data, CassandraChoice cassandra) throws Exception {
+  private static void goesOn(JsonNode answers, Path data, CassandraChoice cassandra) throws Exception {
     try (TestNode node = TestNode.in(data).cassandra(cassandra).embed()) {
-      sameAsStored(name, node, "accounts", Set.of());
-      sameAsStored(name, node, "transfers", Set.of());
-      JsonNode status = JSON.readTree(STORED.resolve(name + ".json").toFile()).path("status");
+      sameAsStored(answers, node, "accounts", Set.of());
+      sameAsStored(answers, node, "transfers", Set.of());
+      JsonNode status = answers.path("status");
       String newest = node.get("/v1/batches/" + status.path("sealed_height").asText()).body();
       assertThat(newest).contains(status.path("sealed_hash").asText());
       assertThat(node.post("/v1/accounts/restrictions", "{\"id\":\"a:13\"}").body())
           .contains("\"created\"");
       assertThat(node.post("/v1/transfers", PAYMENT).body()).contains("\"created\"");
       if (cassandra.mode() != CassandraChoice.Mode.NONE) {
-        Awaitility.await()
-            .atMost(Duration.ofSeconds(60))
-            .until(
-                () -> {
-                  JsonNode now = JSON.readTree(node.get("/v1/status").body());
-                  return now.path("journalled_height").equals(now.path("sealed_height"));
-                });
+        node.awaitJournalled();
       }
     }
   }
 
   /** Every field that existed has its old value. */
-  private static void sameAsStored(String name, TestNode node, String kind, Set<String> changed)
+  private static void sameAsStored(JsonNode answers, TestNode node, String kind, Set<String> changed)
       throws Exception {
-    JsonNode stored = JSON.readTree(STORED.resolve(name + ".json").toFile()).path(kind);
+    JsonNode stored = answers.path(kind);
     for (Map.Entry<String, JsonNode> one : stored.properties()) {
       String id = URLEncoder.encode(one.getKey(), StandardCharsets.UTF_8);
       JsonNode now = JSON.readTree(node.get("/v1/" + kind + "/" + id).body());

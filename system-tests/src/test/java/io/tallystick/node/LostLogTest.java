@@ -1,5 +1,6 @@
 package io.tallystick.node;
 
+import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -47,7 +48,7 @@ class LostLogTest {
    */
   @Test
   void aReplicaThatLostItsLogNeverVotesUnderItsOldName() throws Exception {
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       NodeFixture.begin(node.url());
     }
     FileTree.remove(new NodeFolder(data).log());

@@ -1,5 +1,6 @@
 package io.tallystick.node;
 
+import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -51,11 +52,8 @@ public final class NodeFixture {
             .withFallback(ConfigFactory.load("tallystick")));
   }
 
-  public static LocalNode start(Path data, NodeSettings settings) {
-    return LocalNode.start(
-        NodeOptions.single(data, "127.0.0.1", 0, CassandraChoice.none(), false),
-        NodeConfiguration.of(settings),
-        step -> {});
+  public static TestNode start(Path data, NodeSettings settings) {
+ return TestNode.in(data).embed(settings);
   }
 
   /** Contents of a node as visible to clients and verifiers; the hash is that of one height. */
@@ -65,7 +63,7 @@ public final class NodeFixture {
   public static Holdings holdings(Path data, NodeSettings settings, long height) throws Exception {
     String alice;
     String bob;
-    try (LocalNode node = start(data, settings)) {
+    try (TestNode node = start(data, settings)) {
       alice = account(node.url(), "alice");
       bob = account(node.url(), "bob");
     }

@@ -1,5 +1,6 @@
 package io.tallystick.node;
 
+import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cli.Main;
@@ -66,10 +67,7 @@ class VerifyEntriesTest {
 
   /** Runs the command with the address of a Cassandra that is not running. */
   private Run verifyWithCassandraAway() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     StringWriter out = new StringWriter();
     Console console = new Console(new PrintWriter(out), new PrintWriter(out), false);
     int exitCode =

@@ -1,5 +1,7 @@
 package io.tallystick.ordering;
 
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,27 +29,12 @@ class KillTest {
     Path notes = folder.resolve("notes");
     for (int round = 1; round <= ROUNDS; round++) {
       long before = Files.exists(notes) ? Files.size(notes) : 0;
-      Process process =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-Xmx256m",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  KilledReplica.class.getName(),
-                  log.toString(),
-                  notes.toString())
-              .redirectErrorStream(true)
-              .redirectOutput(folder.resolve("output-" + round).toFile())
-              .start();
+      
       long wanted = before + (300L + 137 * round) * KilledReplica.NOTE_BYTES;
-      try {
-        await()
-            .atMost(Duration.ofSeconds(60))
+      try (Running process = Launcher.in(folder).startMain(KilledReplica.class, log, notes)) { await()
             .pollInterval(Duration.ofMillis(7))
             .until(() -> Files.exists(notes) && Files.size(notes) >= wanted);
-      } finally {
-        process.destroyForcibly().waitFor();
-      }
+      process.kill(); }
       assertHolds(log, notes(notes));
     }
   }

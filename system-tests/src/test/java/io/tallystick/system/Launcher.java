@@ -28,8 +28,8 @@ public final class Launcher {
   /** The unpacked package. */
   public static final Path PACKAGE = ROOT.resolve("dist/target/package");
 
-  /** Processes of tests end before the optimizing compiler pays off. */
-  public static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:-UsePerfData";
+  /** Processes of tests are short: the optimizing compiler and verifying classes do not pay off. */
+  public static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings" + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private final Path script;
   private final Path folder;

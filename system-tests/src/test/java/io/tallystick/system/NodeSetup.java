@@ -1,5 +1,8 @@
 package io.tallystick.system;
 
+import io.tallystick.node.launch.LocalNode;
+import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeSettings;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
@@ -126,6 +129,11 @@ public final class NodeSetup {
   /** Starts it in this process, which takes a fraction of a second. It cannot be killed. */
   public TestNode embed() {
     return new TestNode(launcher.start(options(), step -> {}), data, http, operator);
+  }
+
+  /** The same with complete settings, which replace those of {@link #set} and {@link #config}. */
+  public TestNode embed(NodeSettings complete) {
+    return new TestNode(LocalNode.start(options(), NodeConfiguration.of(complete), step -> {}), data, http, operator);
   }
 
   private List<Object> arguments() throws IOException {

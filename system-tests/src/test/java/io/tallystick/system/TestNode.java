@@ -1,5 +1,6 @@
 package io.tallystick.system;
 
+import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -127,6 +128,14 @@ public final class TestNode implements AutoCloseable {
   /** The document of {@code /v1/status}. */
   public JsonNode status() throws IOException, InterruptedException {
     return SignedClient.json(operator == null ? get("/v1/status") : operator().get("/v1/status"));
+  }
+
+  /** Waits until Cassandra has all sealed batches. */
+  public void awaitJournalled() {
+    Awaitility.await().untilAsserted(() -> {
+      JsonNode status = status();
+      assertThat(status.path("journalled_height").asLong()).as("%s", status).isPositive().isEqualTo(status.path("sealed_height").asLong());
+    });
   }
 
   public HttpResponse<String> post(String path, String json)

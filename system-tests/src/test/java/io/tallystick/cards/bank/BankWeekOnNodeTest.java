@@ -1,5 +1,12 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
+import io.tallystick.system.NodeSetup;
+import io.tallystick.system.TestNode;
+import java.time.Duration;
+import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.cli.CardsCommandLine;
@@ -8,7 +15,6 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.Balances;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.e2e.NodeProcess;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
@@ -57,13 +63,14 @@ class BankWeekOnNodeTest {
   private static final int DAYS = 5;
   private static final int MISSING_DAY = 3;
 
-  /** The node is killed on this day, programs on odd ones. */
-  private static final int DAY_OF_CRASH = 2;
+  /** Each kill costs the start of a JVM, so each form of messages meets one. */
+  private static final Map<Integer, String> PROGRAM_KILLS = Map.of(1, "EUR", 3, "GBP");
+
+  private static final Map<Integer, String> NODE_KILLS = Map.of(2, "USD");
 
   private final LocalDate first = LocalDate.now(ZoneOffset.UTC).minusDays(DAYS);
 
-  /** A program starts in about a second, so some are killed before they load and some after. */
-  private static final int KILLED_MS_MIN = 800;
+  
 
   private enum Form {
     CAMT,
@@ -75,7 +82,8 @@ class BankWeekOnNodeTest {
   private final Random random = new Random(11);
   private final Map<String, SimulatedBank> banks = new LinkedHashMap<>();
   private final Map<String, Map<String, Long>> expected = new TreeMap<>();
-  private Process node;
+  private NodeSetup setup;
+private TestNode node;
   private String url;
   private Ledger ledger;
   private OrderBook orders;
@@ -83,7 +91,9 @@ class BankWeekOnNodeTest {
 
   @Test
   void membersEndWithTheSameMoneyHoweverTheBankReports() throws Exception {
-    startNode(0);
+    setup = TestNode.in(folder.resolve("ledger")).port(FreePorts.next());
+node = setup.launch();
+url = node.url().toString();
     try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
       ledger = new RemoteLedger(client, Code::isOurs);
       load();
@@ -101,16 +111,7 @@ class BankWeekOnNodeTest {
     }
   }
 
-  private void startNode(int port) throws IOException {
-    node = start(NodeProcess.class, List.of(folder.resolve("ledger").toString(), "" + port));
-    url = node.inputReader().readLine();
-    assertThat(url).startsWith("http://127.0.0.1:");
-  }
-
-  @AfterEach
-  void killNode() throws InterruptedException {
-    node.destroyForcibly().waitFor();
-  }
+  @AfterEach void killNode() { if (node != null) { node.process().close(); } }
 
   private void load() throws IOException {
     Path tables = Files.createDirectories(folder.resolve("tables"));
@@ -158,7 +159,7 @@ class BankWeekOnNodeTest {
       if (number > MISSING_DAY) {
         messages.addAll(late);
       }
-      deliver(messages, number);
+      deliver(messages, number, bank.getKey());
     }
     assertThat(balances()).as("day %d", number).isEqualTo(expected);
     if (number != MISSING_DAY) {
@@ -236,35 +237,36 @@ class BankWeekOnNodeTest {
    * Delivers messages in any order, some twice; on some days the program or the node is killed and
    * restarted.
    */
-  private void deliver(List<Path> messages, int day) throws IOException, InterruptedException {
+  private void deliver(List<Path> messages, int day, String currency) {
     List<Path> sent = new ArrayList<>(messages);
     sent.addAll(messages.subList(0, messages.size() / 2));
     Collections.shuffle(sent, random);
     List<String> command = new ArrayList<>(List.of("bank", "load"));
     sent.forEach(file -> command.add(file.toString()));
-    List<String> arguments = new ArrayList<>(command);
-    arguments.addAll(List.of("--url", url));
-    if (day == DAY_OF_CRASH) {
-      killNodeDuring(start(CardsMain.class, arguments));
-    } else if (day % 2 == 1) {
-      Process killed = start(CardsMain.class, arguments);
-      killed.waitFor(KILLED_MS_MIN + random.nextInt(KILLED_MS_MIN), TimeUnit.MILLISECONDS);
-      killed.destroyForcibly().waitFor();
+    if (currency.equals(NODE_KILLS.get(day))) {
+      try (Running program = beginLoading(command)) {
+        node.process().kill();
+        node = setup.launch();
+        // The program waits for the node, and completes its files.
+        program.awaitEnd().ok();
+      }
+    } else if (currency.equals(PROGRAM_KILLS.get(day))) {
+      try (Running program = beginLoading(command)) {
+        program.kill();
+      }
     }
     run(0, command.toArray(String[]::new));
   }
 
-  /** The program waits for the node, and completes its files. */
-  private void killNodeDuring(Process program) throws IOException, InterruptedException {
+  /** Returns the program once it has booked its first transfer. */
+  private Running beginLoading(List<String> command) {
     long beforeNs = ledger.newestNs();
-    while (program.isAlive() && !hasTransfersAfter(beforeNs)) {
-      Thread.onSpinWait();
-    }
-    assertThat(program.isAlive()).as("the program was loading").isTrue();
-    node.destroyForcibly().waitFor();
-    startNode(URI.create(url).getPort());
-    String printed = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(program.waitFor()).as(printed).isZero();
+    List<String> arguments = new ArrayList<>(List.of("cards"));
+    arguments.addAll(command);
+    Running program = Launcher.in(folder).at(node.url()).start(arguments.toArray());
+    Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> !program.isAlive() || hasTransfersAfter(beforeNs));
+    assertThat(hasTransfersAfter(beforeNs)).as(program.out() + program.err()).isTrue();
+    return program;
   }
 
   /** The newest timestamp alone also rises with the empty batches of an idle ledger. */
@@ -298,25 +300,7 @@ class BankWeekOnNodeTest {
     return all;
   }
 
-  private Process start(Class<?> main, List<String> arguments) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-XX:TieredStopAtLevel=1",
-                "--add-opens=java.base/java.nio=ALL-UNNAMED",
-                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
-    command.addAll(arguments);
-    Path errors = folder.resolve(main.getSimpleName() + ".log");
-    return new ProcessBuilder(command)
-        .directory(folder.toFile())
-        .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
-        .start();
-  }
+  
 
   private String run(int exitCode, String... arguments) {
     String[] all = Arrays.copyOf(arguments, arguments.length + 2);

@@ -1,5 +1,6 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.system.StoredFolders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -25,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Card clearing, the currency desk and the liquidity queue share one ledger. */
 class OneLedgerTest {
-  private static final Path STORED =
-      Path.of("../../shared/data/stored/collided-6c003f9e.tar.xz").toAbsolutePath().normalize();
+  
 
   @TempDir Path folder;
   private String url;
@@ -79,13 +79,7 @@ class OneLedgerTest {
   /** On this ledger the desk's tables and the queue's payments used the same code. */
   @Test
   void aLedgerOnWhichCodesCollidedOpensAgain() throws Exception {
-    assumeTrue(Files.exists(STORED), "skipped: the data of ../shared/data/stored is not here");
-    Path data = Files.createDirectories(folder.resolve("stored"));
-    Process tar =
-        new ProcessBuilder("tar", "-C", data.toString(), "-xJf", STORED.toString())
-            .inheritIO()
-            .start();
-    assertThat(tar.waitFor()).isZero();
+    Path data = StoredFolders.unpack("collided-6c003f9e", folder.resolve("stored"));
     try (RunningNode node = start(data)) {
       url = node.url().toString();
       String desk = " --folder " + folder.resolve("desk");

@@ -1,10 +1,14 @@
 package io.tallystick.fx.desk;
 
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
+import io.tallystick.system.NodeSetup;
+import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.e2e.NodeProcess;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeState;
@@ -30,56 +34,33 @@ class KilledDeskTest {
   private static final List<String> CURRENCIES = List.of("EUR", "USD");
 
   @TempDir Path folder;
-  private final List<Process> processes = new ArrayList<>();
-
-  private Process start(Class<?> main, String... arguments) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "--add-opens=java.base/java.nio=ALL-UNNAMED",
-                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
-    command.addAll(Arrays.asList(arguments));
-    Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    processes.add(process);
-    return process;
-  }
+  private final List<Running> desks = new ArrayList<>();
+  private TestNode node;
 
   @AfterEach
-  void killAll() throws InterruptedException {
-    for (Process process : processes) {
-      process.destroyForcibly().waitFor();
+  void killAll() {
+    desks.forEach(Running::close);
+    if (node != null) {
+      node.process().close();
     }
   }
 
-  private Process startNode(int port) throws IOException {
-    return start(NodeProcess.class, folder.resolve("ledger").toString(), Integer.toString(port));
+  private Running startDesk(URI url) {
+    Running desk = Launcher.in(folder).startMain(DeskProcess.class, url, folder.resolve("desk"));
+    desks.add(desk);
+    return desk;
   }
 
-  private Process startDesk(URI node) throws IOException {
-    return start(DeskProcess.class, node.toString(), folder.resolve("desk").toString());
-  }
-
-  /** Reads a process's output until a line starts with this text. */
-  private static String await(Process process, String start) throws IOException {
-    BufferedReader lines = process.inputReader();
-    String line = lines.readLine();
-    while (line != null && !line.startsWith(start)) {
-      line = lines.readLine();
-    }
-    assertThat(line).as("a line that starts with " + start).isNotNull();
-    return line;
+  private void killAndRestart(NodeSetup setup) {
+    node.process().kill();
+    node = setup.launch();
   }
 
   @Test
   void everyTradeSettlesOnceThoughDeskAndLedgerAreKilled() throws Exception {
-    Process node = startNode(0);
-    URI url = URI.create(await(node, "http"));
+    NodeSetup setup = TestNode.in(folder.resolve("ledger")).port(FreePorts.next());
+node = setup.launch();
+URI url = node.url();
     try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
       Desk watcher =
@@ -91,20 +72,18 @@ class KilledDeskTest {
         }
       }
 
-      Process desk = startDesk(url);
-      await(desk, "captured 2000");
-      desk.destroyForcibly().waitFor();
+      Running desk = startDesk(url);
+      desk.awaitOutput("^captured 2000");
+      desk.kill();
       desk = startDesk(url);
-      await(desk, "captured 3000");
-      node.destroyForcibly().waitFor();
-      node = startNode(url.getPort());
-      await(desk, "open");
-      desk.destroyForcibly().waitFor();
+      desk.awaitOutput("^captured 3000");
+      killAndRestart(setup);
+      desk.awaitOutput("^open");
+      desk.kill();
       desk = startDesk(url);
-      await(desk, "open");
-      node.destroyForcibly().waitFor();
-      startNode(url.getPort());
-      await(desk, "settled");
+      desk.awaitOutput("^open");
+      killAndRestart(setup);
+      desk.awaitOutput("^settled");
 
       watcher.catchUp();
       assertThat(watcher.book().trades(TradeState.SETTLED)).hasSize(2 * DeskProcess.TRADES);

@@ -1,5 +1,7 @@
 package io.tallystick.node.journal;
 
+import io.tallystick.system.TestNode;
+import io.tallystick.system.SharedCassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -43,8 +45,7 @@ final class ExternalCassandraTest {
   private static final String UNIT =
       "WHERE persistence_id = 'settlement-batches|main|1' AND partition_nr = 0 AND sequence_nr = ?";
 
-  @TempDir static Path shared;
-  private static CassandraChild cassandra;
+  
 
   @TempDir Path folder;
 
@@ -86,18 +87,7 @@ final class ExternalCassandraTest {
         .isEqualTo("operator");
   }
 
-  @BeforeAll
-  static void startCassandra() {
-    cassandra =
-        CassandraChild.start(
-            CassandraChildSettings.in(shared),
-            io.tallystick.persistence.cassandra.StartProgress.SILENT);
-  }
-
-  @AfterAll
-  static void stopCassandra() {
-    cassandra.close();
-  }
+  
 
   @Test
   void aNodeJournalsInAClusterThatItsFileNamesAndTellsWhatThatRefuses() throws Exception {
@@ -106,7 +96,7 @@ final class ExternalCassandraTest {
             TallystickException.class,
             refused -> assertThat(refused.code()).isEqualTo("cassandra_refused"))
         .hasMessageContaining("nowhere");
-    try (RunningNode node = start("right", config("right", DATACENTER + " = 1"))) {
+    try (TestNode node = start("right", config("right", DATACENTER + " = 1"))) {
       NodeFixture.begin(node.url());
       allIsJournalled(node);
     }
@@ -125,12 +115,12 @@ final class ExternalCassandraTest {
   @Test
   void aCopyOfARunningNodesFolderIsNotStartedOnItsJournal() throws Exception {
     Path config = config("copied", DATACENTER + " = 1");
-    try (RunningNode node = start("original", config)) {
+    try (TestNode node = start("original", config)) {
       NodeFixture.begin(node.url());
       allIsJournalled(node);
     }
     NodeFixture.copyTree(folder.resolve("original"), folder.resolve("copy"));
-    try (RunningNode original = start("original", config)) {
+    try (TestNode original = start("original", config)) {
       assertThatThrownBy(() -> start("copy", config))
           .isInstanceOfSatisfying(
               TallystickException.class,
@@ -148,7 +138,7 @@ final class ExternalCassandraTest {
   @Test
   void aHistoryThatCassandraHoldsIsRestoredAndNoOtherIsBegunBesideIt() throws Exception {
     Path config = config("lost", DATACENTER + " = 1");
-    try (RunningNode node = start("lost", config)) {
+    try (TestNode node = start("lost", config)) {
       NodeFixture.begin(node.url());
       NodeFixture.transfers(node.url(), 1, 1);
       allIsJournalled(node);
@@ -158,7 +148,7 @@ final class ExternalCassandraTest {
         .rebuild(
             new RebuildOptions(folder.resolve("new"), CassandraChoice.child(), Optional.of(config)),
             (stage, height, last, records) -> {});
-    try (RunningNode node = start("new", config)) {
+    try (TestNode node = start("new", config)) {
       assertThat(NodeFixture.transfers(node.url(), 1, 1)).contains("\"result\":\"exists\"");
       assertThat(NodeFixture.transfers(node.url(), 2, 1)).contains("\"result\":\"created\"");
     }
@@ -169,22 +159,22 @@ final class ExternalCassandraTest {
   void anOlderCopySignsNothingOnceTheJournalHasShownThatItIsOne() throws Exception {
     Path config = config("older", DATACENTER + " = 1");
     Path data = folder.resolve("older");
-    try (RunningNode node = start("older", config)) {
+    try (TestNode node = start("older", config)) {
       NodeFixture.begin(node.url());
       allIsJournalled(node);
     }
     NodeFixture.copyTree(data, folder.resolve("backup"));
-    try (RunningNode node = start("older", config)) {
+    try (TestNode node = start("older", config)) {
       settle(node, 1);
     }
     Files.move(data, folder.resolve("newer"));
     Files.move(folder.resolve("backup"), data);
-    try (RunningNode node = start("older", config)) {
+    try (TestNode node = start("older", config)) {
       await()
           .atMost(Duration.ofSeconds(60))
           .until(() -> node.awaitStop() == NodeExit.OTHER_HISTORY);
     }
-    try (RunningNode withoutJournal = NodeFixture.start(data, NodeFixture.settings(64))) {
+    try (TestNode withoutJournal = NodeFixture.start(data, NodeFixture.settings(64))) {
       assertThat(NodeFixture.get(withoutJournal.url(), "/v1/status"))
           .contains("log_forked: the journal holds batches that this history lacks");
     }
@@ -198,7 +188,7 @@ final class ExternalCassandraTest {
   @Test
   void unitsThatWereDeletedOrChangedAreNamedByVerifyAndWrittenAnewByARestart() throws Exception {
     Path config = config("damaged", DATACENTER + " = 1");
-    try (RunningNode node = start("damaged", config)) {
+    try (TestNode node = start("damaged", config)) {
       NodeFixture.begin(node.url());
       for (int i = 0; i < 5; i++) {
         NodeFixture.transfers(node.url(), i, 1);
@@ -242,7 +232,7 @@ final class ExternalCassandraTest {
   @Test
   void aNodeThatSettlesOnWhileItIsVerifiedIsNotTakenForOneWithoutItsEnd() throws Exception {
     Path config = config("growing", DATACENTER + " = 1");
-    try (RunningNode node = start("growing", config)) {
+    try (TestNode node = start("growing", config)) {
       NodeFixture.begin(node.url());
       allIsJournalled(node);
       AtomicInteger more = new AtomicInteger();
@@ -261,7 +251,7 @@ final class ExternalCassandraTest {
     }
   }
 
-  private static void settle(RunningNode node, int id) {
+  private static void settle(TestNode node, int id) {
     try {
       NodeFixture.transfers(node.url(), id, 1);
     } catch (Exception e) {
@@ -271,7 +261,7 @@ final class ExternalCassandraTest {
   }
 
   private void restart(String name, Path config) throws Exception {
-    try (RunningNode node = start(name, config)) {
+    try (TestNode node = start(name, config)) {
       allIsJournalled(node);
     }
   }
@@ -302,10 +292,10 @@ final class ExternalCassandraTest {
 
   private static CqlSession session() {
     return JournalSessions.open(
-        JournalSettings.at(List.of("127.0.0.1:" + cassandra.contactPoint().getPort())));
+        JournalSettings.at(List.of("127.0.0.1:" + SharedCassandra.contactPoint().getPort())));
   }
 
-  private static void allIsJournalled(RunningNode node) {
+  private static void allIsJournalled(TestNode node) {
     await()
         .atMost(Duration.ofSeconds(60))
         .until(
@@ -329,21 +319,11 @@ final class ExternalCassandraTest {
         }
         """
             .formatted(
-                cassandra.contactPoint().getPort(), DATACENTER, replicas, keyspace, keyspace));
+                SharedCassandra.contactPoint().getPort(), DATACENTER, replicas, keyspace, keyspace));
   }
 
-  private RunningNode start(String name, Path config) {
-    return new EmbeddedLauncher()
-        .start(
-            new NodeOptions(
-                folder.resolve(name),
-                NodeOptions.DEFAULT_HOST,
-                0,
-                CassandraChoice.child(),
-                false,
-                NodeOptions.Place.SINGLE,
-                Optional.of(config)),
-            step -> {});
+  private TestNode start(String name, Path config) {
+    return TestNode.in(folder.resolve(name)).cassandra(CassandraChoice.child()).config(config).embed();
   }
 
   @Test

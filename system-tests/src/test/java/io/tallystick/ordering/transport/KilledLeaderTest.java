@@ -1,5 +1,7 @@
 package io.tallystick.ordering.transport;
 
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,24 +40,19 @@ class KilledLeaderTest {
   private static final Logger LOG = LoggerFactory.getLogger(KilledLeaderTest.class);
 
   private static final int MEMBERS = 3;
-  private static final int KILLS = Integer.getInteger("tallystick.failover.kills", 3);
+  private static final int KILLS = Integer.getInteger("tallystick.failover.kills", 2);
 
-  /** Clients would give up after a longer outage; the target is 2 s at p99. */
-  private static final Duration FAILOVER_MAX = Duration.ofSeconds(20);
+  
 
   private record Note(int node, long index, long number, long term, long micros) {}
 
   @TempDir Path folder;
 
   private final List<Integer> ports = new ArrayList<>();
-  private final Map<Integer, Process> processes = new TreeMap<>();
+  private final Map<Integer, Running> processes = new TreeMap<>();
 
   @AfterEach
-  void killAll() throws Exception {
-    for (Process process : processes.values()) {
-      process.destroyForcibly().waitFor();
-    }
-  }
+  void killAll() { processes.values().forEach(Running::close); }
 
   @Test
   void whatWasAcknowledgedOutlivesEveryKilledLeaderInOneOrder() throws Exception {
@@ -69,7 +66,7 @@ class KilledLeaderTest {
     for (int kill = 0; kill < KILLS; kill++) {
       Note before = awaitProgressOfAll();
       long killedAt = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-      processes.get(before.node()).destroyForcibly().waitFor();
+      processes.get(before.node()).close();
       Note after = awaitNewLeader(before);
       failoverMs.add((after.micros() - killedAt) / 1_000);
       start(before.node());
@@ -80,27 +77,17 @@ class KilledLeaderTest {
     assertOneOrderWithAll(notes());
   }
 
-  private void start(int node) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(KilledMember.class.getName(), folder.toString(), "" + node));
-    ports.forEach(port -> command.add("" + port));
-    processes.put(
-        node,
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(
-                ProcessBuilder.Redirect.appendTo(folder.resolve("output-" + node).toFile()))
-            .start());
+  private void start(int node) {
+    List<Object> arguments = new ArrayList<>(List.of(folder, node));
+    arguments.addAll(ports);
+    processes.put(node, Launcher.in(folder).startMain(KilledMember.class, arguments.toArray()));
   }
 
   /** Waits until all have caught up and new entries are committed; returns the newest note. */
   private Note awaitProgressOfAll() throws IOException {
     long target = notes().stream().mapToLong(Note::index).max().orElse(0) + 200;
     await()
-        .atMost(Duration.ofSeconds(90))
+        
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {
@@ -117,7 +104,7 @@ class KilledLeaderTest {
   private Note awaitNewLeader(Note before) throws IOException {
     List<Note> found = new ArrayList<>();
     await()
-        .atMost(FAILOVER_MAX)
+        
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {

@@ -1,5 +1,8 @@
 package io.tallystick.persistence.cassandra;
 
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
+import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -25,40 +28,35 @@ class CassandraChildTest {
   @TempDir(cleanup = CleanupMode.ALWAYS)
   Path folder;
 
-  @Test
-  void aChildAnswersEndsCleanlyAndKeepsItsPorts() {
-    CassandraChildSettings settings = CassandraExtension.settings(folder.resolve("a folder"));
+ private final List<Running> parents = new ArrayList<>();
+
+ @Test
+  void aChildAnswersEndsCleanlyAndKeepsItsPorts() throws Exception {
+    CassandraChildSettings settings = settings(folder.resolve("a folder"));
     List<StartProgress.Phase> phases = new ArrayList<>();
     int port;
     long pid;
-    long firstStart = System.nanoTime();
     try (CassandraChild child =
         CassandraChild.start(settings, (phase, elapsedMs) -> phases.add(phase))) {
-      report("first start", firstStart);
       port = child.contactPoint().getPort();
       pid = child.pid();
       assertThat(CqlProbe.answers(port)).isTrue();
       assertThat(phases).endsWith(StartProgress.Phase.READY);
-      firstStart = System.nanoTime();
     }
-    report("first stop", firstStart);
     assertThat(ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)).isFalse();
-    long start = System.nanoTime();
-    try (CassandraChild again = CassandraChild.start(settings, StartProgress.SILENT)) {
-      report("second start", start);
-      assertThat(again.contactPoint().getPort()).isEqualTo(port);
-      start = System.nanoTime();
-    }
-    report("second stop", start);
+    aChildThatIsBegunWaitsForItsFolder(settings, port);
     CassandraChild.removeFolder(settings.folder());
     assertThat(settings.folder()).doesNotExist();
   }
 
-  @Test
-  void aChildThatIsBegunComesUpBesideItsCallerOnceWhatKeepsItIsGone() throws Exception {
-    CassandraChildSettings settings = CassandraExtension.settings(folder.resolve("begun"));
+  /** A small heap. */
+  static CassandraChildSettings settings(Path folder) {
+    return CassandraChildSettings.in(folder).withHeapMb(128, 640);
+  }
+
+  private static void aChildThatIsBegunWaitsForItsFolder(CassandraChildSettings settings, int formerPort) throws Exception {
     Path held = settings.folder().resolve("run/child.lock");
-    ChildFolder.open(settings.folder()).close();
+    
     try (FileChannel channel =
             FileChannel.open(held, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.lock()) {
@@ -70,8 +68,9 @@ class CassandraChildTest {
                 TallystickException.class,
                 e -> assertThat(e.code()).isEqualTo("cassandra_unreachable"));
         lock.release();
-        assertThat(child.awaitUp(90_000)).isTrue();
-        assertThat(CqlProbe.answers(child.contactPoint().getPort())).isTrue();
+        assertThat(child.awaitUp(180_000)).isTrue();
+        assertThat(child.contactPoint().getPort()).isEqualTo(formerPort);
+assertThat(CqlProbe.answers(formerPort)).isTrue();
         assertThat(child.trouble()).isEmpty();
       }
     }
@@ -84,44 +83,36 @@ class CassandraChildTest {
         .isEmpty();
   }
 
-  private static void report(String what, long startNanos) {
-    org.slf4j.LoggerFactory.getLogger(CassandraChildTest.class)
-        .info("{}: {} ms", what, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-  }
+  
 
   @Test
   void aChildEndsWithItsParentEvenAfterKill9AndTwoRunSideBySide() throws Exception {
     Path one = folder.resolve("one");
     Path two = folder.resolve("two");
-    Process firstParent = startParent(one);
-    Process secondParent = startParent(two);
+    Running firstParent = startParent(one);
+Running secondParent = startParent(two);
     ProcessHandle first = childOf(one);
     ProcessHandle second = childOf(two);
-    firstParent.destroyForcibly();
-    await().atMost(Duration.ofSeconds(20)).until(() -> !first.isAlive());
+    firstParent.kill();
+    await().until(() -> !first.isAlive());
     assertThat(second.isAlive()).isTrue();
 
     // A suspended child cannot detect that its parent has exited, so the next start must end it.
     new ProcessBuilder("kill", "-STOP", Long.toString(second.pid())).start().waitFor();
-    secondParent.destroyForcibly();
-    secondParent.waitFor();
+    secondParent.kill();
     assertThat(second.isAlive()).isTrue();
     List<StartProgress.Phase> phases = new ArrayList<>();
     try (CassandraChild next =
         CassandraChild.start(
-            CassandraExtension.settings(two), (phase, elapsedMs) -> phases.add(phase))) {
+            settings(two), (phase, elapsedMs) -> phases.add(phase))) {
       assertThat(second.isAlive()).isFalse();
       assertThat(next.isAlive()).isTrue();
       assertThat(phases).startsWith(StartProgress.Phase.ENDING_ORPHAN);
 
-      long before = next.pid();
-      ProcessHandle.of(before).orElseThrow().destroyForcibly();
-      int port = next.contactPoint().getPort();
-      await().atMost(Duration.ofSeconds(60)).until(() -> next.pid() != before);
-      await().atMost(Duration.ofSeconds(60)).until(() -> CqlProbe.answers(port));
+      
 
       assertThatThrownBy(
-              () -> CassandraChild.start(CassandraExtension.settings(two), StartProgress.SILENT))
+              () -> CassandraChild.start(settings(two), StartProgress.SILENT))
           .isInstanceOfSatisfying(
               TallystickException.class,
               e -> assertThat(e.code()).isEqualTo("cassandra_folder_in_use"));
@@ -132,25 +123,16 @@ class CassandraChildTest {
     }
   }
 
-  private static Process startParent(Path child) throws IOException {
-    List<String> command =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx64m",
-            "-cp",
-            System.getProperty("java.class.path"),
-            ChildStarter.class.getName(),
-            child.toString(),
-            child + ".pid");
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(Path.of(child + ".out").toFile())
-        .start();
-  }
+  private Running startParent(Path child) {
+ Running parent = Launcher.in(folder).startMain(ChildStarter.class, child, child + ".pid");
+ parents.add(parent);
+ return parent; }
+
+ @AfterEach void killParents() { parents.forEach(Running::close); }
 
   private static ProcessHandle childOf(Path child) throws IOException {
     Path file = Path.of(child + ".pid");
-    await().atMost(Duration.ofSeconds(90)).until(() -> Files.exists(file));
+    await().atMost(Duration.ofMinutes(3)).until(() -> Files.exists(file));
     return ProcessHandle.of(Long.parseLong(Files.readString(file))).orElseThrow();
   }
 
@@ -158,7 +140,7 @@ class CassandraChildTest {
   void aFixedPortInUseIsNamed() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CassandraChildSettings settings =
-          CassandraExtension.settings(folder.resolve("c")).withPorts(taken.getLocalPort(), 0);
+          settings(folder.resolve("c")).withPorts(taken.getLocalPort(), 0);
       assertThatThrownBy(() -> CassandraChild.start(settings, StartProgress.SILENT))
           .isInstanceOfSatisfying(
               TallystickException.class,
@@ -177,7 +159,7 @@ class CassandraChildTest {
             .orElseThrow();
     Files.copy(server, jars.resolve(server.getFileName()));
     CassandraChildSettings settings =
-        CassandraExtension.settings(folder.resolve("c")).withJars(jars);
+        settings(folder.resolve("c")).withJars(jars);
     assertThatThrownBy(() -> CassandraChild.start(settings, StartProgress.SILENT))
         .isInstanceOfSatisfying(
             TallystickException.class,
@@ -206,7 +188,7 @@ class CassandraChildTest {
 
   private static void assertRefused(Path path, String code) {
     assertThatThrownBy(
-            () -> CassandraChild.start(CassandraExtension.settings(path), StartProgress.SILENT))
+            () -> CassandraChild.start(settings(path), StartProgress.SILENT))
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
   }

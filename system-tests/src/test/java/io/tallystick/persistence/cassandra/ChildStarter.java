@@ -14,7 +14,7 @@ final class ChildStarter {
 
   public static void main(String[] args) throws Exception {
     CassandraChild child =
-        CassandraChild.start(CassandraExtension.settings(Path.of(args[0])), StartProgress.SILENT);
+        CassandraChild.start(CassandraChildTest.settings(Path.of(args[0])), StartProgress.SILENT);
     Path unfinished = Path.of(args[1] + ".unfinished");
     Files.writeString(unfinished, Long.toString(child.pid()));
     Files.move(unfinished, Path.of(args[1]), StandardCopyOption.ATOMIC_MOVE);

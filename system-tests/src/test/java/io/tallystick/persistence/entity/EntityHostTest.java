@@ -1,11 +1,12 @@
 package io.tallystick.persistence.entity;
 
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.SharedCassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraExtension;
 import io.tallystick.persistence.journal.JournalSettings;
 import java.util.List;
 import java.util.Optional;
@@ -16,20 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Events of entities in Cassandra can be read again, even by another host. */
-@ExtendWith(CassandraExtension.class)
 class EntityHostTest {
   private static <T> T get(CompletionStage<T> stage) throws Exception {
     return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
-  private static JournalSettings settings(CassandraChild child) {
-    return JournalSettings.at(child.contactPoint(), CassandraChild.DATACENTER);
+  private static JournalSettings settings() {
+    return JournalSettings.at(SharedCassandra.contactPoint(), CassandraChild.DATACENTER);
   }
 
   @Test
-  void eventsOfAnEntityAreReadInOrderByWhoeverOpensItNext(CassandraChild child) throws Exception {
+  void eventsOfAnEntityAreReadInOrderByWhoeverOpensItNext() throws Exception {
     String id = "main|" + UUID.randomUUID() + "|account-0x07";
-    try (EntityHost first = new EntityHost(() -> settings(child))) {
+    try (EntityHost first = new EntityHost(() -> settings())) {
       EntityHost.Handle entity = get(first.open(id));
       assertThat(entity.events()).isEmpty();
       for (byte i = 1; i <= 5; i++) {
@@ -38,7 +38,7 @@ class EntityHostTest {
       entity.close();
       assertThat(get(first.open(id)).events()).hasSize(5);
     }
-    try (EntityHost second = new EntityHost(() -> settings(child))) {
+    try (EntityHost second = new EntityHost(() -> settings())) {
       EntityHost.Handle entity = get(second.open(id));
       assertThat(entity.events())
           .containsExactlyElementsOf(
@@ -68,9 +68,9 @@ class EntityHostTest {
   }
 
   @Test
-  void onlyWhatFollowsTheNewestSnapshotIsRead(CassandraChild child) throws Exception {
+  void onlyWhatFollowsTheNewestSnapshotIsRead() throws Exception {
     String id = "main|" + UUID.randomUUID() + "|account-0x08";
-    try (EntityHost first = new EntityHost(() -> settings(child))) {
+    try (EntityHost first = new EntityHost(() -> settings())) {
       EntityHost.Handle entity = get(first.open(id));
       assertThat(entity.snapshot()).isEmpty();
       get(entity.append(new byte[] {1}, Optional.empty()));
@@ -86,7 +86,7 @@ class EntityHostTest {
       get(entity.append(new byte[] {4}, Optional.of(new byte[] {1, 2, 3})));
       entity.close();
     }
-    try (EntityHost second = new EntityHost(() -> settings(child))) {
+    try (EntityHost second = new EntityHost(() -> settings())) {
       EntityHost.Handle entity = get(second.open(id));
       assertThat(entity.snapshot()).contains(new byte[] {1, 2, 3});
       assertThat(entity.events()).containsExactly(new byte[] {4});
@@ -94,10 +94,10 @@ class EntityHostTest {
   }
 
   @Test
-  void aLateWriteOfAFormerOwnerHidesNothingThatTheNextWrote(CassandraChild child) throws Exception {
+  void aLateWriteOfAFormerOwnerHidesNothingThatTheNextWrote() throws Exception {
     String id = "main|" + UUID.randomUUID() + "|account-0x09";
-    try (EntityHost first = new EntityHost(() -> settings(child));
-        EntityHost second = new EntityHost(() -> settings(child))) {
+    try (EntityHost first = new EntityHost(() -> settings());
+        EntityHost second = new EntityHost(() -> settings())) {
       EntityHost.Handle begun = get(first.open(id));
       get(begun.append(new byte[] {1}, Optional.empty()));
       begun.close();
@@ -115,10 +115,10 @@ class EntityHostTest {
   }
 
   @Test
-  void whereSomethingWaitsIsKnownUntilItsTimeIsOver(CassandraChild child) throws Exception {
+  void whereSomethingWaitsIsKnownUntilItsTimeIsOver() throws Exception {
     String group = "main|" + UUID.randomUUID();
     long now = System.currentTimeMillis();
-    try (EntityHost first = new EntityHost(() -> settings(child))) {
+    try (EntityHost first = new EntityHost(() -> settings())) {
       assertThat(get(first.waiting(group))).isEmpty();
       long until = now + TimeUnit.DAYS.toMillis(30);
       assertThat(get(first.noteWaiting(group, "a", until))).isGreaterThanOrEqualTo(until);
@@ -127,7 +127,7 @@ class EntityHostTest {
       get(first.noteWaiting(group, "over", now - TimeUnit.DAYS.toMillis(1)));
       get(first.noteWaiting(group + "x", "of another group", until));
     }
-    try (EntityHost second = new EntityHost(() -> settings(child))) {
+    try (EntityHost second = new EntityHost(() -> settings())) {
       assertThat(get(second.waiting(group))).containsExactlyInAnyOrder("a", "b");
     }
   }
@@ -135,7 +135,7 @@ class EntityHostTest {
   @Test
   void withoutCassandraAnEntityIsUnavailable() {
     try (EntityHost host =
-        new EntityHost(() -> JournalSettings.at(List.of("127.0.0.1:1")).withPositionFile(null))) {
+        new EntityHost(() -> JournalSettings.at(List.of("127.0.0.1:" + FreePorts.next())).withPositionFile(null))) {
       for (CompletionStage<?> asked : List.of(host.open("a"), host.waiting("main"))) {
         assertThatThrownBy(() -> get(asked))
             .cause()

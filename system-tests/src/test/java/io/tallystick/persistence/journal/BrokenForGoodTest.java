@@ -1,14 +1,15 @@
 package io.tallystick.persistence.journal;
 
+import io.tallystick.system.SharedCassandra;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
+import static io.tallystick.persistence.journal.TestJournal.patiently;
 import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraExtension;
 import io.tallystick.persistence.entity.EntityHost;
 import io.tallystick.system.TcpProxy;
 import java.util.ArrayList;
@@ -24,39 +25,38 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Libraries that never recover from a failure are restarted. Tables have the same id whichever node
  * creates them.
  */
-@ExtendWith(CassandraExtension.class)
 class BrokenForGoodTest {
   /** The plugin prepares its statements once, and keeps a failure until its actor system ends. */
   @Test
-  void theJournalGoesOnAfterTheFirstWriteCouldNotBePrepared(CassandraChild child) throws Exception {
+  void theJournalGoesOnAfterTheFirstWriteCouldNotBePrepared() throws Exception {
     HistoryRow history = group("unprepared-write");
     MadeHistory local = new MadeHistory(history, 200, 0);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalSettings own =
           journal.settings.withKeyspaces("tallystick_prepared", "tallystick_prepared_entities");
       JournalSchema.createSettlement(journal.session, own);
       dropWrittenColumn(journal, own.keyspace());
       JournalWriter writer = journal.writer(own, history, local);
-      within(60).until(() -> writer.status().state() == JournalStatus.State.UP);
+      patiently().until(() -> writer.status().state() == JournalStatus.State.UP);
       assertThat(JournalSchema.existing(journal.session, own.entityKeyspace()))
           .as("the first policy need not wait for its tables")
           .contains("messages", "waiting");
       local.closeUnits(5);
       writer.poke();
-      within(60)
+      patiently()
           .until(
               () ->
                   journal.statuses.stream()
                       .anyMatch(one -> one.state() == JournalStatus.State.UNREACHABLE));
       addWrittenColumn(journal, own.keyspace());
-      within(60).until(journalled(writer, 5));
+      patiently().until(journalled(writer, 5));
     }
   }
 
   @Test
-  void anEntityIsWrittenAgainAfterItsFirstWriteCouldNotBePrepared(CassandraChild child)
+  void anEntityIsWrittenAgainAfterItsFirstWriteCouldNotBePrepared()
       throws Exception {
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalSettings own =
           journal.settings.withKeyspaces("tallystick_broken", "tallystick_broken_entities");
       JournalSchema.createEntities(journal.session, own);
@@ -66,7 +66,7 @@ class BrokenForGoodTest {
         assertThatThrownBy(() -> get(entity.append(new byte[] {1}, Optional.empty())))
             .isInstanceOf(Exception.class);
         addWrittenColumn(journal, own.entityKeyspace());
-        within(60).ignoreExceptions().until(() -> appends(get(host.open("main|a"))));
+        patiently().ignoreExceptions().until(() -> appends(get(host.open("main|a"))));
       }
     }
   }
@@ -87,12 +87,12 @@ class BrokenForGoodTest {
 
   /** In Kubernetes, a rollout gives every Cassandra node a new address. */
   @Test
-  void theJournalFollowsACassandraWhoseAddressesAllChanged(CassandraChild child) throws Exception {
+  void theJournalFollowsACassandraWhoseAddressesAllChanged() throws Exception {
     HistoryRow history = group("moved-addresses");
     MadeHistory local = new MadeHistory(history, 200, 5);
-    try (TestJournal journal = new TestJournal(child);
-        TcpProxy before = new TcpProxy(child.contactPoint());
-        TcpProxy after = new TcpProxy(child.contactPoint())) {
+    try (TestJournal journal = new TestJournal();
+        TcpProxy before = new TcpProxy(SharedCassandra.contactPoint());
+        TcpProxy after = new TcpProxy(SharedCassandra.contactPoint())) {
       before.listen();
       AtomicReference<TcpProxy> now = new AtomicReference<>(before);
       JournalWriter writer =
@@ -107,20 +107,20 @@ class BrokenForGoodTest {
               new WriterPlace("test", false),
               status -> {});
       try (writer) {
-        within(60).until(journalled(writer, 5));
+        patiently().until(journalled(writer, 5));
         now.set(after);
         after.listen();
         before.close();
         local.closeUnits(9);
         writer.poke();
-        within(60).until(journalled(writer, 9));
+        patiently().until(journalled(writer, 9));
       }
     }
   }
 
   @Test
-  void aTableHasTheSameIdWhicheverNodeCreatesIt(CassandraChild child) throws Exception {
-    try (TestJournal journal = new TestJournal(child)) {
+  void aTableHasTheSameIdWhicheverNodeCreatesIt() throws Exception {
+    try (TestJournal journal = new TestJournal()) {
       JournalSettings own =
           journal.settings.withKeyspaces("tallystick_ids", "tallystick_ids_entities");
       JournalSchema.createSettlement(journal.session, own);

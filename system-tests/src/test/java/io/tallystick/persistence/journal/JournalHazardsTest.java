@@ -1,8 +1,10 @@
 package io.tallystick.persistence.journal;
 
+import io.tallystick.system.SharedCassandra;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
 import static io.tallystick.persistence.journal.TestJournal.stopped;
+import static io.tallystick.persistence.journal.TestJournal.patiently;
 import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +15,6 @@ import akka.persistence.query.PersistenceQuery;
 import akka.stream.javadsl.Sink;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraExtension;
 import io.tallystick.system.TcpProxy;
 import java.io.IOException;
 import java.util.List;
@@ -24,52 +25,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
-/** Six ways in which a journal in Cassandra can fail; each test names the number of its hazard. */
-@ExtendWith(CassandraExtension.class)
+/** Six ways in which a journal in Cassandra can fail; each test names the number of its hazard. Those that stop Cassandra are in {@link JournalOutageTest}. */
 class JournalHazardsTest {
   private static List<JournalUnit> units(MadeHistory local, long from, long to) {
     return LongStream.rangeClosed(from, to).mapToObj(local::unit).toList();
   }
 
-  /** 1: a single Cassandra node that syncs periodically loses acknowledged events after kill -9. */
-  @Test
-  void whatWasAcknowledgedSurvivesKill9OfCassandraAndTheRestFollowsWhenItReturns(
-      CassandraChild child) throws Exception {
-    HistoryRow history = group("hazard-1");
-    MadeHistory local = new MadeHistory(history, 20_000, 1);
-    try (TestJournal journal = new TestJournal(child)) {
-      JournalWriter writer = journal.writer(history, local);
-      within(30).until(journalled(writer, 1));
-      local.closeUnits(400);
-      writer.poke();
-      within(30).until(() -> writer.status().journalledUnit() >= 100);
-      long pid = child.pid();
-      ProcessHandle.of(pid).orElseThrow().destroyForcibly();
-      long acknowledged = writer.status().journalledUnit();
-      long killed = System.nanoTime();
-      within(30).until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
-      assertThat(writer.status().text()).startsWith("cassandra unreachable since ");
-      local.closeUnits(500);
-      writer.poke();
-      within(90).until(journalled(writer, 500));
-      LoggerFactory.getLogger(JournalHazardsTest.class)
-          .info(
-              "acknowledged {} units before kill -9; caught up after {} ms",
-              acknowledged,
-              TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killed));
-      assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 500));
-    }
-  }
-
   /** 2: a gap in the middle makes every later replay fail. */
   @Test
-  void aHoleIsFilledFromTheLocalHistoryInTheFormatThatThePluginReads(CassandraChild child)
+  void aHoleIsFilledFromTheLocalHistoryInTheFormatThatThePluginReads()
       throws Exception {
     HistoryRow history = group("hazard-2");
     MadeHistory local = new MadeHistory(history, 200, 240);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(history, local);
-      within(30).until(journalled(writer, 240));
+      patiently().until(journalled(writer, 240));
       writer.close();
       journal.delete(history, 88, 213);
       journal.deleteSnapshots(history);
@@ -77,7 +47,7 @@ class JournalHazardsTest {
 
       local.closeUnits(250);
       JournalWriter next = journal.writer(history, local);
-      within(30).until(journalled(next, 250));
+      patiently().until(journalled(next, 250));
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 250));
       assertThat(readByPlugin(journal, history)).isEqualTo(units(local, 1, 250));
     }
@@ -104,13 +74,13 @@ class JournalHazardsTest {
 
   /** 2: the same if a snapshot outlived the units before it. */
   @Test
-  void unitsLostBelowASurvivingSnapshotAreFilled(CassandraChild child) throws Exception {
+  void unitsLostBelowASurvivingSnapshotAreFilled() throws Exception {
     HistoryRow history = group("hazard-2-tail");
     MadeHistory local = new MadeHistory(history, 200, 50);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(history, local);
-      within(30).until(journalled(writer, 50));
-      within(10)
+      patiently().until(journalled(writer, 50));
+      patiently()
           .until(
               () ->
                   journal
@@ -125,17 +95,17 @@ class JournalHazardsTest {
       journal.delete(history, 41, 50);
       local.closeUnits(55);
       JournalWriter next = journal.writer(history, local);
-      within(30).until(journalled(next, 55));
+      patiently().until(journalled(next, 55));
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 55));
     }
   }
 
   /** 2: without the units the gap cannot be filled. */
   @Test
-  void aHoleThatTheLocalHistoryCannotFillStopsTheWriter(CassandraChild child) throws Exception {
+  void aHoleThatTheLocalHistoryCannotFillStopsTheWriter() throws Exception {
     HistoryRow history = group("hazard-2-lost");
     MadeHistory whole = new MadeHistory(history, 200, 30);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       journal.history().insertIfAbsent(history);
       MessagesTable table = journal.table();
       for (JournalUnit unit : units(whole, 1, 30)) {
@@ -144,35 +114,35 @@ class JournalHazardsTest {
         }
       }
       JournalWriter writer = journal.writer(history, new MadeHistory(history, 200, 5));
-      within(30).until(stopped(writer, "journal_hole"));
+      patiently().until(stopped(writer, "journal_hole"));
     }
   }
 
   /** 3: a persist reported as failed that was written, because the response was lost. */
   @Test
-  void aWriteWhoseAnswerIsLostIsReadBackAndNotRepeatedBlindly(CassandraChild child)
+  void aWriteWhoseAnswerIsLostIsReadBackAndNotRepeatedBlindly()
       throws Exception {
     HistoryRow history = group("hazard-3-written");
     MadeHistory local = new MadeHistory(history, 200, 10);
-    try (TestJournal journal = new TestJournal(child);
-        TcpProxy proxy = new TcpProxy(child.contactPoint())) {
+    try (TestJournal journal = new TestJournal();
+        TcpProxy proxy = new TcpProxy(SharedCassandra.contactPoint())) {
       proxy.listen();
       TestJournal throughProxy = new TestJournal(proxy.address(), 50);
       try (throughProxy) {
         JournalWriter writer = throughProxy.writer(history, local);
-        within(30).until(journalled(writer, 10));
+        patiently().until(journalled(writer, 10));
         // Only the write of the units is that large.
         proxy.swallowAnswersToRequestsOver(2_000);
         local.closeUnits(20);
         writer.poke();
-        within(30).until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
+        patiently().until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
         assertThat(writer.status().journalledUnit()).isEqualTo(10);
         assertThat(journal.table().unit(history.persistenceId(), 20)).isPresent();
         proxy.swallowAnswersToRequestsOver(Integer.MAX_VALUE);
         proxy.cut();
         local.closeUnits(25);
         writer.poke();
-        within(60).until(journalled(writer, 25));
+        patiently().until(journalled(writer, 25));
       }
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 25));
       assertThat(rows(journal, history)).isEqualTo(25);
@@ -190,39 +160,13 @@ class JournalHazardsTest {
         .getLong(0);
   }
 
-  /** 3: a persist reported as failed that is written later, when a suspended Cassandra resumes. */
-  @Test
-  void aWriteThatLandsAfterItFailedDoesNoHarm(CassandraChild child) throws Exception {
-    HistoryRow history = group("hazard-3-late");
-    MadeHistory local = new MadeHistory(history, 200, 10);
-    try (TestJournal journal = new TestJournal(child)) {
-      JournalWriter writer = journal.writer(history, local);
-      within(30).until(journalled(writer, 10));
-      signal("STOP", child.pid());
-      try {
-        local.closeUnits(20);
-        writer.poke();
-        within(30).until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
-      } finally {
-        signal("CONT", child.pid());
-      }
-      local.closeUnits(25);
-      within(60).until(journalled(writer, 25));
-      assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 25));
-    }
-  }
-
-  private static void signal(String name, long pid) throws IOException, InterruptedException {
-    new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor();
-  }
-
   /** 4 and 5: two writers of one id; and repeated recovery from immutable state. */
   @Test
-  void equalUnitsOfTwoWritersAreOneAndUnequalOnesStopReaderAndWriter(CassandraChild child)
+  void equalUnitsOfTwoWritersAreOneAndUnequalOnesStopReaderAndWriter()
       throws Exception {
     HistoryRow history = group("hazard-4");
     MadeHistory local = new MadeHistory(history, 200, 40);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalPosition at40;
       try (PluginHost one = new PluginHost(journal.settings);
           PluginHost two = new PluginHost(journal.settings)) {
@@ -243,7 +187,7 @@ class JournalHazardsTest {
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 40));
       local.closeUnits(45);
       JournalWriter third = journal.writer(history, local);
-      within(30).until(journalled(third, 45));
+      patiently().until(journalled(third, 45));
       third.close();
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 45));
 
@@ -253,12 +197,12 @@ class JournalHazardsTest {
           .isInstanceOfSatisfying(
               TallystickException.class, e -> assertThat(e.code()).isEqualTo("journal_differs"));
       JournalWriter fourth = journal.writer(history, local);
-      within(30).until(stopped(fourth, "journal_differs"));
+      patiently().until(stopped(fourth, "journal_differs"));
 
       mend(journal, history, 45);
       local.closeUnits(50);
       JournalWriter fifth = journal.writer(history, local);
-      within(30).until(journalled(fifth, 50));
+      patiently().until(journalled(fifth, 50));
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 50));
     }
   }
@@ -267,12 +211,12 @@ class JournalHazardsTest {
    * Regardless of its age and epoch. Without a mark, a start only checks the newest units for gaps.
    */
   @Test
-  void aUnitThatIsMarkedIsWrittenAnewFromTheLocalHistory(CassandraChild child) throws Exception {
+  void aUnitThatIsMarkedIsWrittenAnewFromTheLocalHistory() throws Exception {
     HistoryRow first = group("marked");
     MadeHistory local = new MadeHistory(first, 200, 10);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(first, local);
-      within(30).until(journalled(writer, 10));
+      patiently().until(journalled(writer, 10));
       writer.close();
       journal.session.execute(
           "INSERT INTO tallystick_test.messages"
@@ -293,7 +237,7 @@ class JournalHazardsTest {
             unit);
       }
       JournalWriter rebuilt = journal.writer(second, upTo(local, last.lastHeight()));
-      within(30).until(() -> rebuilt.status().state() == JournalStatus.State.UP);
+      patiently().until(() -> rebuilt.status().state() == JournalStatus.State.UP);
       assertThat(journal.read(first, 0)).isEqualTo(units(local, 1, 10));
       assertThat(new RepairTable(journal.session, "tallystick_test").marked(first))
           .containsExactly(999L);
@@ -334,27 +278,27 @@ class JournalHazardsTest {
    * Cassandra.
    */
   @Test
-  void aWriterStartedWithoutCassandraJournalsEverythingSecondsAfterItComes(CassandraChild child)
+  void aWriterStartedWithoutCassandraJournalsEverythingSecondsAfterItComes()
       throws Exception {
     HistoryRow history = group("hazard-6");
     MadeHistory local = new MadeHistory(history, 200, 120);
-    try (TestJournal journal = new TestJournal(child);
-        TcpProxy proxy = new TcpProxy(child.contactPoint())) {
+    try (TestJournal journal = new TestJournal();
+        TcpProxy proxy = new TcpProxy(SharedCassandra.contactPoint())) {
       JournalSettings throughProxy =
           JournalSettings.at(proxy.address(), CassandraChild.DATACENTER)
               .withKeyspaces(journal.settings.keyspace(), journal.settings.entityKeyspace())
               .withSnapshotEveryUnits(50)
               .withOverrides(journal.settings.overrides());
       JournalWriter writer = journal.writer(throughProxy, history, local);
-      within(30).until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
+      within(50).until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
       assertThat(writer.status().journalledHeight()).isEqualTo(JournalStatus.UNKNOWN);
       proxy.listen();
-      within(30).until(journalled(writer, 120));
+      within(50).until(journalled(writer, 120));
       for (int i = 1; i <= 3; i++) {
         proxy.cut();
         local.closeUnits(120 + i * 10L);
         writer.poke();
-        within(20).until(journalled(writer, 120 + i * 10L));
+        within(50).until(journalled(writer, 120 + i * 10L));
       }
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 150));
     }

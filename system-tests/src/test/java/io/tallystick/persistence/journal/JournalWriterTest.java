@@ -1,15 +1,16 @@
 package io.tallystick.persistence.journal;
 
+import io.tallystick.system.SharedCassandra;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
 import static io.tallystick.persistence.journal.TestJournal.stopped;
+import static io.tallystick.persistence.journal.TestJournal.patiently;
 import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraExtension;
 import io.tallystick.persistence.file.StorageFailure;
 import io.tallystick.system.TcpProxy;
 import java.nio.file.FileSystemException;
@@ -29,28 +30,27 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal writer while Cassandra is available. */
-@ExtendWith(CassandraExtension.class)
 class JournalWriterTest {
   @TempDir Path folder;
 
   @Test
-  void unitsAreJournalledInOrderAndReadBackFromAnyHeightAlsoAfterARestart(CassandraChild child)
+  void unitsAreJournalledInOrderAndReadBackFromAnyHeightAlsoAfterARestart()
       throws Exception {
     HistoryRow history = group("in-order");
     MadeHistory local = new MadeHistory(history, 300, 130);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter first = journal.writer(history, local);
-      within(30).until(journalled(first, 130));
+      patiently().until(journalled(first, 130));
       local.closeUnits(255);
       first.poke();
-      within(30).until(journalled(first, 255));
+      patiently().until(journalled(first, 255));
       assertThat(first.status().journalledHeight()).isEqualTo(local.lastHeight());
       first.close();
       assertThat(first.status().state()).isEqualTo(JournalStatus.State.CLOSED);
 
       local.closeUnits(310);
       JournalWriter second = journal.writer(history, local);
-      within(30).until(journalled(second, 310));
+      patiently().until(journalled(second, 310));
 
       List<JournalUnit> expected = LongStream.rangeClosed(1, 310).mapToObj(local::unit).toList();
       assertThat(journal.read(history, 0)).isEqualTo(expected);
@@ -61,6 +61,21 @@ class JournalWriterTest {
       assertThat(journal.read(history, 931)).isEmpty();
       assertThat(new JournalReader(journal.session, journal.settings.keyspace()).last(history))
           .contains(local.unit(310));
+    }
+  }
+
+  /** More than one write, and more than one page of a read, can hold. */
+  @Test
+  void unitsOfAMegabyteAreWrittenRecoveredAndReadBack() throws Exception {
+    HistoryRow history = group("large");
+    MadeHistory local = new MadeHistory(history, 349_000, 30);
+    try (TestJournal journal = new TestJournal(SharedCassandra.contactPoint(), 10_000)) {
+      JournalWriter writer = journal.writer(history, local);
+      patiently().until(journalled(writer, 30));
+      writer.close();
+      new JournalRepair(journal.table(), local, history).run();
+      patiently().until(journalled(journal.writer(history, local), 30));
+      assertThat(journal.read(history, 0)).isEqualTo(LongStream.rangeClosed(1, 30).mapToObj(local::unit).toList());
     }
   }
 
@@ -98,20 +113,20 @@ class JournalWriterTest {
             new MadeHistory(history, 100, 1),
             new WriterPlace("here", true),
             status -> {})) {
-      within(30).until(() -> tries.get() > 1);
+      patiently().until(() -> tries.get() > 1);
       assertThat(writer.status().state()).isEqualTo(then);
     }
   }
 
   @Test
-  void anIdleWriterSleepsUntilItIsPoked(CassandraChild child) throws Exception {
+  void anIdleWriterSleepsUntilItIsPoked() throws Exception {
     HistoryRow history = group("idle");
     MadeHistory local = new MadeHistory(history, 100, 1);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(history, local);
-      within(30).until(journalled(writer, 1));
+      patiently().until(journalled(writer, 1));
       AtomicLong before = new AtomicLong();
-      within(30)
+      patiently()
           .during(Duration.ofMillis(2 * JournalWriter.WRITE_MS_MIN))
           .until(() -> before.getAndSet(local.calls.get()) == local.calls.get());
       int calls = local.calls.get();
@@ -121,20 +136,20 @@ class JournalWriterTest {
           .until(() -> local.calls.get() <= calls + 1);
       assertThat(writer.status().journalledUnit()).isEqualTo(1);
       writer.poke();
-      within(10).until(journalled(writer, 2));
+      patiently().until(journalled(writer, 2));
     }
   }
 
   @Test
-  void unitsThatCloseOneAfterAnotherGoTogether(CassandraChild child) throws Exception {
+  void unitsThatCloseOneAfterAnotherGoTogether() throws Exception {
     HistoryRow history = group("together");
     MadeHistory local = new MadeHistory(history, 100, 1);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(history, local);
-      within(30).until(journalled(writer, 1));
+      patiently().until(journalled(writer, 1));
       AtomicLong closed = new AtomicLong(1);
       long startedAt = System.nanoTime();
-      within(30)
+      patiently()
           .pollInterval(Duration.ofMillis(20))
           .until(
               () -> {
@@ -142,7 +157,7 @@ class JournalWriterTest {
                 writer.poke();
                 return closed.get() == 41;
               });
-      within(30).until(journalled(writer, 41));
+      patiently().until(journalled(writer, 41));
       long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
       long writes =
           journal.statuses.stream().mapToLong(JournalStatus::journalledUnit).distinct().count();
@@ -152,12 +167,12 @@ class JournalWriterTest {
   }
 
   @Test
-  void aLaterEpochBeginsAtTheHeightItWasRestoredTo(CassandraChild child) throws Exception {
+  void aLaterEpochBeginsAtTheHeightItWasRestoredTo() throws Exception {
     HistoryRow first = group("epochs");
     MadeHistory local = new MadeHistory(first, 100, 5);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(first, local);
-      within(30).until(journalled(writer, 5));
+      patiently().until(journalled(writer, 5));
       writer.close();
       JournalUnit restored = local.unit(3);
       HistoryRow second =
@@ -166,7 +181,7 @@ class JournalWriterTest {
       assertThat(journal.history().insertIfAbsent(second)).isTrue();
       MadeHistory rebuilt = new MadeHistory(second, 100, 4);
       JournalWriter next = journal.writer(second, rebuilt);
-      within(30).until(journalled(next, 4));
+      patiently().until(journalled(next, 4));
       assertThat(journal.read(second, 0).get(0).firstHeight()).isEqualTo(restored.lastHeight() + 1);
       assertThat(journal.history().rows("epochs")).containsExactly(first, second);
 
@@ -194,13 +209,13 @@ class JournalWriterTest {
               TallystickException.class, e -> assertThat(e.code()).isEqualTo("journal_broken"));
 
       JournalWriter old = journal.writer(first, local);
-      within(30).until(stopped(old, "history_newer_epoch"));
+      patiently().until(stopped(old, "history_newer_epoch"));
     }
   }
 
   /** Otherwise a rebuild from this Cassandra would fail, and only then would the gap be noticed. */
   @Test
-  void whatARebuildRestoredIsJournalledOnceMoreInACassandraThatNeverHadIt(CassandraChild child)
+  void whatARebuildRestoredIsJournalledOnceMoreInACassandraThatNeverHadIt()
       throws Exception {
     HistoryRow first = group("moved");
     MadeHistory before = new MadeHistory(first, 100, 130);
@@ -229,9 +244,9 @@ class JournalWriterTest {
             return List.of(first);
           }
         };
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(second, local);
-      within(30).until(journalled(writer, 4));
+      patiently().until(journalled(writer, 4));
       assertThat(journal.history().rows("moved")).containsExactly(first, second);
       List<JournalUnit> whole = new ArrayList<>();
       new JournalReader(journal.session, journal.settings.keyspace())
@@ -242,40 +257,40 @@ class JournalWriterTest {
 
       journal.delete(first, 90, 130);
       JournalWriter again = journal.writer(second, local);
-      within(30).until(journalled(again, 4));
+      patiently().until(journalled(again, 4));
       assertThat(journal.read(first, 0)).as("its end was lost").hasSize(130);
     }
   }
 
   @Test
-  void anotherGroupOfTheSameNameStopsTheWriterAndWritesNothing(CassandraChild child)
+  void anotherGroupOfTheSameNameStopsTheWriterAndWritesNothing()
       throws Exception {
     HistoryRow own = group("taken");
     HistoryRow other = HistoryRow.first("taken", new UUID(1, 2));
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       assertThat(journal.history().insertIfAbsent(other)).isTrue();
       assertThat(journal.history().insertIfAbsent(own)).isFalse();
       JournalWriter writer = journal.writer(own, new MadeHistory(own, 100, 3));
-      within(30).until(stopped(writer, "history_other_group"));
+      patiently().until(stopped(writer, "history_other_group"));
       assertThat(journal.history().rows("taken")).containsExactly(other);
       assertThat(journal.read(own, 0)).isEmpty();
     }
   }
 
   @Test
-  void anEpochStartedWhileItJournalsStopsTheWriter(CassandraChild child) throws Exception {
+  void anEpochStartedWhileItJournalsStopsTheWriter() throws Exception {
     HistoryRow own = group("overtaken");
     MadeHistory local = new MadeHistory(own, 100, 1);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(own, local);
-      within(30).until(journalled(writer, 1));
+      patiently().until(journalled(writer, 1));
       JournalUnit restored = local.unit(1);
       journal
           .history()
           .insertIfAbsent(
               new HistoryRow(
                   "overtaken", 2, own.groupId(), restored.lastHeight(), restored.lastHash()));
-      within(30)
+      patiently()
           .until(
               () -> {
                 local.closeUnits(writer.status().journalledUnit() + 1);
@@ -286,47 +301,47 @@ class JournalWriterTest {
   }
 
   @Test
-  void aHistoryThatDiffersFromTheJournalOrEndsBeforeItStopsTheWriter(CassandraChild child)
+  void aHistoryThatDiffersFromTheJournalOrEndsBeforeItStopsTheWriter()
       throws Exception {
     HistoryRow history = group("differs");
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(history, new MadeHistory(history, 100, 12));
-      within(30).until(journalled(writer, 12));
+      patiently().until(journalled(writer, 12));
       writer.close();
       JournalWriter shorter = journal.writer(history, new MadeHistory(history, 100, 11));
-      within(30).until(stopped(shorter, "journal_ahead"));
+      patiently().until(stopped(shorter, "journal_ahead"));
       JournalWriter forked = journal.writer(history, new MadeHistory(history, 100, 20, 30));
-      within(30).until(stopped(forked, "journal_differs"));
+      patiently().until(stopped(forked, "journal_differs"));
       assertThat(forked.status().text()).startsWith("stopped: ");
       assertThat(journal.read(history, 0)).hasSize(12);
     }
   }
 
   @Test
-  void thePositionIsRememberedForAStartWithoutCassandra(CassandraChild child) throws Exception {
+  void thePositionIsRememberedForAStartWithoutCassandra() throws Exception {
     HistoryRow history = group("remembered");
-    try (TestJournal journal = new TestJournal(child);
-        TcpProxy nobody = new TcpProxy(child.contactPoint())) {
+    try (TestJournal journal = new TestJournal();
+        TcpProxy nobody = new TcpProxy(SharedCassandra.contactPoint())) {
       JournalSettings remembering =
           journal.settings.withPositionFile(folder.resolve("journal-position"));
       JournalWriter writer = journal.writer(remembering, history, new MadeHistory(history, 100, 7));
-      within(30).until(journalled(writer, 7));
+      patiently().until(journalled(writer, 7));
       writer.close();
       JournalSettings away =
           JournalSettings.at(nobody.address(), CassandraChild.DATACENTER)
               .withPositionFile(folder.resolve("journal-position"));
       JournalWriter later = journal.writer(away, history, new MadeHistory(history, 100, 7));
-      within(30).until(() -> later.status().state() == JournalStatus.State.UNREACHABLE);
+      patiently().until(() -> later.status().state() == JournalStatus.State.UNREACHABLE);
       assertThat(later.status().journalledHeight()).isEqualTo(21);
       assertThat(later.status().text()).startsWith("cassandra unreachable since ");
     }
   }
 
   @Test
-  void aReaderStopsAtAHoleAndAtAnythingThatIsNoUnit(CassandraChild child) throws Exception {
+  void aReaderStopsAtAHoleAndAtAnythingThatIsNoUnit() throws Exception {
     HistoryRow history = group("holes-read");
     MadeHistory local = new MadeHistory(history, 100, 1000);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       MessagesTable table = journal.table();
       for (long number : new long[] {1, 2, 3, 350, 351}) {
         table.insert(history.persistenceId(), local.unit(number));

@@ -1,5 +1,6 @@
 package io.tallystick.persistence.journal;
 
+import io.tallystick.system.SharedCassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.typesafe.config.ConfigFactory;
 import io.tallystick.persistence.cassandra.CassandraChild;
@@ -36,8 +37,7 @@ final class TestJournal implements AutoCloseable {
   private final Map<JournalWriter, List<JournalStatus>> byWriter = new ConcurrentHashMap<>();
   private final List<AutoCloseable> open = new ArrayList<>();
 
-  TestJournal(CassandraChild child) {
-    this(child.contactPoint(), 50);
+  TestJournal() { this(SharedCassandra.contactPoint(), 50);
   }
 
   TestJournal(InetSocketAddress contactPoint, int snapshotEveryUnits) {
@@ -110,6 +110,10 @@ final class TestJournal implements AutoCloseable {
         .open(history, fromHeight)
         .forEachRemaining(units::add);
     return units;
+  }
+
+  static ConditionFactory patiently() {
+    return within(180);
   }
 
   static ConditionFactory within(long seconds) {

@@ -3,11 +3,11 @@ package io.tallystick.persistence.journal;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
 import static io.tallystick.persistence.journal.TestJournal.stopped;
+import static io.tallystick.persistence.journal.TestJournal.patiently;
 import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraExtension;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Several nodes compete for one journal. */
-@ExtendWith(CassandraExtension.class)
 class WriterLeaseTest {
   private static final WriterPlace ORIGINAL = new WriterPlace("here:/data/original", true);
   private static final WriterPlace COPY = new WriterPlace("here:/data/copy", true);
@@ -26,101 +25,99 @@ class WriterLeaseTest {
 
   /** Neither knows the other by its place: only what they have settled decides. */
   @Test
-  void ofTwoHistoriesThatPartOneIsJournalledWholeAndTheOtherStopsBeforeItWrites(
-      CassandraChild child) throws Exception {
+  void ofTwoHistoriesThatPartOneIsJournalledWholeAndTheOtherStopsBeforeItWrites() throws Exception {
     HistoryRow history = group("claim-copies");
     MadeHistory local = new MadeHistory(history, 200, 10);
     MadeHistory parted = new MadeHistory(history, 200, 10, 10 * MadeHistory.BATCHES_PER_UNIT);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter original = journal.writer(history, local);
-      within(30).until(journalled(original, 10));
+      patiently().until(journalled(original, 10));
       JournalWriter copy = journal.writer(history, parted);
-      within(30).until(journalled(copy, 10));
+      patiently().until(journalled(copy, 10));
       parted.closeUnits(12);
       copy.poke();
-      within(30).until(journalled(copy, 12));
+      patiently().until(journalled(copy, 12));
       local.closeUnits(11);
       original.poke();
-      within(30).until(stopped(original, "journal_ahead"));
+      patiently().until(stopped(original, "journal_ahead"));
       assertThat(journal.read(history, 0)).isEqualTo(units(parted, 12));
 
       local.closeUnits(20);
       JournalWriter again = journal.writer(history, local);
-      within(30).until(stopped(again, "journal_differs"));
+      patiently().until(stopped(again, "journal_differs"));
       parted.closeUnits(15);
       copy.poke();
-      within(30).until(journalled(copy, 15));
+      patiently().until(journalled(copy, 15));
       assertThat(journal.read(history, 0)).isEqualTo(units(parted, 15));
     }
   }
 
   @Test
-  void aCopyBesideARunningNodeStopsAndNamesBothEvenWhileNothingIsSettled(CassandraChild child)
+  void aCopyBesideARunningNodeStopsAndNamesBothEvenWhileNothingIsSettled()
       throws Exception {
     HistoryRow history = group("claim-in-use");
     MadeHistory local = new MadeHistory(history, 200, 10);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter original = journal.writer(history, local, ORIGINAL);
-      within(30).until(journalled(original, 10));
+      patiently().until(journalled(original, 10));
       JournalWriter copy = journal.writer(history, new MadeHistory(history, 200, 12, 10 * 3), COPY);
-      within(30).until(stopped(copy, "journal_in_use"));
+      patiently().until(stopped(copy, "journal_in_use"));
       assertThat(copy.status().text()).contains(ORIGINAL.text(), COPY.text());
       local.closeUnits(15);
       original.poke();
-      within(30).until(journalled(original, 15));
+      patiently().until(journalled(original, 15));
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 15));
     }
   }
 
   @Test
-  void aNodeThatStartsAgainOnItsFolderDoesNotWaitAndOneOnAMovedFolderGoesOnAfterASilence(
-      CassandraChild child) throws Exception {
+  void aNodeThatStartsAgainOnItsFolderDoesNotWaitAndOneOnAMovedFolderGoesOnAfterASilence() throws Exception {
     HistoryRow history = group("claim-again");
     MadeHistory local = new MadeHistory(history, 200, 10);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       // Closing leaves the same row in the journal as kill -9.
       JournalWriter killed = journal.writer(history, local, ORIGINAL);
-      within(30).until(journalled(killed, 10));
+      patiently().until(journalled(killed, 10));
       killed.close();
       JournalWriter again = journal.writer(history, local, ORIGINAL);
-      within(30).until(journalled(again, 10));
+      patiently().until(journalled(again, 10));
       assertThat(journal.statuses).extracting(JournalStatus::code).containsOnly("");
       again.close();
       local.closeUnits(12);
       JournalWriter moved = journal.writer(history, local, COPY);
-      within(30).until(journalled(moved, 12));
+      patiently().until(journalled(moved, 12));
       assertThat(journal.statuses).extracting(JournalStatus::code).contains(WriterLease.ELSEWHERE);
       moved.close();
       MadeHistory other = new MadeHistory(history, 200, 12, 11 * 3);
       WriterLease.awaitFree(journal.session, journal.settings, history, ORIGINAL);
       JournalWriter parted = journal.writer(history, other, ORIGINAL);
-      within(30).until(stopped(parted, "journal_differs"));
+      patiently().until(stopped(parted, "journal_differs"));
       assertThat(parted.status().text()).contains(ORIGINAL.text(), COPY.text());
     }
   }
 
   /** The old leader may learn late that it was deposed. */
   @Test
-  void aNewLeaderOfAGroupTakesOverAtOnceFromOneThatStillWritesTheSame(CassandraChild child)
+  void aNewLeaderOfAGroupTakesOverAtOnceFromOneThatStillWritesTheSame()
       throws Exception {
     HistoryRow history = group("claim-leaders");
     MadeHistory local = new MadeHistory(history, 200, 10);
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter old = journal.writer(history, local);
-      within(30).until(journalled(old, 10));
+      patiently().until(journalled(old, 10));
       JournalWriter leader = journal.writer(history, local);
-      within(30).until(journalled(leader, 10));
+      patiently().until(journalled(leader, 10));
       // The old leader may have noticed by now; the new one never waits.
       assertThat(journal.statusesOf(leader)).extracting(JournalStatus::code).containsOnly("");
       local.closeUnits(30);
       old.poke();
       leader.poke();
-      within(30).until(journalled(leader, 30));
-      within(30).until(() -> old.status().code().equals(WriterLease.ELSEWHERE));
+      patiently().until(journalled(leader, 30));
+      patiently().until(() -> old.status().code().equals(WriterLease.ELSEWHERE));
       old.close();
       local.closeUnits(40);
       leader.poke();
-      within(30).until(journalled(leader, 40));
+      patiently().until(journalled(leader, 40));
       assertThat(journal.read(history, 0)).isEqualTo(units(local, 40));
     }
   }
@@ -129,8 +126,7 @@ class WriterLeaseTest {
    * A leader that was deposed during a pause reads the journal before it learns of the new leader.
    */
   @Test
-  void whoeverIsBehindTheLeaderThatJournalsNowLeavesTheJournalToItAndDoesNotStop(
-      CassandraChild child) throws Exception {
+  void whoeverIsBehindTheLeaderThatJournalsNowLeavesTheJournalToItAndDoesNotStop() throws Exception {
     HistoryRow history = group("claim-behind");
     MadeHistory local = new MadeHistory(history, 200, 10);
     MadeHistory shorter = new MadeHistory(history, 200, 5);
@@ -151,14 +147,14 @@ class WriterLeaseTest {
             return false;
           }
         };
-    try (TestJournal journal = new TestJournal(child)) {
+    try (TestJournal journal = new TestJournal()) {
       JournalWriter leader = journal.writer(history, local);
-      within(30).until(journalled(leader, 10));
+      patiently().until(journalled(leader, 10));
       JournalWriter deposed = journal.writer(history, behind);
-      within(30).until(() -> deposed.status().code().equals(WriterLease.ELSEWHERE));
+      patiently().until(() -> deposed.status().code().equals(WriterLease.ELSEWHERE));
       local.closeUnits(12);
       leader.poke();
-      within(30).until(journalled(leader, 12));
+      patiently().until(journalled(leader, 12));
       deposed.close();
       assertThat(journal.statuses)
           .extracting(JournalStatus::state)

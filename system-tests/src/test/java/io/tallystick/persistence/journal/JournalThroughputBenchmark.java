@@ -1,12 +1,16 @@
 package io.tallystick.persistence.journal;
 
+import io.tallystick.persistence.cassandra.StartProgress;
+import io.tallystick.persistence.cassandra.CassandraChildSettings;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
+import static io.tallystick.persistence.journal.TestJournal.patiently;
 import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraExtension;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -16,22 +20,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Prints the throughput of units of one megabyte. The limits only detect gross regressions. */
-@ExtendWith(CassandraExtension.class)
-class JournalThroughputTest {
-  private static final Logger LOG = LoggerFactory.getLogger(JournalThroughputTest.class);
+class JournalThroughputBenchmark {
+  private static final Logger LOG = LoggerFactory.getLogger(JournalThroughputBenchmark.class);
   private static final int UNITS = Integer.getInteger("tallystick.journal.units", 300);
   private static final double MB_PER_SECOND_MIN = 5;
 
   @Test
-  void unitsOfAMegabyteAreWrittenRecoveredAndReadBackAtSpeed(CassandraChild child)
-      throws Exception {
+  void unitsOfAMegabyteAreWrittenRecoveredAndReadBackAtSpeed(@TempDir Path folder) throws Exception {
     HistoryRow history = group("throughput");
     Recorded local = new Recorded(new MadeHistory(history, 349_000, UNITS));
     double megabytes = UNITS * (double) local.unit.payload().length / 1e6;
-    try (TestJournal journal = new TestJournal(child.contactPoint(), 10_000)) {
+    // Its own Cassandra, whose processor time is reported.
+try (CassandraChild child = CassandraChild.start(CassandraChildSettings.in(folder), StartProgress.SILENT); TestJournal journal = new TestJournal(child.contactPoint(), 10_000)) {
       local.open = 1;
       JournalWriter writer = journal.writer(history, local);
-      within(60).until(journalled(writer, 1));
+      patiently().until(journalled(writer, 1));
       local.open = UNITS;
       long start = System.nanoTime();
       Duration childCpu = cpu(child.pid());

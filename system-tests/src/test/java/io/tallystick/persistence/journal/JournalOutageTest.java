@@ -1,0 +1,102 @@
+package io.tallystick.persistence.journal;
+
+import io.tallystick.persistence.cassandra.StartProgress;
+import io.tallystick.persistence.cassandra.CassandraChildSettings;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import static io.tallystick.persistence.journal.TestJournal.group;
+import static io.tallystick.persistence.journal.TestJournal.journalled;
+import static io.tallystick.persistence.journal.TestJournal.stopped;
+import static io.tallystick.persistence.journal.TestJournal.patiently;
+import static io.tallystick.persistence.journal.TestJournal.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.ActorSystem;
+import akka.persistence.cassandra.query.javadsl.CassandraReadJournal;
+import akka.persistence.query.PersistenceQuery;
+import akka.stream.javadsl.Sink;
+import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.system.TcpProxy;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
+
+/** The hazards of {@link JournalHazardsTest} that kill or suspend Cassandra, so it is their own. */
+class JournalOutageTest {
+  @TempDir static Path folder;
+  private static CassandraChild child;
+
+  @BeforeAll
+  static void start() {
+    child = CassandraChild.start(CassandraChildSettings.in(folder), StartProgress.SILENT);
+  }
+
+  @AfterAll
+  static void stop() {
+    child.close();
+  }
+
+  private static List<JournalUnit> units(MadeHistory local, long from, long to) {
+    return LongStream.rangeClosed(from, to).mapToObj(local::unit).toList();
+  }
+
+  /** 1: a single Cassandra node that syncs periodically loses acknowledged events after kill -9. */
+  @Test
+  void whatWasAcknowledgedSurvivesKill9OfCassandraAndTheRestFollowsWhenItReturns() throws Exception {
+    HistoryRow history = group("hazard-1");
+    MadeHistory local = new MadeHistory(history, 20_000, 1);
+    try (TestJournal journal = new TestJournal(child.contactPoint(), 50)) {
+      JournalWriter writer = journal.writer(history, local);
+      patiently().until(journalled(writer, 1));
+      local.closeUnits(400);
+      writer.poke();
+      patiently().until(() -> writer.status().journalledUnit() >= 100);
+      long pid = child.pid();
+      ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+      
+      patiently().until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
+      assertThat(writer.status().text()).startsWith("cassandra unreachable since ");
+      local.closeUnits(500);
+      writer.poke();
+      patiently().until(journalled(writer, 500));
+      assertThat(child.pid()).as("the restarted child").isNotEqualTo(pid);
+      assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 500));
+    }
+  }
+
+  /** 3: a persist reported as failed that is written later, when a suspended Cassandra resumes. */
+  @Test
+  void aWriteThatLandsAfterItFailedDoesNoHarm() throws Exception {
+    HistoryRow history = group("hazard-3-late");
+    MadeHistory local = new MadeHistory(history, 200, 10);
+    try (TestJournal journal = new TestJournal(child.contactPoint(), 50)) {
+      JournalWriter writer = journal.writer(history, local);
+      patiently().until(journalled(writer, 10));
+      signal("STOP", child.pid());
+      try {
+        local.closeUnits(20);
+        writer.poke();
+        patiently().until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
+      } finally {
+        signal("CONT", child.pid());
+      }
+      local.closeUnits(25);
+      patiently().until(journalled(writer, 25));
+      assertThat(journal.read(history, 0)).isEqualTo(units(local, 1, 25));
+    }
+  }
+
+  private static void signal(String name, long pid) throws IOException, InterruptedException {
+    new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor();
+  }
+
+}
