@@ -1,6 +1,5 @@
 package io.tallystick.cli;
 
-import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings.Publication;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.publiclog.LogKeys;
+import io.tallystick.system.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +138,12 @@ final class ClusterCommandsTest extends ClusterCase {
   void aClusterWhoseNodesAreAllLostIsBuiltAnewFromItsCassandra() throws IOException {
     CliRun started =
         cluster(
-            "start", "--detach", "--cassandra", "127.0.0.1:" + FreePorts.next(), "--port", Integer.toString(port));
+            "start",
+            "--detach",
+            "--cassandra",
+            "127.0.0.1:" + FreePorts.next(),
+            "--port",
+            Integer.toString(port));
     assertThat(started.exitCode()).as(started.err()).isZero();
     FakeLauncher launcher = new FakeLauncher(null);
     String[] rebuild = {"cluster", "rebuild", "--data", data.toString()};

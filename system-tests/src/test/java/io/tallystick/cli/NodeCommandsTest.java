@@ -1,6 +1,5 @@
 package io.tallystick.cli;
 
-import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +18,7 @@ import io.tallystick.node.NodeRole;
 import io.tallystick.node.VerifyReport;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.protocol.Id;
+import io.tallystick.system.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -73,7 +73,12 @@ final class ArteryTlsTest {
       system.terminate();
     }
     // How long Akka takes to close a connection that is stuck in a refused handshake is not tested.
-    CompletableFuture.allOf(systems.stream().map(system -> system.getWhenTerminated().toCompletableFuture()).toArray(CompletableFuture[]::new)).completeOnTimeout(null, 20, TimeUnit.SECONDS).get();
+    CompletableFuture.allOf(
+            systems.stream()
+                .map(system -> system.getWhenTerminated().toCompletableFuture())
+                .toArray(CompletableFuture[]::new))
+        .completeOnTimeout(null, 20, TimeUnit.SECONDS)
+        .get();
   }
 
   private static CompletableFuture<Object> ask(ActorSystem from, ActorSystem to, Duration within) {

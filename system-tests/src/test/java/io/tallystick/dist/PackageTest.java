@@ -1,9 +1,9 @@
 package io.tallystick.dist;
 
-import io.tallystick.system.FreePorts;
-import io.tallystick.system.Launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ final class PackageTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("TALLYSTICK_JAVA_OPTS", Launcher.JAVA_OPTIONS);
-return builder.directory(folder.toFile()).start();
+    return builder.directory(folder.toFile()).start();
   }
 
   private Ran run(String... arguments) throws Exception {
@@ -123,7 +123,8 @@ return builder.directory(folder.toFile()).start();
   void everyKindOfCommandFindsItsClasses() throws Exception {
     assertThat(run("version").output()).matches("tallystick [0-9].*\\s*");
     assertThat(run("--help").output()).contains("demo", "cards", "fx", "lsm", "gatling");
-    assertThat(run("status", "--url", "http://127.0.0.1:" + FreePorts.next()).exitCode()).isEqualTo(3);
+    assertThat(run("status", "--url", "http://127.0.0.1:" + FreePorts.next()).exitCode())
+        .isEqualTo(3);
     assertThat(run("tls", "dev").exitCode()).isZero();
     assertThat(run("simulate", "--help").exitCode()).isZero();
     assertThat(run("import", "--help").exitCode()).isZero();

@@ -1,18 +1,17 @@
 package io.tallystick.e2e;
 
-import io.tallystick.system.SharedCassandra;
-import io.tallystick.system.Keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.system.Keyspace;
 import io.tallystick.system.Ran;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
@@ -32,16 +31,16 @@ class CzechBankYearTest {
 
   @TempDir Path folder;
 
- private Keyspace journal;
- private String config;
+  private Keyspace journal;
+  private String config;
 
   @Test
   void theYearImportsWithEveryBalanceAndEveryMonthlyNetPositionExact() throws Exception {
     assumeTrue(
         Files.isDirectory(DATA), "skipped: the data of ../shared/data/czech-bank is not here");
     Path data = folder.resolve("data");
- journal = SharedCassandra.keyspace();
- config = journal.writeConfig(folder.resolve("journal.conf")).toString();
+    journal = SharedCassandra.keyspace();
+    config = journal.writeConfig(folder.resolve("journal.conf")).toString();
     try (TestNode node = TestNode.in(data).journal(journal).embed()) {
       importTheYear(node, 28_205, 0);
       balancesAreExact(node);
@@ -91,8 +90,6 @@ class CzechBankYearTest {
     assertThat(found).containsExactlyInAnyOrderElementsOf(expected);
   }
 
-  
-
   private static long number(String json, String field) {
     return Long.parseLong(json.replaceAll(".*\"" + field + "\":(\\d+).*", "$1"));
   }
@@ -105,9 +102,11 @@ class CzechBankYearTest {
   private void rebuildFromCassandraGivesTheSameBalances(Path data) throws Exception {
     Path rebuilt = folder.resolve("rebuilt");
     Files.createDirectories(rebuilt);
-    
+
     leaveMembersOfAGroupThatWasNotFounded(rebuilt.resolve("replica"));
-    Ran ran = TestNode.command("rebuild", "--from-cassandra", "--data", rebuilt.toString(), "--config", config);
+    Ran ran =
+        TestNode.command(
+            "rebuild", "--from-cassandra", "--data", rebuilt.toString(), "--config", config);
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isZero();
     try (TestNode node = TestNode.in(rebuilt).journal(journal).embed()) {
       balancesAreExact(node);
@@ -150,7 +149,7 @@ class CzechBankYearTest {
   }
 
   private void anOldFolderMayNotGoOnBesideTheRebuiltOne(Path old) {
-    
+
     assertThatThrownBy(() -> TestNode.in(old).journal(journal).embed().close())
         .isInstanceOfSatisfying(
             TallystickException.class,

@@ -1,14 +1,13 @@
 package io.tallystick.e2e;
 
-import io.tallystick.system.SharedCassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.Ran;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

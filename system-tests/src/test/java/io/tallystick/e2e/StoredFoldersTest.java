@@ -1,8 +1,5 @@
 package io.tallystick.e2e;
 
-import io.tallystick.system.StoredFolders;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,15 +7,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.system.Ran;
+import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,13 +51,16 @@ class StoredFoldersTest {
 
   @Test
   void theJournalOfTheLatestReleaseGoesOn() throws Exception {
-    goesOnAndIsRebuilt(StoredFolders.answers("b8628f67"), StoredFolders.unpack("b8628f67", folder.resolve("data")));
+    goesOnAndIsRebuilt(
+        StoredFolders.answers("b8628f67"),
+        StoredFolders.unpack("b8628f67", folder.resolve("data")));
   }
 
   /** Too large for the repository. */
   @Test
   void theJournalOfTheFirstReleaseGoesOn() throws Exception {
-    goesOnAndIsRebuilt(JSON.readTree(shared("with-cassandra.json").toFile()), unpackShared("with-cassandra"));
+    goesOnAndIsRebuilt(
+        JSON.readTree(shared("with-cassandra.json").toFile()), unpackShared("with-cassandra"));
   }
 
   /** The folder in the repository lacks these keys. */
@@ -90,7 +91,9 @@ class StoredFoldersTest {
   }
 
   private static Path shared(String file) {
-    assumeTrue(Files.exists(SHARED.resolve(file)), "skipped: the data of ../shared/data/stored is not here");
+    assumeTrue(
+        Files.exists(SHARED.resolve(file)),
+        "skipped: the data of ../shared/data/stored is not here");
     return SHARED.resolve(file);
   }
 
@@ -102,7 +105,8 @@ class StoredFoldersTest {
     return data;
   }
 
-  private static void goesOn(JsonNode answers, Path data, CassandraChoice cassandra) throws Exception {
+  private static void goesOn(JsonNode answers, Path data, CassandraChoice cassandra)
+      throws Exception {
     try (TestNode node = TestNode.in(data).cassandra(cassandra).embed()) {
       sameAsStored(answers, node, "accounts", Set.of());
       sameAsStored(answers, node, "transfers", Set.of());
@@ -119,8 +123,8 @@ class StoredFoldersTest {
   }
 
   /** Every field that existed has its old value. */
-  private static void sameAsStored(JsonNode answers, TestNode node, String kind, Set<String> changed)
-      throws Exception {
+  private static void sameAsStored(
+      JsonNode answers, TestNode node, String kind, Set<String> changed) throws Exception {
     JsonNode stored = answers.path(kind);
     for (Map.Entry<String, JsonNode> one : stored.properties()) {
       String id = URLEncoder.encode(one.getKey(), StandardCharsets.UTF_8);

@@ -1,6 +1,5 @@
 package io.tallystick.node;
 
-import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -11,6 +10,7 @@ import io.tallystick.node.launch.LocalNode;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileTree;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,19 +1,17 @@
 package io.tallystick.node;
 
-import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.launch.EmbeddedLauncher;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LocalStore;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.BatchLinks;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,7 +51,7 @@ public final class NodeFixture {
   }
 
   public static TestNode start(Path data, NodeSettings settings) {
- return TestNode.in(data).embed(settings);
+    return TestNode.in(data).embed(settings);
   }
 
   /** Contents of a node as visible to clients and verifiers; the hash is that of one height. */

@@ -1,19 +1,14 @@
 package io.tallystick.node;
 
-import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.launch.LocalNode;
-import java.net.URI;
+import io.tallystick.system.TestNode;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,8 +45,6 @@ class SlowCassandraTest {
       node.awaitJournalled();
     }
   }
-
-  
 
   private static long number(String json, String field) {
     return Long.parseLong(json.replaceAll(".*\"" + field + "\":(\\d+).*", "$1"));

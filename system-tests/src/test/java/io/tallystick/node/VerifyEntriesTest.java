@@ -1,6 +1,5 @@
 package io.tallystick.node;
 
-import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cli.Main;
@@ -9,10 +8,10 @@ import io.tallystick.cli.console.ExitCode;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.node.launch.LocalNode;
+import io.tallystick.system.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

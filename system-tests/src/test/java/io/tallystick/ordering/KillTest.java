@@ -1,11 +1,11 @@
 package io.tallystick.ordering;
 
-import io.tallystick.system.Launcher;
-import io.tallystick.system.Running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,12 +29,14 @@ class KillTest {
     Path notes = folder.resolve("notes");
     for (int round = 1; round <= ROUNDS; round++) {
       long before = Files.exists(notes) ? Files.size(notes) : 0;
-      
+
       long wanted = before + (300L + 137 * round) * KilledReplica.NOTE_BYTES;
-      try (Running process = Launcher.in(folder).startMain(KilledReplica.class, log, notes)) { await()
+      try (Running process = Launcher.in(folder).startMain(KilledReplica.class, log, notes)) {
+        await()
             .pollInterval(Duration.ofMillis(7))
             .until(() -> Files.exists(notes) && Files.size(notes) >= wanted);
-      process.kill(); }
+        process.kill();
+      }
       assertHolds(log, notes(notes));
     }
   }

@@ -29,7 +29,9 @@ public final class Launcher {
   public static final Path PACKAGE = ROOT.resolve("dist/target/package");
 
   /** Processes of tests are short: the optimizing compiler and verifying classes do not pay off. */
-  public static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings" + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+  public static final String JAVA_OPTIONS =
+      "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings"
+          + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private final Path script;
   private final Path folder;

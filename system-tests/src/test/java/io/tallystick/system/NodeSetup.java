@@ -1,16 +1,16 @@
 package io.tallystick.system;
 
-import io.tallystick.node.launch.LocalNode;
-import io.tallystick.config.NodeConfiguration;
-import io.tallystick.config.NodeSettings;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
+import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeSettings;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import io.tallystick.node.launch.EmbeddedLauncher;
+import io.tallystick.node.launch.LocalNode;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
@@ -133,7 +133,11 @@ public final class NodeSetup {
 
   /** The same with complete settings, which replace those of {@link #set} and {@link #config}. */
   public TestNode embed(NodeSettings complete) {
-    return new TestNode(LocalNode.start(options(), NodeConfiguration.of(complete), step -> {}), data, http, operator);
+    return new TestNode(
+        LocalNode.start(options(), NodeConfiguration.of(complete), step -> {}),
+        data,
+        http,
+        operator);
   }
 
   private List<Object> arguments() throws IOException {

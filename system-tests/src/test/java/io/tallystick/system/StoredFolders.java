@@ -16,7 +16,8 @@ public final class StoredFolders {
 
   /** Unpacks one into a data folder, and returns that. */
   public static Path unpack(String name, Path data) throws IOException {
-    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(FOLDER.resolve(name + ".zip")))) {
+    try (ZipInputStream zip =
+        new ZipInputStream(Files.newInputStream(FOLDER.resolve(name + ".zip")))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path target = data.resolve(entry.getName());
         Files.createDirectories(entry.isDirectory() ? target : target.getParent());

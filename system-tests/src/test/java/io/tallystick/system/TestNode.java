@@ -1,6 +1,5 @@
 package io.tallystick.system;
 
-import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +22,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.awaitility.Awaitility;
 
 /**
  * A real node, accessed over its socket.
@@ -132,10 +132,15 @@ public final class TestNode implements AutoCloseable {
 
   /** Waits until Cassandra has all sealed batches. */
   public void awaitJournalled() {
-    Awaitility.await().untilAsserted(() -> {
-      JsonNode status = status();
-      assertThat(status.path("journalled_height").asLong()).as("%s", status).isPositive().isEqualTo(status.path("sealed_height").asLong());
-    });
+    Awaitility.await()
+        .untilAsserted(
+            () -> {
+              JsonNode status = status();
+              assertThat(status.path("journalled_height").asLong())
+                  .as("%s", status)
+                  .isPositive()
+                  .isEqualTo(status.path("sealed_height").asLong());
+            });
   }
 
   public HttpResponse<String> post(String path, String json)

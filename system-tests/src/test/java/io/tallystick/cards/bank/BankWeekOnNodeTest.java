@@ -1,16 +1,8 @@
 package io.tallystick.cards.bank;
 
-import io.tallystick.system.FreePorts;
-import io.tallystick.system.Launcher;
-import io.tallystick.system.Running;
-import io.tallystick.system.NodeSetup;
-import io.tallystick.system.TestNode;
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.cli.CardsMain;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.Balances;
 import io.tallystick.client.ClientOptions;
@@ -27,14 +19,18 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.RemoteLedger;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.NodeSetup;
+import io.tallystick.system.Running;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -45,8 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,8 +66,6 @@ class BankWeekOnNodeTest {
 
   private final LocalDate first = LocalDate.now(ZoneOffset.UTC).minusDays(DAYS);
 
-  
-
   private enum Form {
     CAMT,
     MT
@@ -83,7 +77,7 @@ class BankWeekOnNodeTest {
   private final Map<String, SimulatedBank> banks = new LinkedHashMap<>();
   private final Map<String, Map<String, Long>> expected = new TreeMap<>();
   private NodeSetup setup;
-private TestNode node;
+  private TestNode node;
   private String url;
   private Ledger ledger;
   private OrderBook orders;
@@ -92,8 +86,8 @@ private TestNode node;
   @Test
   void membersEndWithTheSameMoneyHoweverTheBankReports() throws Exception {
     setup = TestNode.in(folder.resolve("ledger")).port(FreePorts.next());
-node = setup.launch();
-url = node.url().toString();
+    node = setup.launch();
+    url = node.url().toString();
     try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
       ledger = new RemoteLedger(client, Code::isOurs);
       load();
@@ -111,7 +105,12 @@ url = node.url().toString();
     }
   }
 
-  @AfterEach void killNode() { if (node != null) { node.process().close(); } }
+  @AfterEach
+  void killNode() {
+    if (node != null) {
+      node.process().close();
+    }
+  }
 
   private void load() throws IOException {
     Path tables = Files.createDirectories(folder.resolve("tables"));
@@ -264,7 +263,9 @@ url = node.url().toString();
     List<String> arguments = new ArrayList<>(List.of("cards"));
     arguments.addAll(command);
     Running program = Launcher.in(folder).at(node.url()).start(arguments.toArray());
-    Awaitility.await().pollInterval(Duration.ofMillis(10)).until(() -> !program.isAlive() || hasTransfersAfter(beforeNs));
+    Awaitility.await()
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> !program.isAlive() || hasTransfersAfter(beforeNs));
     assertThat(hasTransfersAfter(beforeNs)).as(program.out() + program.err()).isTrue();
     return program;
   }
@@ -299,8 +300,6 @@ url = node.url().toString();
     }
     return all;
   }
-
-  
 
   private String run(int exitCode, String... arguments) {
     String[] all = Arrays.copyOf(arguments, arguments.length + 2);

@@ -1,9 +1,9 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.system.FreePorts;
-import io.tallystick.system.Launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,9 @@ class AbsentServerBenchmark {
   @Test
   void itIsReportedWithinSeconds(@TempDir Path folder) {
     long began = System.nanoTime();
-    Launcher.in(folder).run("fx", "trades", "--url", "http://127.0.0.1:" + FreePorts.next()).exits(3);
+    Launcher.in(folder)
+        .run("fx", "trades", "--url", "http://127.0.0.1:" + FreePorts.next())
+        .exits(3);
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
   }
 }

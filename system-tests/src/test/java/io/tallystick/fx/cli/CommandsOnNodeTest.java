@@ -1,6 +1,5 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.system.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,15 +7,13 @@ import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.launch.EmbeddedLauncher;
+import io.tallystick.system.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
@@ -48,10 +45,9 @@ class CommandsOnNodeTest {
 
   @Test
   void anAddressWhereNobodyAnswersIsReportedWithTheRemedy() {
- url = "http://127.0.0.1:" + FreePorts.next();
+    url = "http://127.0.0.1:" + FreePorts.next();
     assertThat(run("trades")).isEqualTo(3);
     assertThat(text).contains("No server answers at " + url, "./tallystick start");
-    
   }
 
   @Test

@@ -1,8 +1,6 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.system.StoredFolders;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
@@ -11,9 +9,9 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.system.StoredFolders;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -26,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Card clearing, the currency desk and the liquidity queue share one ledger. */
 class OneLedgerTest {
-  
 
   @TempDir Path folder;
   private String url;

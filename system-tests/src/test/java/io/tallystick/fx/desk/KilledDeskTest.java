@@ -1,10 +1,5 @@
 package io.tallystick.fx.desk;
 
-import io.tallystick.system.FreePorts;
-import io.tallystick.system.Launcher;
-import io.tallystick.system.Running;
-import io.tallystick.system.NodeSetup;
-import io.tallystick.system.TestNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.ClientOptions;
@@ -15,12 +10,14 @@ import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.remote.RemoteLedger;
-import java.io.BufferedReader;
-import java.io.IOException;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.NodeSetup;
+import io.tallystick.system.Running;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,8 +56,8 @@ class KilledDeskTest {
   @Test
   void everyTradeSettlesOnceThoughDeskAndLedgerAreKilled() throws Exception {
     NodeSetup setup = TestNode.in(folder.resolve("ledger")).port(FreePorts.next());
-node = setup.launch();
-URI url = node.url();
+    node = setup.launch();
+    URI url = node.url();
     try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
       Desk watcher =

@@ -1,7 +1,5 @@
 package io.tallystick.node.journal;
 
-import io.tallystick.system.TestNode;
-import io.tallystick.system.SharedCassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -15,18 +13,17 @@ import io.tallystick.config.NodeConfiguration;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RebuildOptions;
-import io.tallystick.node.RunningNode;
 import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
 import io.tallystick.persistence.journal.JournalConfig;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
+import io.tallystick.system.SharedCassandra;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,8 +39,6 @@ final class ExternalCassandraTest {
   private static final String DATACENTER = CassandraChild.DATACENTER;
   private static final String UNIT =
       "WHERE persistence_id = 'settlement-batches|main|1' AND partition_nr = 0 AND sequence_nr = ?";
-
-  
 
   @TempDir Path folder;
 
@@ -86,8 +79,6 @@ final class ExternalCassandraTest {
                 .getString("datastax-java-driver.advanced.auth-provider.username"))
         .isEqualTo("operator");
   }
-
-  
 
   @Test
   void aNodeJournalsInAClusterThatItsFileNamesAndTellsWhatThatRefuses() throws Exception {
@@ -319,11 +310,18 @@ final class ExternalCassandraTest {
         }
         """
             .formatted(
-                SharedCassandra.contactPoint().getPort(), DATACENTER, replicas, keyspace, keyspace));
+                SharedCassandra.contactPoint().getPort(),
+                DATACENTER,
+                replicas,
+                keyspace,
+                keyspace));
   }
 
   private TestNode start(String name, Path config) {
-    return TestNode.in(folder.resolve(name)).cassandra(CassandraChoice.child()).config(config).embed();
+    return TestNode.in(folder.resolve(name))
+        .cassandra(CassandraChoice.child())
+        .config(config)
+        .embed();
   }
 
   @Test

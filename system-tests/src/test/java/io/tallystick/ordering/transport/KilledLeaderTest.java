@@ -1,7 +1,5 @@
 package io.tallystick.ordering.transport;
 
-import io.tallystick.system.Launcher;
-import io.tallystick.system.Running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +9,8 @@ import io.tallystick.ordering.raft.EntryKind;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -42,8 +42,6 @@ class KilledLeaderTest {
   private static final int MEMBERS = 3;
   private static final int KILLS = Integer.getInteger("tallystick.failover.kills", 2);
 
-  
-
   private record Note(int node, long index, long number, long term, long micros) {}
 
   @TempDir Path folder;
@@ -52,7 +50,9 @@ class KilledLeaderTest {
   private final Map<Integer, Running> processes = new TreeMap<>();
 
   @AfterEach
-  void killAll() { processes.values().forEach(Running::close); }
+  void killAll() {
+    processes.values().forEach(Running::close);
+  }
 
   @Test
   void whatWasAcknowledgedOutlivesEveryKilledLeaderInOneOrder() throws Exception {
@@ -87,7 +87,6 @@ class KilledLeaderTest {
   private Note awaitProgressOfAll() throws IOException {
     long target = notes().stream().mapToLong(Note::index).max().orElse(0) + 200;
     await()
-        
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {
@@ -104,7 +103,6 @@ class KilledLeaderTest {
   private Note awaitNewLeader(Note before) throws IOException {
     List<Note> found = new ArrayList<>();
     await()
-        
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {

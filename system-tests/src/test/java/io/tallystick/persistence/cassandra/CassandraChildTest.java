@@ -1,13 +1,12 @@
 package io.tallystick.persistence.cassandra;
 
-import io.tallystick.system.Launcher;
-import io.tallystick.system.Running;
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,7 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,9 +27,9 @@ class CassandraChildTest {
   @TempDir(cleanup = CleanupMode.ALWAYS)
   Path folder;
 
- private final List<Running> parents = new ArrayList<>();
+  private final List<Running> parents = new ArrayList<>();
 
- @Test
+  @Test
   void aChildAnswersEndsCleanlyAndKeepsItsPorts() throws Exception {
     CassandraChildSettings settings = settings(folder.resolve("a folder"));
     List<StartProgress.Phase> phases = new ArrayList<>();
@@ -54,9 +53,10 @@ class CassandraChildTest {
     return CassandraChildSettings.in(folder).withHeapMb(128, 640);
   }
 
-  private static void aChildThatIsBegunWaitsForItsFolder(CassandraChildSettings settings, int formerPort) throws Exception {
+  private static void aChildThatIsBegunWaitsForItsFolder(
+      CassandraChildSettings settings, int formerPort) throws Exception {
     Path held = settings.folder().resolve("run/child.lock");
-    
+
     try (FileChannel channel =
             FileChannel.open(held, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.lock()) {
@@ -70,7 +70,7 @@ class CassandraChildTest {
         lock.release();
         assertThat(child.awaitUp(180_000)).isTrue();
         assertThat(child.contactPoint().getPort()).isEqualTo(formerPort);
-assertThat(CqlProbe.answers(formerPort)).isTrue();
+        assertThat(CqlProbe.answers(formerPort)).isTrue();
         assertThat(child.trouble()).isEmpty();
       }
     }
@@ -83,14 +83,12 @@ assertThat(CqlProbe.answers(formerPort)).isTrue();
         .isEmpty();
   }
 
-  
-
   @Test
   void aChildEndsWithItsParentEvenAfterKill9AndTwoRunSideBySide() throws Exception {
     Path one = folder.resolve("one");
     Path two = folder.resolve("two");
     Running firstParent = startParent(one);
-Running secondParent = startParent(two);
+    Running secondParent = startParent(two);
     ProcessHandle first = childOf(one);
     ProcessHandle second = childOf(two);
     firstParent.kill();
@@ -103,16 +101,12 @@ Running secondParent = startParent(two);
     assertThat(second.isAlive()).isTrue();
     List<StartProgress.Phase> phases = new ArrayList<>();
     try (CassandraChild next =
-        CassandraChild.start(
-            settings(two), (phase, elapsedMs) -> phases.add(phase))) {
+        CassandraChild.start(settings(two), (phase, elapsedMs) -> phases.add(phase))) {
       assertThat(second.isAlive()).isFalse();
       assertThat(next.isAlive()).isTrue();
       assertThat(phases).startsWith(StartProgress.Phase.ENDING_ORPHAN);
 
-      
-
-      assertThatThrownBy(
-              () -> CassandraChild.start(settings(two), StartProgress.SILENT))
+      assertThatThrownBy(() -> CassandraChild.start(settings(two), StartProgress.SILENT))
           .isInstanceOfSatisfying(
               TallystickException.class,
               e -> assertThat(e.code()).isEqualTo("cassandra_folder_in_use"));
@@ -124,11 +118,15 @@ Running secondParent = startParent(two);
   }
 
   private Running startParent(Path child) {
- Running parent = Launcher.in(folder).startMain(ChildStarter.class, child, child + ".pid");
- parents.add(parent);
- return parent; }
+    Running parent = Launcher.in(folder).startMain(ChildStarter.class, child, child + ".pid");
+    parents.add(parent);
+    return parent;
+  }
 
- @AfterEach void killParents() { parents.forEach(Running::close); }
+  @AfterEach
+  void killParents() {
+    parents.forEach(Running::close);
+  }
 
   private static ProcessHandle childOf(Path child) throws IOException {
     Path file = Path.of(child + ".pid");
@@ -158,8 +156,7 @@ Running secondParent = startParent(two);
             .findFirst()
             .orElseThrow();
     Files.copy(server, jars.resolve(server.getFileName()));
-    CassandraChildSettings settings =
-        settings(folder.resolve("c")).withJars(jars);
+    CassandraChildSettings settings = settings(folder.resolve("c")).withJars(jars);
     assertThatThrownBy(() -> CassandraChild.start(settings, StartProgress.SILENT))
         .isInstanceOfSatisfying(
             TallystickException.class,
@@ -187,8 +184,7 @@ Running secondParent = startParent(two);
   }
 
   private static void assertRefused(Path path, String code) {
-    assertThatThrownBy(
-            () -> CassandraChild.start(settings(path), StartProgress.SILENT))
+    assertThatThrownBy(() -> CassandraChild.start(settings(path), StartProgress.SILENT))
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
   }

@@ -1,20 +1,19 @@
 package io.tallystick.persistence.entity;
 
-import io.tallystick.system.FreePorts;
-import io.tallystick.system.SharedCassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.journal.JournalSettings;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.SharedCassandra;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Events of entities in Cassandra can be read again, even by another host. */
 class EntityHostTest {
@@ -135,7 +134,10 @@ class EntityHostTest {
   @Test
   void withoutCassandraAnEntityIsUnavailable() {
     try (EntityHost host =
-        new EntityHost(() -> JournalSettings.at(List.of("127.0.0.1:" + FreePorts.next())).withPositionFile(null))) {
+        new EntityHost(
+            () ->
+                JournalSettings.at(List.of("127.0.0.1:" + FreePorts.next()))
+                    .withPositionFile(null))) {
       for (CompletionStage<?> asked : List.of(host.open("a"), host.waiting("main"))) {
         assertThatThrownBy(() -> get(asked))
             .cause()

@@ -1,16 +1,15 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.system.SharedCassandra;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
-import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.entity.EntityHost;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TcpProxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Libraries that never recover from a failure are restarted. Tables have the same id whichever node
@@ -54,8 +52,7 @@ class BrokenForGoodTest {
   }
 
   @Test
-  void anEntityIsWrittenAgainAfterItsFirstWriteCouldNotBePrepared()
-      throws Exception {
+  void anEntityIsWrittenAgainAfterItsFirstWriteCouldNotBePrepared() throws Exception {
     try (TestJournal journal = new TestJournal()) {
       JournalSettings own =
           journal.settings.withKeyspaces("tallystick_broken", "tallystick_broken_entities");

@@ -1,10 +1,9 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.system.SharedCassandra;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
-import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
+import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,17 +14,18 @@ import akka.persistence.query.PersistenceQuery;
 import akka.stream.javadsl.Sink;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TcpProxy;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.slf4j.LoggerFactory;
 
-/** Six ways in which a journal in Cassandra can fail; each test names the number of its hazard. Those that stop Cassandra are in {@link JournalOutageTest}. */
+/**
+ * Six ways in which a journal in Cassandra can fail; each test names the number of its hazard.
+ * Those that stop Cassandra are in {@link JournalOutageTest}.
+ */
 class JournalHazardsTest {
   private static List<JournalUnit> units(MadeHistory local, long from, long to) {
     return LongStream.rangeClosed(from, to).mapToObj(local::unit).toList();
@@ -33,8 +33,7 @@ class JournalHazardsTest {
 
   /** 2: a gap in the middle makes every later replay fail. */
   @Test
-  void aHoleIsFilledFromTheLocalHistoryInTheFormatThatThePluginReads()
-      throws Exception {
+  void aHoleIsFilledFromTheLocalHistoryInTheFormatThatThePluginReads() throws Exception {
     HistoryRow history = group("hazard-2");
     MadeHistory local = new MadeHistory(history, 200, 240);
     try (TestJournal journal = new TestJournal()) {
@@ -120,8 +119,7 @@ class JournalHazardsTest {
 
   /** 3: a persist reported as failed that was written, because the response was lost. */
   @Test
-  void aWriteWhoseAnswerIsLostIsReadBackAndNotRepeatedBlindly()
-      throws Exception {
+  void aWriteWhoseAnswerIsLostIsReadBackAndNotRepeatedBlindly() throws Exception {
     HistoryRow history = group("hazard-3-written");
     MadeHistory local = new MadeHistory(history, 200, 10);
     try (TestJournal journal = new TestJournal();
@@ -162,8 +160,7 @@ class JournalHazardsTest {
 
   /** 4 and 5: two writers of one id; and repeated recovery from immutable state. */
   @Test
-  void equalUnitsOfTwoWritersAreOneAndUnequalOnesStopReaderAndWriter()
-      throws Exception {
+  void equalUnitsOfTwoWritersAreOneAndUnequalOnesStopReaderAndWriter() throws Exception {
     HistoryRow history = group("hazard-4");
     MadeHistory local = new MadeHistory(history, 200, 40);
     try (TestJournal journal = new TestJournal()) {
@@ -278,8 +275,7 @@ class JournalHazardsTest {
    * Cassandra.
    */
   @Test
-  void aWriterStartedWithoutCassandraJournalsEverythingSecondsAfterItComes()
-      throws Exception {
+  void aWriterStartedWithoutCassandraJournalsEverythingSecondsAfterItComes() throws Exception {
     HistoryRow history = group("hazard-6");
     MadeHistory local = new MadeHistory(history, 200, 120);
     try (TestJournal journal = new TestJournal();

@@ -1,34 +1,21 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.persistence.cassandra.StartProgress;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
-import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
-import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import akka.actor.ActorSystem;
-import akka.persistence.cassandra.query.javadsl.CassandraReadJournal;
-import akka.persistence.query.PersistenceQuery;
-import akka.stream.javadsl.Sink;
-import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.system.TcpProxy;
+import io.tallystick.persistence.cassandra.CassandraChildSettings;
+import io.tallystick.persistence.cassandra.StartProgress;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The hazards of {@link JournalHazardsTest} that kill or suspend Cassandra, so it is their own. */
 class JournalOutageTest {
@@ -51,7 +38,8 @@ class JournalOutageTest {
 
   /** 1: a single Cassandra node that syncs periodically loses acknowledged events after kill -9. */
   @Test
-  void whatWasAcknowledgedSurvivesKill9OfCassandraAndTheRestFollowsWhenItReturns() throws Exception {
+  void whatWasAcknowledgedSurvivesKill9OfCassandraAndTheRestFollowsWhenItReturns()
+      throws Exception {
     HistoryRow history = group("hazard-1");
     MadeHistory local = new MadeHistory(history, 20_000, 1);
     try (TestJournal journal = new TestJournal(child.contactPoint(), 50)) {
@@ -62,7 +50,7 @@ class JournalOutageTest {
       patiently().until(() -> writer.status().journalledUnit() >= 100);
       long pid = child.pid();
       ProcessHandle.of(pid).orElseThrow().destroyForcibly();
-      
+
       patiently().until(() -> writer.status().state() == JournalStatus.State.UNREACHABLE);
       assertThat(writer.status().text()).startsWith("cassandra unreachable since ");
       local.closeUnits(500);
@@ -98,5 +86,4 @@ class JournalOutageTest {
   private static void signal(String name, long pid) throws IOException, InterruptedException {
     new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor();
   }
-
 }

@@ -1,9 +1,5 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.persistence.cassandra.StartProgress;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
@@ -11,11 +7,14 @@ import static io.tallystick.persistence.journal.TestJournal.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.cassandra.CassandraChildSettings;
+import io.tallystick.persistence.cassandra.StartProgress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +25,15 @@ class JournalThroughputBenchmark {
   private static final double MB_PER_SECOND_MIN = 5;
 
   @Test
-  void unitsOfAMegabyteAreWrittenRecoveredAndReadBackAtSpeed(@TempDir Path folder) throws Exception {
+  void unitsOfAMegabyteAreWrittenRecoveredAndReadBackAtSpeed(@TempDir Path folder)
+      throws Exception {
     HistoryRow history = group("throughput");
     Recorded local = new Recorded(new MadeHistory(history, 349_000, UNITS));
     double megabytes = UNITS * (double) local.unit.payload().length / 1e6;
     // Its own Cassandra, whose processor time is reported.
-try (CassandraChild child = CassandraChild.start(CassandraChildSettings.in(folder), StartProgress.SILENT); TestJournal journal = new TestJournal(child.contactPoint(), 10_000)) {
+    try (CassandraChild child =
+            CassandraChild.start(CassandraChildSettings.in(folder), StartProgress.SILENT);
+        TestJournal journal = new TestJournal(child.contactPoint(), 10_000)) {
       local.open = 1;
       JournalWriter writer = journal.writer(history, local);
       patiently().until(journalled(writer, 1));

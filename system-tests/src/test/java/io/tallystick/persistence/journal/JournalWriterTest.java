@@ -1,17 +1,16 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.system.SharedCassandra;
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
-import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
-import static io.tallystick.persistence.journal.TestJournal.within;
+import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.file.StorageFailure;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TcpProxy;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal writer while Cassandra is available. */
@@ -34,8 +32,7 @@ class JournalWriterTest {
   @TempDir Path folder;
 
   @Test
-  void unitsAreJournalledInOrderAndReadBackFromAnyHeightAlsoAfterARestart()
-      throws Exception {
+  void unitsAreJournalledInOrderAndReadBackFromAnyHeightAlsoAfterARestart() throws Exception {
     HistoryRow history = group("in-order");
     MadeHistory local = new MadeHistory(history, 300, 130);
     try (TestJournal journal = new TestJournal()) {
@@ -75,7 +72,8 @@ class JournalWriterTest {
       writer.close();
       new JournalRepair(journal.table(), local, history).run();
       patiently().until(journalled(journal.writer(history, local), 30));
-      assertThat(journal.read(history, 0)).isEqualTo(LongStream.rangeClosed(1, 30).mapToObj(local::unit).toList());
+      assertThat(journal.read(history, 0))
+          .isEqualTo(LongStream.rangeClosed(1, 30).mapToObj(local::unit).toList());
     }
   }
 
@@ -215,8 +213,7 @@ class JournalWriterTest {
 
   /** Otherwise a rebuild from this Cassandra would fail, and only then would the gap be noticed. */
   @Test
-  void whatARebuildRestoredIsJournalledOnceMoreInACassandraThatNeverHadIt()
-      throws Exception {
+  void whatARebuildRestoredIsJournalledOnceMoreInACassandraThatNeverHadIt() throws Exception {
     HistoryRow first = group("moved");
     MadeHistory before = new MadeHistory(first, 100, 130);
     JournalUnit restored = before.unit(130);
@@ -263,8 +260,7 @@ class JournalWriterTest {
   }
 
   @Test
-  void anotherGroupOfTheSameNameStopsTheWriterAndWritesNothing()
-      throws Exception {
+  void anotherGroupOfTheSameNameStopsTheWriterAndWritesNothing() throws Exception {
     HistoryRow own = group("taken");
     HistoryRow other = HistoryRow.first("taken", new UUID(1, 2));
     try (TestJournal journal = new TestJournal()) {
@@ -301,8 +297,7 @@ class JournalWriterTest {
   }
 
   @Test
-  void aHistoryThatDiffersFromTheJournalOrEndsBeforeItStopsTheWriter()
-      throws Exception {
+  void aHistoryThatDiffersFromTheJournalOrEndsBeforeItStopsTheWriter() throws Exception {
     HistoryRow history = group("differs");
     try (TestJournal journal = new TestJournal()) {
       JournalWriter writer = journal.writer(history, new MadeHistory(history, 100, 12));

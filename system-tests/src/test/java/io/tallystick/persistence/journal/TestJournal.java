@@ -1,9 +1,8 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.system.SharedCassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.system.SharedCassandra;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +36,8 @@ final class TestJournal implements AutoCloseable {
   private final Map<JournalWriter, List<JournalStatus>> byWriter = new ConcurrentHashMap<>();
   private final List<AutoCloseable> open = new ArrayList<>();
 
-  TestJournal() { this(SharedCassandra.contactPoint(), 50);
+  TestJournal() {
+    this(SharedCassandra.contactPoint(), 50);
   }
 
   TestJournal(InetSocketAddress contactPoint, int snapshotEveryUnits) {

@@ -2,17 +2,14 @@ package io.tallystick.persistence.journal;
 
 import static io.tallystick.persistence.journal.TestJournal.group;
 import static io.tallystick.persistence.journal.TestJournal.journalled;
-import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
-import static io.tallystick.persistence.journal.TestJournal.within;
+import static io.tallystick.persistence.journal.TestJournal.stopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.persistence.cassandra.CassandraChild;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Several nodes compete for one journal. */
 class WriterLeaseTest {
@@ -53,8 +50,7 @@ class WriterLeaseTest {
   }
 
   @Test
-  void aCopyBesideARunningNodeStopsAndNamesBothEvenWhileNothingIsSettled()
-      throws Exception {
+  void aCopyBesideARunningNodeStopsAndNamesBothEvenWhileNothingIsSettled() throws Exception {
     HistoryRow history = group("claim-in-use");
     MadeHistory local = new MadeHistory(history, 200, 10);
     try (TestJournal journal = new TestJournal()) {
@@ -71,7 +67,8 @@ class WriterLeaseTest {
   }
 
   @Test
-  void aNodeThatStartsAgainOnItsFolderDoesNotWaitAndOneOnAMovedFolderGoesOnAfterASilence() throws Exception {
+  void aNodeThatStartsAgainOnItsFolderDoesNotWaitAndOneOnAMovedFolderGoesOnAfterASilence()
+      throws Exception {
     HistoryRow history = group("claim-again");
     MadeHistory local = new MadeHistory(history, 200, 10);
     try (TestJournal journal = new TestJournal()) {
@@ -98,8 +95,7 @@ class WriterLeaseTest {
 
   /** The old leader may learn late that it was deposed. */
   @Test
-  void aNewLeaderOfAGroupTakesOverAtOnceFromOneThatStillWritesTheSame()
-      throws Exception {
+  void aNewLeaderOfAGroupTakesOverAtOnceFromOneThatStillWritesTheSame() throws Exception {
     HistoryRow history = group("claim-leaders");
     MadeHistory local = new MadeHistory(history, 200, 10);
     try (TestJournal journal = new TestJournal()) {
@@ -126,7 +122,8 @@ class WriterLeaseTest {
    * A leader that was deposed during a pause reads the journal before it learns of the new leader.
    */
   @Test
-  void whoeverIsBehindTheLeaderThatJournalsNowLeavesTheJournalToItAndDoesNotStop() throws Exception {
+  void whoeverIsBehindTheLeaderThatJournalsNowLeavesTheJournalToItAndDoesNotStop()
+      throws Exception {
     HistoryRow history = group("claim-behind");
     MadeHistory local = new MadeHistory(history, 200, 10);
     MadeHistory shorter = new MadeHistory(history, 200, 5);
