@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class MixedFolderTest {
   static void settle() throws Exception {
     data = originals.resolve("data");
     sibling = originals.resolve("sibling");
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       NodeFixture.begin(node.url());
     }
     NodeFixture.copyTree(data, sibling);
@@ -60,7 +60,7 @@ class MixedFolderTest {
   }
 
   private static void settle(Path folder, int firstId) throws Exception {
-    try (LocalNode node = NodeFixture.start(folder, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(folder, SETTINGS)) {
       for (int i = 3; i <= BATCHES; i++) {
         NodeFixture.transfers(node.url(), firstId + i, 1);
       }
@@ -127,7 +127,7 @@ class MixedFolderTest {
     List<String> before = batches(folder);
     int code;
     // Batches are compared in the background, which may end after the start.
-    try (LocalNode node = NodeFixture.start(folder, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(folder, SETTINGS)) {
       code = node.awaitStop();
     } catch (TallystickException refused) {
       assertThat(refused.code()).isEqualTo("replay_differs");

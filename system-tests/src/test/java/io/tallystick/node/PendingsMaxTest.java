@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.ledger.LedgerLimits;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.node.store.NodeFolder;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class PendingsMaxTest {
   @BeforeEach
   void twoHoldsOfThree() throws Exception {
     data = folder.resolve("data");
-    try (LocalNode node = NodeFixture.start(data, settings(2))) {
+    try (TestNode node = NodeFixture.start(data, settings(2))) {
       NodeFixture.begin(node.url());
       assertThat(hold(node.url(), "h-1", "h-2", "h-3"))
           .containsSubsequence("created", "created", "too_many_pending");
@@ -57,7 +57,7 @@ class PendingsMaxTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 100})
   void aChangedLimitHoldsForWhatComesAfterTheRestart(int limit) throws Exception {
-    try (LocalNode node = NodeFixture.start(data, settings(limit))) {
+    try (TestNode node = NodeFixture.start(data, settings(limit))) {
       assertThat(NodeFixture.get(node.url(), "/v1/accounts/alice"))
           .contains("\"debits_pending\":\"2\"");
       assertThat(hold(node.url(), "h-4")).contains(limit == 1 ? "too_many_pending" : "created");
@@ -79,7 +79,7 @@ class PendingsMaxTest {
   @Test
   void anEntryNamesTheLimitUnlessItIsTheDefault() throws Exception {
     assertThat(limitInEntry(HOLDS_HEIGHT)).isEqualTo(2);
-    try (LocalNode node = NodeFixture.start(data, settings(LedgerLimits.PENDINGS_MAX_DEFAULT))) {
+    try (TestNode node = NodeFixture.start(data, settings(LedgerLimits.PENDINGS_MAX_DEFAULT))) {
       assertThat(hold(node.url(), "h-4")).contains("created");
     }
     assertThat(limitInEntry(HOLDS_HEIGHT + 1)).isZero();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,7 +27,7 @@ final class TransferLifeTest {
           + "\"ledger\":\"EUR\",\"code\":1,\"flags\":[%s]}";
 
   @TempDir static Path data;
-  private static RunningNode node;
+  private static TestNode node;
 
   @BeforeAll
   static void start() throws Exception {

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.launch.LocalNode;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,13 +48,13 @@ class TransferQueryTest {
   private final SplittableRandom random = new SplittableRandom(20_270_115);
   private URI url;
 
-  private RunningNode start() {
+  private TestNode start() {
     NodeSettings settings =
         NodeSettings.of(
             ConfigFactory.parseMap(Map.of("tallystick.store.column-records", COLUMN_RECORDS))
                 .withFallback(ConfigFactory.parseResources("tallystick.conf")));
-    NodeOptions options = NodeOptions.single(data, "127.0.0.1", 0, CassandraChoice.none(), false);
-    RunningNode node = LocalNode.start(options, NodeConfiguration.of(settings), step -> {});
+
+    TestNode node = TestNode.in(data).embed(settings);
     url = node.url();
     return node;
   }
@@ -63,7 +62,7 @@ class TransferQueryTest {
   @Test
   void searchesFindWhatAllRecordsSayBeforeAndAfterColumnsAreMadeLostAndDamaged() throws Exception {
     List<JsonNode> all;
-    try (RunningNode node = start()) {
+    try (TestNode node = start()) {
       settle();
       all = newestFirst();
       assertThat(all).hasSizeGreaterThan(2 * COLUMN_RECORDS);
@@ -79,7 +78,7 @@ class TransferQueryTest {
       bytes[random.nextInt(bytes.length)] ^= 1;
       Files.write(each, bytes);
     }
-    try (RunningNode node = start()) {
+    try (TestNode node = start()) {
       checkSearches(all);
       awaitColumns();
       checkSearches(all);

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.launch.LocalNode;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -32,7 +31,7 @@ class UnjournalledHistoryTest {
 
   @Test
   void whatWasNeverJournalledIsTheBacklogAndHoldsBackNewLoadUntilCassandraHasIt() throws Exception {
-    try (LocalNode without = NodeFixture.start(folder, settings)) {
+    try (TestNode without = NodeFixture.start(folder, settings)) {
       NodeFixture.begin(without.url());
       for (int body = 0; body < BODIES; body++) {
         NodeFixture.transfers(without.url(), 1 + body * ROWS, ROWS);
@@ -45,11 +44,7 @@ class UnjournalledHistoryTest {
     try (FileChannel channel =
             FileChannel.open(childLock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock held = channel.lock();
-        LocalNode node =
-            LocalNode.start(
-                NodeOptions.single(folder, "127.0.0.1", 0, CassandraChoice.child(), false),
-                NodeConfiguration.of(settings),
-                step -> {})) {
+        TestNode node = TestNode.in(folder).cassandra(CassandraChoice.child()).embed(settings)) {
       await()
           .untilAsserted(
               () -> {

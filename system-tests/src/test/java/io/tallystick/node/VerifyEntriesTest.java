@@ -7,8 +7,8 @@ import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.launch.EmbeddedLauncher;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,7 +24,7 @@ class VerifyEntriesTest {
 
   @Test
   void aChangedBalanceEntryIsFoundWithItsHeightAndPlace() throws Exception {
-    try (LocalNode node = NodeFixture.start(data, NodeSettings.defaults())) {
+    try (TestNode node = NodeFixture.start(data, NodeSettings.defaults())) {
       NodeFixture.post(node.url(), "/v1/ledgers", "{\"code\":\"EUR\",\"scale\":2}");
       NodeFixture.post(
           node.url(),

@@ -11,14 +11,11 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.remote.RemoteLedger;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,9 +55,7 @@ class RealNodeTest {
 
   @Test
   void aDayIsClearedSettledAndReported() throws IOException {
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    try (RunningNode node = new EmbeddedLauncher().start(options, step -> {})) {
+    try (TestNode node = TestNode.in(folder.resolve("ledger")).embed()) {
       url = node.url().toString();
       Path data = folder.resolve("demo");
       assertThat(run("demo", "--presentments", "2000", "--data", data.toString()))

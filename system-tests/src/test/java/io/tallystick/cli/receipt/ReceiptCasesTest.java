@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.api.format.Json;
-import io.tallystick.browser.Browser;
 import io.tallystick.cli.CliRun;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.system.Browser;
 import io.tallystick.transparency.receipt.ReceiptPage;
 import java.io.IOException;
 import java.io.InputStream;

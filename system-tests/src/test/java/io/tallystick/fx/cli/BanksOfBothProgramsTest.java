@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -141,9 +138,7 @@ class BanksOfBothProgramsTest {
 
   @Test
   void neitherTakesTheOthersMoney() throws Exception {
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    try (RunningNode node = new EmbeddedLauncher().start(options, step -> {})) {
+    try (TestNode node = TestNode.in(folder.resolve("ledger")).embed()) {
       url = node.url().toString();
       for (String program : PROGRAMS) {
         load(program);

@@ -3,11 +3,8 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -52,9 +49,7 @@ class CommandsOnNodeTest {
 
   @Test
   void valueDatesAreSettledAndFilesOfBanksAreTaken() throws Exception {
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    try (RunningNode node = new EmbeddedLauncher().start(options, step -> {})) {
+    try (TestNode node = TestNode.in(folder.resolve("ledger")).embed()) {
       url = node.url().toString();
       assertThat(run("demo", "--json")).isEqualTo(2);
       String data = folder.resolve("demo").toString();

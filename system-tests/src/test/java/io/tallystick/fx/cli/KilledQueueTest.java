@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.queue.settle.QueueDesk;
@@ -17,6 +13,7 @@ import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
 import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.queue.settle.payment.Priority;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -73,9 +70,7 @@ class KilledQueueTest {
 
   @Test
   void everyCircleSettlesWholeOrNotAtAllAndTheNextRunSettlesTheRest() throws Exception {
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    try (RunningNode node = new EmbeddedLauncher().start(options, step -> {})) {
+    try (TestNode node = TestNode.in(folder.resolve("ledger")).embed()) {
       Ledger ledger =
           new RemoteLedger(LedgerClient.connect(ClientOptions.of(node.url())), QueueCode::isOurs);
       QueueDesk desk = new QueueDesk(ledger, Clock.systemUTC());

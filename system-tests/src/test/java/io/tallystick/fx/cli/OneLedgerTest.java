@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.system.StoredFolders;
+import io.tallystick.system.TestNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -60,7 +57,7 @@ class OneLedgerTest {
   @ParameterizedTest
   @ValueSource(strings = {"cards fx queue", "queue fx cards"})
   void programsWorkInAnyOrder(String order) throws Exception {
-    try (RunningNode node = start(folder.resolve("ledger"))) {
+    try (TestNode node = start(folder.resolve("ledger"))) {
       url = node.url().toString();
       for (String program : order.split(" ")) {
         begin(program);
@@ -77,7 +74,7 @@ class OneLedgerTest {
   @Test
   void aLedgerOnWhichCodesCollidedOpensAgain() throws Exception {
     Path data = StoredFolders.unpack("collided-6c003f9e", folder.resolve("stored"));
-    try (RunningNode node = start(data)) {
+    try (TestNode node = start(data)) {
       url = node.url().toString();
       String desk = " --folder " + folder.resolve("desk");
       run("fx", "schedule" + desk);
@@ -90,8 +87,7 @@ class OneLedgerTest {
     }
   }
 
-  private static RunningNode start(Path data) throws Exception {
-    NodeOptions options = NodeOptions.single(data, "127.0.0.1", 0, CassandraChoice.none(), false);
-    return new EmbeddedLauncher().start(options, step -> {});
+  private static TestNode start(Path data) throws Exception {
+    return TestNode.in(data).embed();
   }
 }

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tallystick.browser.Browser;
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.system.Browser;
+import io.tallystick.system.TestNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -88,17 +85,15 @@ class ProgramPagesTest {
     return new Served("fx", "demo", "--serve", "--trades", "100", "--data", data, "--url", url);
   }
 
-  private RunningNode node() throws Exception {
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    RunningNode node = new EmbeddedLauncher().start(options, step -> {});
+  private TestNode node() throws Exception {
+    TestNode node = TestNode.in(folder.resolve("ledger")).embed();
     url = node.url().toString();
     return node;
   }
 
   @Test
   void aDemonstrationServesItsResultUntilItIsEnded() throws Exception {
-    try (RunningNode node = node()) {
+    try (TestNode node = node()) {
       String address;
       try (Served cards = cards()) {
         address = cards.address();
@@ -125,7 +120,7 @@ class ProgramPagesTest {
     assumeTrue(
         Browser.isInstalled(),
         "no chromium and chromedriver on the PATH: the pages are not tested in a browser");
-    try (RunningNode node = node();
+    try (TestNode node = node();
         Served cards = cards();
         Served fx = fx();
         Browser browser = Browser.start(folder.resolve("profile"))) {

@@ -5,14 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -37,7 +34,7 @@ final class SignedDesk implements AutoCloseable {
   final SigningKey ben = SigningKey.generate();
   final SigningKey operator = SigningKey.generate();
   private final Path folder;
-  private final RunningNode node;
+  private final TestNode node;
 
   private SignedDesk(Path folder) {
     this.folder = folder;
@@ -47,9 +44,7 @@ final class SignedDesk implements AutoCloseable {
             "signed",
             "security.operator-key",
             PublicKeyText.write(operator.publicKey()));
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    node = new EmbeddedLauncher().start(options.with(settings), step -> {});
+    node = TestNode.in(folder.resolve("ledger")).set(settings).embed();
   }
 
   /** Starts the node and creates the desk's participant and ledgers. */

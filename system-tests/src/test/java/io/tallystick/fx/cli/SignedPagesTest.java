@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tallystick.browser.Browser;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.system.Browser;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;

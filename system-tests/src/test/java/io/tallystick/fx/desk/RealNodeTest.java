@@ -11,13 +11,10 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.RunningNode;
-import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,9 +39,7 @@ class RealNodeTest {
 
   @Test
   void tradesAreCapturedFundedAndSettled() throws Exception {
-    NodeOptions options =
-        NodeOptions.single(folder.resolve("ledger"), "127.0.0.1", 0, CassandraChoice.none(), false);
-    try (RunningNode node = new EmbeddedLauncher().start(options, step -> {});
+    try (TestNode node = TestNode.in(folder.resolve("ledger")).embed();
         LedgerClient client = LedgerClient.connect(ClientOptions.of(node.url()))) {
       ledger = new RemoteLedger(client, Code::isOurs);
       Desk desk = open("one");

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.node.store.LocalStore;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.pipeline.RecoveredLedger;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ class OlderOfferTest {
 
   @Test
   void theReplicaFetchesNothingAndGoesOnFromTheBeginningOfItsLog() throws Exception {
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       NodeFixture.begin(node.url());
     }
     LogStart older = new LogStart(1, 1, Membership.ofVoters(List.of(SELF, LEADER)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.node.NodeFixture;
+import io.tallystick.system.TestNode;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,11 +37,11 @@ class RestoredHistoryTest {
   void follow() throws Exception {
     Path data = folder.resolve("data");
     copy = folder.resolve("copy");
-    try (LocalNode node = NodeFixture.start(data, NodeFixture.settings(64))) {
+    try (TestNode node = NodeFixture.start(data, NodeFixture.settings(64))) {
       NodeFixture.begin(node.url());
     }
     NodeFixture.copyTree(data, copy);
-    try (LocalNode node = NodeFixture.start(data, NodeFixture.settings(64))) {
+    try (TestNode node = NodeFixture.start(data, NodeFixture.settings(64))) {
       url = node.url();
       settle(1, 20);
       seen = events(STREAM + "?after=0", "", sealedHeight());
@@ -97,7 +98,7 @@ class RestoredHistoryTest {
   void noFollowerGoesOnOverAnotherHistory() throws Exception {
     String last = seen.get(seen.size() - 1);
     String common = seen.get(1);
-    try (LocalNode node = NodeFixture.start(copy, NodeFixture.settings(64))) {
+    try (TestNode node = NodeFixture.start(copy, NodeFixture.settings(64))) {
       url = node.url();
       String height = Integer.toString(seen.size());
       for (String after : List.of(last, height)) {

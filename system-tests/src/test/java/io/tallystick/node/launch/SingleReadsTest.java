@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.cli.Main;
 import io.tallystick.cli.console.Console;
 import io.tallystick.node.NodeFixture;
+import io.tallystick.system.TestNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -29,7 +30,7 @@ class SingleReadsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @TempDir Path data;
-  private LocalNode node;
+  private TestNode node;
 
   @BeforeEach
   void start() throws Exception {

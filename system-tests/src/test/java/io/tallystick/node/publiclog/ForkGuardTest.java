@@ -6,10 +6,10 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.node.publiclog.ForkGuard.Evidence;
 import io.tallystick.node.store.LocalStore;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -42,7 +42,7 @@ final class ForkGuardTest {
   @BeforeAll
   static void settle() throws Exception {
     NodeSettings settings = NodeFixture.settings(64);
-    try (LocalNode node = NodeFixture.start(data, settings)) {
+    try (TestNode node = NodeFixture.start(data, settings)) {
       NodeFixture.begin(node.url());
       NodeFixture.transfers(node.url(), 1, 2);
     }

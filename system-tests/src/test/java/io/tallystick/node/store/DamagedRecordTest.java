@@ -6,8 +6,8 @@ import io.tallystick.config.NodeSettings;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.node.LogBytes;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.system.TestNode;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,7 +37,7 @@ class DamagedRecordTest {
 
   @BeforeAll
   static void settleAndDamage() throws Exception {
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       NodeFixture.begin(node.url());
       for (int i = 0; i < BODIES; i++) {
         NodeFixture.transfers(node.url(), i * ROWS, ROWS);
@@ -60,7 +60,7 @@ class DamagedRecordTest {
 
   @Test
   void isNeverAnsweredWhileAllElseIs() throws Exception {
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       for (String damaged :
           List.of(
               "/v1/transfers/t-" + DAMAGED,

@@ -8,7 +8,7 @@ import io.tallystick.config.NodeSettings;
 import io.tallystick.node.LogBytes;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.NodeFixture.Holdings;
-import io.tallystick.node.launch.LocalNode;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class LogFileHealingTest {
   @BeforeAll
   static void settle() throws Exception {
     original = originals.resolve("data");
-    try (LocalNode node = NodeFixture.start(original, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(original, SETTINGS)) {
       NodeFixture.begin(node.url());
       for (int i = 0; i < BODIES; i++) {
         NodeFixture.transfers(node.url(), i * ROWS, ROWS);

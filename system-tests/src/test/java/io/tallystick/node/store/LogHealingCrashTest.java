@@ -14,8 +14,8 @@ import io.tallystick.node.NodeFixture;
 import io.tallystick.node.NodeFixture.Holdings;
 import io.tallystick.node.cluster.NodeOrdering;
 import io.tallystick.node.journal.DataFolders;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class LogHealingCrashTest {
   @BeforeAll
   static void settleAndDamage() throws Exception {
     Path whole = originals.resolve("whole");
-    try (LocalNode node = NodeFixture.start(whole, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(whole, SETTINGS)) {
       NodeFixture.begin(node.url());
       for (int i = 3; i <= BATCHES; i++) {
         NodeFixture.transfers(node.url(), i, 1);

@@ -12,7 +12,7 @@ import io.tallystick.node.LogBytes.Batch;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.NodeFixture.Holdings;
-import io.tallystick.node.launch.LocalNode;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class LogHealingTest {
   @BeforeAll
   static void settle() throws Exception {
     original = originals.resolve("data");
-    try (LocalNode node = NodeFixture.start(original, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(original, SETTINGS)) {
       NodeFixture.begin(node.url());
       for (int i = 3; i < BATCHES; i++) {
         NodeFixture.transfers(node.url(), i, 1);
@@ -160,7 +160,7 @@ class LogHealingTest {
 
     assertThat(NodeFixture.fingerprint(data.resolve("log.damaged-1"))).isEqualTo(damaged);
     assertThat(data.resolve("log.healing")).doesNotExist();
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       assertThat(NodeFixture.transfers(node.url(), 105, 1)).contains("\"result\":\"exists\"");
       assertThat(NodeFixture.transfers(node.url(), 3, 1)).contains("\"result\":\"exists\"");
       assertThat(NodeFixture.transfers(node.url(), 500, 1)).contains("\"result\":\"created\"");

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.LogBytes;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.BatchLinks;
 import io.tallystick.restore.SegmentReplay;
 import io.tallystick.settlement.Body;
+import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class OpenUnitTest {
 
   @BeforeEach
   void leaveAUnitOpen() throws Exception {
-    try (LocalNode node = NodeFixture.start(folder, CLOSING_LATE)) {
+    try (TestNode node = NodeFixture.start(folder, CLOSING_LATE)) {
       NodeFixture.begin(node.url());
     }
     assertThat(unitIsOpen()).isTrue();
@@ -56,7 +56,7 @@ class OpenUnitTest {
    */
   private static void checkpointWhileRunning(Path data) throws Exception {
     NodeSettings settings = NodeFixture.settings(1, "journal.unit-bytes = 4 MiB");
-    try (LocalNode node = NodeFixture.start(data, settings)) {
+    try (TestNode node = NodeFixture.start(data, settings)) {
       NodeFixture.transfers(node.url(), 0, 1_000);
       NodeFixture.transfers(node.url(), 1_000, Body.ROWS_MAX);
       await().until(() -> !checkpoints(data).isEmpty());
@@ -108,7 +108,7 @@ class OpenUnitTest {
   void theNextStartClosesItWithoutAnotherBody(String name, Change change) throws Exception {
     change.to(folder);
     assertThat(unitIsOpen()).isTrue();
-    try (LocalNode node = NodeFixture.start(folder, CLOSING_SOON)) {
+    try (TestNode node = NodeFixture.start(folder, CLOSING_SOON)) {
       await().atMost(Duration.ofSeconds(60)).until(() -> !unitIsOpen());
       assertThat(node.url()).isNotNull();
     }

@@ -8,11 +8,11 @@ import io.tallystick.batch.SealState;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.cluster.CatchUp;
-import io.tallystick.node.launch.LocalNode;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.BatchLinks;
 import io.tallystick.restore.StoreBatchSource;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class PeerBatchesTest {
   void settle() throws Exception {
     behind = folder.resolve("behind");
     peer = folder.resolve("peer");
-    try (LocalNode node = NodeFixture.start(behind, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(behind, SETTINGS)) {
       NodeFixture.begin(node.url());
     }
     NodeFixture.copyTree(behind, peer);
@@ -44,7 +44,7 @@ class PeerBatchesTest {
   }
 
   private static void transfers(Path data, int firstId, int batches) throws Exception {
-    try (LocalNode node = NodeFixture.start(data, SETTINGS)) {
+    try (TestNode node = NodeFixture.start(data, SETTINGS)) {
       for (int i = 0; i < batches; i++) {
         NodeFixture.transfers(node.url(), firstId + i, 1);
       }

@@ -1,0 +1,138 @@
+package io.tallystick.e2e.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.TestNode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A gateway whose ledger node fails between receiving a request and responding to it. */
+class LostReplicaTest {
+  private static final int PAYMENTS = 6;
+
+  /**
+   * A proxy that reports itself as a ready leader, and closes each connection that sends a body.
+   */
+  private static final class Losing implements AutoCloseable {
+    private static final byte[] LEADS =
+        "{\"status\":\"ready\",\"role\":\"leader\"}".getBytes(StandardCharsets.UTF_8);
+
+    private final HttpServer http;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final URI node;
+    private final boolean takesEffect;
+    final AtomicInteger lost = new AtomicInteger();
+
+    Losing(URI node, boolean takesEffect) throws IOException {
+      this.node = node;
+      this.takesEffect = takesEffect;
+      http = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+      http.setExecutor(threads);
+      http.createContext("/", this::handle);
+      http.start();
+    }
+
+    URI url() {
+      return URI.create("http://127.0.0.1:" + http.getAddress().getPort());
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      if (exchange.getRequestMethod().equals("GET")) {
+        exchange.sendResponseHeaders(200, LEADS.length);
+        exchange.getResponseBody().write(LEADS);
+      } else {
+        lost.incrementAndGet();
+        if (takesEffect) {
+          pass(exchange.getRequestURI().toString(), body);
+        }
+      }
+      exchange.close();
+    }
+
+    private void pass(String target, byte[] body) throws IOException {
+      HttpRequest request =
+          HttpRequest.newBuilder(node.resolve(target))
+              .header("Content-Type", "application/json")
+              .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+              .build();
+      try {
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding());
+      } catch (InterruptedException e) {
+        throw new IOException(e);
+      }
+    }
+
+    @Override
+    public void close() {
+      http.stop(0);
+      threads.shutdownNow();
+    }
+  }
+
+  private static void settlesThrough(Path folder, boolean takesEffect) throws Exception {
+    try (TestNode node = TestNode.in(folder).embed();
+        Losing losing = new Losing(node.url(), takesEffect);
+        TestNode gateway = TestNode.relayTo(losing.url(), node.url()).embed()) {
+      assertThat(gateway.post("/v1/ledgers", "{\"code\":\"EUR\"}").statusCode()).isEqualTo(200);
+      for (String account : new String[] {"a", "b"}) {
+        String row = "{\"id\":\"%s\",\"ledger\":\"EUR\",\"code\":1}".formatted(account);
+        assertThat(gateway.post("/v1/accounts", row).statusCode()).isEqualTo(200);
+      }
+      int before = losing.lost.get();
+      for (int i = 0; i < PAYMENTS; i++) {
+        HttpResponse<String> paid =
+            gateway.post("/v1/transfers", SignedBanks.transfer("t-" + i, "a", "b"));
+        assertThat(paid.statusCode()).as(paid.body()).isEqualTo(200);
+        assertThat(paid.body()).containsAnyOf("\"created\"", "\"exists\"");
+      }
+      assertThat(losing.lost.get()).isGreaterThan(before);
+      assertThat(node.get("/v1/accounts/a").body())
+          .contains("\"debits_posted\":\"" + 5 * PAYMENTS + "\"");
+    }
+  }
+
+  @Test
+  void whatTookEffectIsAnsweredAsARetryIs(@TempDir Path folder) throws Exception {
+    settlesThrough(folder, true);
+  }
+
+  @Test
+  void whatWasLostWithTheNodeSettlesByTheNext(@TempDir Path folder) throws Exception {
+    settlesThrough(folder, false);
+  }
+
+  @Test
+  void withoutAnotherNodeTheFateStaysUnknownUntilTheDeadline(@TempDir Path folder)
+      throws Exception {
+    try (TestNode node = TestNode.in(folder).embed();
+        Losing losing = new Losing(node.url(), false);
+        TestNode gateway = TestNode.relayTo(losing.url()).embed()) {
+      HttpRequest request =
+          HttpRequest.newBuilder(gateway.url().resolve("/v1/ledgers"))
+              .header("Content-Type", "application/json")
+              .header("Request-Timeout", "700")
+              .POST(HttpRequest.BodyPublishers.ofString("{\"code\":\"EUR\"}"))
+              .build();
+      HttpResponse<String> answer =
+          HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+      assertThat(answer.statusCode()).isEqualTo(504);
+      assertThat(answer.body()).contains("outcome_unknown");
+      assertThat(losing.lost.get()).isGreaterThan(1);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.tallystick.e2e.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.system.Ran;
+import io.tallystick.system.SignedBanks;
+import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestNode;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One participant uses as much as it can; others still get their share. */
+class GreedyParticipantTest {
+  @TempDir Path folder;
+
+  private static String holds(int from, int to, String creditor) {
+    return IntStream.range(from, to)
+        .mapToObj(i -> SignedBanks.transfer("hold-" + i, "main", creditor))
+        .map(row -> row.replace("\"code\":1", "\"code\":1,\"flags\":[\"pending\"]"))
+        .collect(Collectors.joining(",", "[", "]"));
+  }
+
+  private static int created(SignedClient of, String holds) throws Exception {
+    String answer = of.post("/v1/transfers", holds).body();
+    return answer.split("\"result\":\"created\"", -1).length - 1;
+  }
+
+  @Test
+  void aParticipantGetsHalfOfAllPendingTransfersAndAnotherStillFindsPlaces() throws Exception {
+    SigningKey root = SigningKey.generate();
+    Map<String, String> settings = new HashMap<>(SignedBanks.settings(root));
+    settings.put("ledger.pendings-max", "20");
+    try (TestNode node = TestNode.in(folder).set(settings).embed()) {
+      SignedBanks banks = new SignedBanks(new SignedClient(node.url(), root));
+      SignedClient greedy = banks.participant("greedy", "submit", "read");
+      SignedClient modest = banks.participant("modest", "submit", "read");
+      banks.open(greedy, modest);
+      assertThat(created(greedy, holds(0, 30, "@modest/main"))).isEqualTo(10);
+      assertThat(greedy.post("/v1/transfers", holds(30, 31, "@modest/main")).body())
+          .contains("too_many_pending");
+      assertThat(created(modest, holds(0, 4, "@greedy/main"))).isEqualTo(4);
+    }
+    try (TestNode node = TestNode.in(folder).set(settings).embed()) {
+      SignedClient operator = new SignedClient(node.url(), root);
+      SignedClient late = new SignedBanks(operator).participant("late", "submit", "read");
+      assertThat(late.result("/v1/accounts", "{\"id\":\"main\",\"ledger\":\"EUR\",\"code\":1}"))
+          .isEqualTo("created");
+      assertThat(created(late, holds(0, 6, "@greedy/main"))).isEqualTo(3);
+    }
+    Ran verified = TestNode.command("verify", "--data", folder.toString(), "--without-cassandra");
+    assertThat(verified.exitCode()).as(verified.err()).isZero();
+  }
+}

@@ -1,0 +1,251 @@
+package io.tallystick.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/**
+ * A headless Chromium, controlled over WebDriver (W3C). {@code chromium} and {@code chromedriver}
+ * are found on the PATH, or through {@code TALLYSTICK_CHROMIUM} and {@code
+ * TALLYSTICK_CHROMEDRIVER}.
+ */
+public final class Browser implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern PORT = Pattern.compile("successfully on port ([0-9]+)");
+  private static final Duration WAIT = Duration.ofSeconds(30);
+
+  /** The JSON key of element references in WebDriver. */
+  private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final Process driver;
+  private final URI session;
+
+  private Browser(Process driver, URI session) {
+    this.driver = driver;
+    this.session = session;
+  }
+
+  /** The two required programs. */
+  private record Programs(String chromium, String driver) {}
+
+  /** Whether Chromium is installed. */
+  public static boolean isInstalled() {
+    return programs().isPresent();
+  }
+
+  private static Optional<Programs> programs() {
+    return program("TALLYSTICK_CHROMIUM", "chromium")
+        .flatMap(
+            chromium ->
+                program("TALLYSTICK_CHROMEDRIVER", "chromedriver")
+                    .map(driver -> new Programs(chromium, driver)));
+  }
+
+  private static Optional<String> program(String setting, String name) {
+    String set = System.getenv(setting);
+    Stream<Path> places =
+        set == null
+            ? Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(Path::of)
+            : Stream.of(Path.of(set));
+    return places
+        .map(place -> set == null ? place.resolve(name) : place)
+        .filter(Files::isExecutable)
+        .map(Path::toString)
+        .findFirst();
+  }
+
+  /**
+   * Starts a browser.
+   *
+   * @param profile an empty folder for its files
+   */
+  public static Browser start(Path profile) throws IOException {
+    Programs programs = programs().orElseThrow();
+    Process driver =
+        new ProcessBuilder(programs.driver, "--port=0").redirectErrorStream(true).start();
+    try {
+      URI server = URI.create("http://127.0.0.1:" + port(driver));
+      Browser starting = new Browser(driver, server);
+      Map<String, Object> options =
+          Map.of("binary", programs.chromium, "args", arguments(profile.toAbsolutePath()));
+      JsonNode made =
+          starting.call(
+              "POST",
+              "/session",
+              Map.of(
+                  "capabilities",
+                  Map.of(
+                      "alwaysMatch",
+                      Map.of(
+                          "browserName",
+                          "chrome",
+                          "goog:loggingPrefs",
+                          Map.of("browser", "ALL"),
+                          "goog:chromeOptions",
+                          options))));
+      return new Browser(driver, server.resolve("/session/" + made.get("sessionId").asText()));
+    } catch (IOException | RuntimeException e) {
+      driver.destroy();
+      throw e;
+    }
+  }
+
+  private static String port(Process driver) throws IOException {
+    BufferedReader out = driver.inputReader(StandardCharsets.UTF_8);
+    for (String line = out.readLine(); line != null; line = out.readLine()) {
+      Matcher found = PORT.matcher(line);
+      if (found.find()) {
+        return found.group(1);
+      }
+    }
+    throw new IOException("chromedriver ended without naming its port");
+  }
+
+  private static List<String> arguments(Path profile) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--hide-scrollbars",
+                "--user-data-dir=" + profile));
+    if (System.getProperty("user.name").equals("root")) {
+      // Chromium has no sandbox for root, and only starts with this option.
+      arguments.add("--no-sandbox");
+    }
+    return arguments;
+  }
+
+  private JsonNode call(String method, String path, Object body) {
+    try {
+      HttpRequest.BodyPublisher sent =
+          body == null
+              ? HttpRequest.BodyPublishers.noBody()
+              : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body));
+      HttpResponse<String> answer =
+          http.send(
+              HttpRequest.newBuilder(URI.create(session + path)).method(method, sent).build(),
+              HttpResponse.BodyHandlers.ofString());
+      JsonNode value = JSON.readTree(answer.body()).get("value");
+      if (answer.statusCode() != 200) {
+        throw new IllegalStateException(path + ": " + value.path("message").asText());
+      }
+      return value;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  /** Opens an address. If only the part after {@code #} changes, the page stays loaded. */
+  public void open(String url) {
+    call("POST", "/url", Map.of("url", url));
+  }
+
+  /** Opens a tab and goes on in it; the others stay open. */
+  public void openTab() {
+    String tab = call("POST", "/window/new", Map.of("type", "tab")).get("handle").asText();
+    call("POST", "/window", Map.of("handle", tab));
+  }
+
+  /** A script's result. */
+  public JsonNode run(String script) {
+    return call("POST", "/execute/sync", Map.of("script", script, "args", List.of()));
+  }
+
+  /** The visible text. */
+  public String text() {
+    return run("return document.body.innerText").asText();
+  }
+
+  /** Waits until a text is visible. */
+  public void await(String text) {
+    Awaitility.await().atMost(WAIT).untilAsserted(() -> assertThat(text()).contains(text));
+  }
+
+  /** Types into the first element that matches a CSS selector, or sets its file. */
+  public void type(String selector, String text) {
+    call("POST", "/element/" + find(selector) + "/value", Map.of("text", text));
+  }
+
+  /** Clicks the first element that matches a CSS selector. */
+  public void click(String selector) {
+    call("POST", "/element/" + find(selector) + "/click", Map.of());
+  }
+
+  private String find(String selector) {
+    return call("POST", "/element", Map.of("using", "css selector", "value", selector))
+        .get(ELEMENT)
+        .asText();
+  }
+
+  /** Sets the window size in pixels, and the theme. */
+  public void resize(int width, int height, boolean dark) {
+    devtools(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    devtools(
+        "Emulation.setEmulatedMedia",
+        Map.of(
+            "features",
+            List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+  }
+
+  private void devtools(String command, Map<String, Object> parameters) {
+    call("POST", "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+  }
+
+  /** Errors that the page and the browser have logged since the last call. */
+  public List<String> complaints() {
+    List<String> messages = new ArrayList<>();
+    for (JsonNode entry : call("POST", "/se/log", Map.of("type", "browser"))) {
+      messages.add(entry.get("level").asText() + " " + entry.get("message").asText());
+    }
+    return messages;
+  }
+
+  /** Writes a screenshot as a PNG file. */
+  public void screenshot(Path file) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    Files.write(file, Base64.getDecoder().decode(call("GET", "/screenshot", null).asText()));
+  }
+
+  @Override
+  public void close() {
+    try {
+      call("DELETE", "", null);
+    } finally {
+      driver.destroy();
+    }
+  }
+}
