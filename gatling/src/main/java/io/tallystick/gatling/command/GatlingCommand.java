@@ -90,6 +90,8 @@ final class GatlingCommand implements Callable<Integer> {
       description = "Start the temporary node without Cassandra. Not with --url.")
   boolean withoutCassandra;
 
+  @Mixin RunOutput output = new RunOutput();
+
   @Mixin ComparisonOptions comparison = new ComparisonOptions();
 
   @Option(
@@ -145,6 +147,7 @@ final class GatlingCommand implements Callable<Integer> {
         .forEach(one -> compared.put(one.name(), one.value()));
     Kind kind = new Kind("gatling " + type.getSimpleName(), compared);
     comparison.check(kind);
+    beginOutput();
     if (simulation instanceof LedgerSimulation ours) {
       if (!own) {
         ours.server().reach();
@@ -157,12 +160,31 @@ final class GatlingCommand implements Callable<Integer> {
     }
     out.println(type.getSimpleName() + " against " + System.getProperty("url"));
     out.flush();
-    GatlingRun run = new GatlingRun(type, results(), folder);
+    GatlingRun run = new GatlingRun(type, results(), folder, output);
     if (!own) {
-      return comparison.run(kind, out, values -> run.run(out, values));
+      return measure(kind, run, out);
     }
     try (NodeProcess node = startNode(folder, out)) {
-      return comparison.run(kind, out, values -> run.run(out, values));
+      return measure(kind, run, out);
+    }
+  }
+
+  private void beginOutput() throws IOException {
+    try {
+      output.begin();
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
+    }
+  }
+
+  private int measure(Kind kind, GatlingRun run, PrintWriter out)
+      throws IOException, InterruptedException {
+    int code = FAILED;
+    try {
+      code = comparison.run(kind, out, values -> run.run(out, values));
+      return code;
+    } finally {
+      output.end(run.simulation().getName(), code);
     }
   }
 

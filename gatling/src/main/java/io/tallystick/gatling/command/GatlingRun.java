@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * @param results where Gatling writes its reports
  * @param folder for files of this command
  */
-record GatlingRun(Class<? extends Simulation> simulation, Path results, Path folder) {
+record GatlingRun(
+    Class<? extends Simulation> simulation, Path results, Path folder, RunOutput output) {
   private static final int DONE = 0;
   private static final int FAILED = 1;
 
@@ -31,9 +32,10 @@ record GatlingRun(Class<? extends Simulation> simulation, Path results, Path fol
     System.setProperty(Figures.PROPERTY, file.toString());
     Optional<Path> older = newestReport();
     String[] arguments = {"-s", simulation.getName(), "-rf", results.toString()};
-    int code = Gatling$.MODULE$.fromArgs(arguments);
+    int code = output.gatling(() -> Gatling$.MODULE$.fromArgs(arguments));
     Optional<Path> report = newestReport();
     if (!report.equals(older)) {
+      output.assertions(report.get().getParent(), out);
       out.println("report: " + report.get());
     }
     if (Files.exists(file)) {

@@ -1,10 +1,12 @@
 package io.tallystick.gatling.feed;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.gatling.ledger.LedgerSetup;
+import io.tallystick.gatling.ledger.Ledgers;
+import io.tallystick.gatling.ledger.NoServerException;
 import io.tallystick.gatling.transfer.Details;
 import io.tallystick.gatling.transfer.IdSequence;
 import io.tallystick.gatling.transfer.Transfer;
+import io.tallystick.gatling.transfer.TransferFlag;
 import io.tallystick.gatling.transfer.TransferId;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
@@ -18,8 +20,11 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Currency;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -27,10 +32,13 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Transfers from a file with the columns of {@code tallystick import} except the id, which is new
- * for each transfer. After its last row the file starts again.
+ * Transfers from a file with the columns of {@code tallystick import}. Each gets a new id; the
+ * file's ids only connect posts and voids with their holds. After its last row the file starts
+ * again.
  */
 public final class FileRows implements Supplier<List<Transfer>> {
+  private static final String ID = "id";
+  private static final String PENDING_ID = "pending_id";
   private static final String DEBIT = "debit_account";
   private static final String CREDIT = "credit_account";
   private static final String AMOUNT = "amount";
@@ -47,7 +55,6 @@ public final class FileRows implements Supplier<List<Transfer>> {
   private static final int YEAR = 10_000;
   private static final int MONTH = 100;
 
-  /** These refer to a transfer of the file, whose id differs each time. */
   private static final int RESOLVES =
       TransferFlags.POST_PENDING_TRANSFER | TransferFlags.VOID_PENDING_TRANSFER;
 
@@ -55,9 +62,10 @@ public final class FileRows implements Supplier<List<Transfer>> {
       List.of(
           Column.name(DEBIT).alsoCalled("debit_account_id"),
           Column.name(CREDIT).alsoCalled("credit_account_id"),
-          Column.amount(AMOUNT, CURRENCY, LedgerSetup::scale),
           Column.currency(CURRENCY).alsoCalled("ledger"),
           Column.code(CODE),
+          Column.name(ID).optional(),
+          Column.name(PENDING_ID).optional(),
           Column.date(VALUE_DATE).optional(),
           Column.text(FLAGS).optional(),
           Column.code(TIMEOUT).optional(),
@@ -70,24 +78,48 @@ public final class FileRows implements Supplier<List<Transfer>> {
   private final IdSequence ids;
   private final int rows;
   private final boolean notes;
+  private final Ledgers ledgers;
+  private final FeedGroups groups;
+  private List<Transfer> nextGroup = List.of();
 
-  private FileRows(Path file, TableReader table, IdSequence ids, int rows, boolean notes) {
+  private FileRows(
+      Path file, TableReader table, IdSequence ids, int rows, boolean notes, Ledgers ledgers)
+      throws IOException {
     this.file = file;
     this.table = table;
     this.ids = ids;
     this.rows = rows;
     this.notes = notes;
+    this.ledgers = ledgers;
+    this.groups = new FeedGroups(pendingIds(table));
+  }
+
+  private static Set<String> pendingIds(TableReader table) throws IOException {
+    Set<String> pendingIds = new HashSet<>();
+    for (Row row = table.next(); row != null; row = table.next()) {
+      pendingIds.add(row.text(PENDING_ID));
+    }
+    table.rewind();
+    pendingIds.remove("");
+    return pendingIds;
+  }
+
+  /** Opens a file whose ledgers are all currencies. */
+  public static FileRows open(Path file, IdSequence ids, int rows, boolean notes) {
+    return open(file, ids, rows, notes, new Ledgers(Map::of));
   }
 
   /**
    * Opens a file.
    *
-   * @param rows transfers in a request
+   * @param rows transfers for one user; fewer or more where a chain or a hold with its post
+   *     requires it
    * @param notes whether requests can carry notes
    * @throws IllegalArgumentException if the file is invalid
    */
-  public static FileRows open(Path file, IdSequence ids, int rows, boolean notes) {
+  public static FileRows open(Path file, IdSequence ids, int rows, boolean notes, Ledgers ledgers) {
     List<Column> columns = new ArrayList<>(COLUMNS);
+    columns.add(Column.amount(AMOUNT, CURRENCY, code -> ledger(file, ledgers, code).scale()));
     if (notes) {
       columns.add(Column.text(NOTE).optional());
     }
@@ -100,7 +132,7 @@ public final class FileRows implements Supplier<List<Transfer>> {
       if (table.summary().rows() == 0) {
         throw refused(file, "it has no rows");
       }
-      return new FileRows(file, table, ids, rows, notes);
+      return new FileRows(file, table, ids, rows, notes, ledgers);
     } catch (TallystickException e) {
       throw refused(file, e.getMessage());
     } catch (IOException e) {
@@ -119,13 +151,15 @@ public final class FileRows implements Supplier<List<Transfer>> {
     SortedMap<String, SortedSet<String>> accounts = new TreeMap<>();
     try {
       for (Row row = table.next(); row != null; row = table.next()) {
-        transfer(row);
-        SortedSet<String> ofLedger =
-            accounts.computeIfAbsent(row.text(CURRENCY), currency -> new TreeSet<>());
-        ofLedger.add(row.text(DEBIT));
-        ofLedger.add(row.text(CREDIT));
+        add(row);
+        if (row.text(PENDING_ID).isEmpty()) {
+          SortedSet<String> ofLedger =
+              accounts.computeIfAbsent(row.text(CURRENCY), currency -> new TreeSet<>());
+          ofLedger.add(row.text(DEBIT));
+          ofLedger.add(row.text(CREDIT));
+        }
       }
-      table.rewind();
+      rewind();
       return accounts;
     } catch (IOException e) {
       throw new UncheckedIOException(file + " cannot be read", e);
@@ -136,13 +170,9 @@ public final class FileRows implements Supplier<List<Transfer>> {
   public List<Transfer> get() {
     try {
       List<Transfer> transfers = new ArrayList<>(rows);
-      while (transfers.size() < rows) {
-        Row row = table.next();
-        if (row == null) {
-          table.rewind();
-        } else {
-          transfers.add(transfer(row));
-        }
+      while (transfers.isEmpty() || transfers.size() + nextGroup.size() <= rows) {
+        transfers.addAll(nextGroup);
+        nextGroup = readGroup();
       }
       return transfers;
     } catch (IOException e) {
@@ -150,48 +180,105 @@ public final class FileRows implements Supplier<List<Transfer>> {
     }
   }
 
-  private Transfer transfer(Row row) {
+  private List<Transfer> readGroup() throws IOException {
+    Optional<List<Transfer>> group = Optional.empty();
+    while (group.isEmpty()) {
+      Row row = table.next();
+      if (row == null) {
+        rewind();
+      } else {
+        group = add(row);
+      }
+    }
+    return group.get();
+  }
+
+  private void rewind() throws IOException {
     try {
-      Currency currency = currency(row.required(CURRENCY));
-      Details details =
-          new Details(
-              "",
-              Id.parse(row.required(DEBIT), Id.OPERATOR),
-              Id.parse(row.required(CREDIT), Id.OPERATOR),
-              row.text(USER_DATA_128).isEmpty()
-                  ? Id.ZERO
-                  : Id.parse(row.text(USER_DATA_128), Id.OPERATOR),
-              whole(row, USER_DATA_64, Long.MAX_VALUE),
-              userData32(row),
-              notes ? row.text(NOTE) : "");
-      row.required(AMOUNT);
-      long amount =
-          row.amount(AMOUNT)
-              .movePointRight(LedgerSetup.scale(currency.getCurrencyCode()))
-              .longValueExact();
-      return new Transfer(
-              ids.next(),
-              0,
-              0,
-              amount,
-              currency.getNumericCode(),
-              (int) whole(row, CODE, CODE_MAX),
-              flags(row),
-              TransferId.NONE,
-              (int) whole(row, TIMEOUT, Integer.MAX_VALUE))
-          .with(details);
-    } catch (TallystickException | ArithmeticException e) {
+      groups.end();
+    } catch (IllegalArgumentException e) {
+      throw refused(file, e.getMessage());
+    }
+    table.rewind();
+  }
+
+  private Optional<List<Transfer>> add(Row row) {
+    try {
+      int flags = flags(row);
+      boolean resolves = (flags & RESOLVES) != 0;
+      if (!resolves && !row.text(PENDING_ID).isEmpty()) {
+        throw new IllegalArgumentException(
+            "pending_id requires the flag post_pending_transfer or void_pending_transfer");
+      }
+      return groups.add(row.text(ID), resolves ? resolution(row, flags) : transfer(row, flags));
+    } catch (TallystickException | ArithmeticException | IllegalArgumentException e) {
       String line = "line " + row.line();
-      String problem = String.valueOf(e.getMessage());
+      String problem = String.valueOf(e.getMessage()).replace(refused(file, "").getMessage(), "");
       throw refused(file, problem.startsWith(line) ? problem : line + ": " + problem);
     }
   }
 
-  private Currency currency(String code) {
+  private Transfer transfer(Row row, int flags) {
+    Details details =
+        details(
+            row,
+            Id.parse(row.required(DEBIT), Id.OPERATOR),
+            Id.parse(row.required(CREDIT), Id.OPERATOR));
+    return new Transfer(
+            ids.next(),
+            0,
+            0,
+            amount(row),
+            ledger(file, ledgers, row.required(CURRENCY)).number(),
+            (int) whole(row, CODE, CODE_MAX),
+            flags,
+            TransferId.NONE,
+            (int) whole(row, TIMEOUT, Integer.MAX_VALUE))
+        .with(details);
+  }
+
+  /** A post or void inherits accounts, ledger and code. The largest amount posts the whole hold. */
+  private Transfer resolution(Row row, int flags) {
+    TransferId hold = groups.resolve(row.text(PENDING_ID));
+    boolean voids = (flags & TransferFlag.VOID_PENDING_TRANSFER.bit()) != 0;
+    long amount = voids ? 0 : row.text(AMOUNT).isEmpty() ? Long.MAX_VALUE : amount(row);
+    return new Transfer(ids.next(), 0, 0, amount, 0, 0, flags, hold, 0)
+        .with(details(row, Id.ZERO, Id.ZERO));
+  }
+
+  private Details details(Row row, Id debit, Id credit) {
+    return new Details(
+        "",
+        debit,
+        credit,
+        row.text(USER_DATA_128).isEmpty()
+            ? Id.ZERO
+            : Id.parse(row.text(USER_DATA_128), Id.OPERATOR),
+        whole(row, USER_DATA_64, Long.MAX_VALUE),
+        userData32(row),
+        notes ? row.text(NOTE) : "");
+  }
+
+  private long amount(Row row) {
+    int scale = ledger(file, ledgers, row.required(CURRENCY)).scale();
+    row.required(AMOUNT);
+    return row.amount(AMOUNT).movePointRight(scale).longValueExact();
+  }
+
+  private static Ledgers.Ledger ledger(Path file, Ledgers ledgers, String code) {
+    String problem = code + " is no currency of ISO 4217";
     try {
-      return Currency.getInstance(code);
-    } catch (IllegalArgumentException e) {
-      throw refused(file, code + " is no currency of ISO 4217");
+      return ledgers
+          .find(code)
+          .orElseThrow(
+              () ->
+                  refused(
+                      file,
+                      problem
+                          + " and no ledger of the server: create it with ./tallystick ledger create"));
+    } catch (NoServerException e) {
+      throw refused(
+          file, problem + "; --url must name a server with that ledger: " + e.getMessage());
     }
   }
 
@@ -214,15 +301,10 @@ public final class FileRows implements Supplier<List<Transfer>> {
         : date.getYear() * YEAR + date.getMonthValue() * MONTH + date.getDayOfMonth();
   }
 
-  private int flags(Row row) {
+  private static int flags(Row row) {
     int flags = 0;
     for (String name : row.text(FLAGS).split("[| ]+")) {
       flags |= name.isEmpty() ? 0 : TransferFlags.of(name);
-    }
-    if ((flags & RESOLVES) != 0) {
-      throw refused(
-          file,
-          "line " + row.line() + ": a post or void needs the id of a hold, which is new each time");
     }
     return flags;
   }

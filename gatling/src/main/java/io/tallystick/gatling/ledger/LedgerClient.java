@@ -76,6 +76,25 @@ final class LedgerClient {
     return answer.body();
   }
 
+  /**
+   * Reads a path once.
+   *
+   * @throws IllegalStateException if the node refuses it
+   * @throws NoServerException if none answers
+   */
+  String get(String path) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path)).timeout(TIMEOUT).GET();
+    if (signer != null) {
+      signer.headers("GET", path, null).forEach(request::setHeader);
+    }
+    HttpResponse<String> answer = send(request.build());
+    if (answer.statusCode() != OK) {
+      throw new IllegalStateException(
+          "GET " + path + " answered " + answer.statusCode() + " " + answer.body());
+    }
+    return answer.body();
+  }
+
   /** A load balancer may return any 5xx after forwarding the request. */
   private static boolean isWorthAnother(int status) {
     return status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;

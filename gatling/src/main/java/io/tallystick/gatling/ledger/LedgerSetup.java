@@ -1,5 +1,8 @@
 package io.tallystick.gatling.ledger;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.tallystick.gatling.signing.ClientTls;
 import io.tallystick.gatling.signing.RequestSigner;
@@ -8,7 +11,9 @@ import io.tallystick.gatling.transfer.Transfer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -66,9 +71,30 @@ public final class LedgerSetup {
     }
   }
 
-  /** Opens named accounts, after creating their ledger if missing. Existing ones are kept. */
+  /** Finds ledgers by their codes; asks the server only for those that are no currency. */
+  public Ledgers ledgers() {
+    return new Ledgers(this::declared);
+  }
+
+  private Map<String, Ledgers.Ledger> declared() {
+    Map<String, Ledgers.Ledger> declared = new HashMap<>();
+    try {
+      for (JsonNode one : new ObjectMapper().readTree(client.get("/v1/ledgers")).path("ledgers")) {
+        declared.put(
+            one.path("code").asText(),
+            new Ledgers.Ledger((int) one.path("id").asLong(), one.path("scale").asInt()));
+      }
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("GET /v1/ledgers returned no JSON", e);
+    }
+    return declared;
+  }
+
+  /** Opens named accounts, after creating a missing currency's ledger. Existing ones are kept. */
   public void open(String currency, Collection<String> names) {
-    declare(currency, scale(currency));
+    if (Ledgers.isCurrency(currency)) {
+      declare(currency, scale(currency));
+    }
     StringBuilder text = new StringBuilder();
     int rows = 0;
     for (String name : names) {

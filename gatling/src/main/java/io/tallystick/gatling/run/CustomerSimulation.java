@@ -46,7 +46,11 @@ public abstract class CustomerSimulation extends LedgerSimulation {
 
   /** One request with transfers. */
   protected final ChainBuilder send(String name, Feed rows) {
-    return feed(rows).exec(transfers().post(name, TransferRows.KEY, run().rows()));
+    return feed(rows)
+        .exec(
+            rows.values() instanceof FileRows
+                ? transfers().postHoldsFirst(name, TransferRows.KEY)
+                : transfers().post(name, TransferRows.KEY, run().rows()));
   }
 
   /**
@@ -63,7 +67,9 @@ public abstract class CustomerSimulation extends LedgerSimulation {
   protected final Feed rowsOfOneSender() {
     boolean notes = run().format() == BodyFormat.JSON;
     Optional<FileRows> file =
-        settings().file("feed").map(path -> FileRows.open(path, ids(), run().rows(), notes));
+        settings()
+            .file("feed")
+            .map(path -> FileRows.open(path, ids(), run().rows(), notes, server().ledgers()));
     if (file.isEmpty()) {
       return TransferRows.uniform(ids(), customers, run().rows());
     }

@@ -39,7 +39,7 @@ public record Figures(String summary, Map<Metric, Double> values) {
     measured
         .responseTimes()
         .percentile(P50)
-        .ifPresent(ms -> values.put(new Metric("p50_ms", true, false, 1), (double) ms));
+        .ifPresent(ms -> values.put(Metric.time("p50_ms", 1), (double) ms));
     measured
         .responseTimes()
         .percentile(P99)

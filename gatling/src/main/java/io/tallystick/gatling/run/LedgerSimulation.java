@@ -4,7 +4,6 @@ import static io.gatling.javaapi.core.CoreDsl.atOnceUsers;
 import static io.gatling.javaapi.core.CoreDsl.exec;
 import static io.gatling.javaapi.core.CoreDsl.rampUsersPerSec;
 import static io.gatling.javaapi.core.CoreDsl.scenario;
-import static io.gatling.javaapi.http.HttpDsl.http;
 
 import io.gatling.javaapi.core.ChainBuilder;
 import io.gatling.javaapi.core.PopulationBuilder;
@@ -253,12 +252,7 @@ public abstract class LedgerSimulation extends Simulation {
   }
 
   private HttpProtocolBuilder protocol() {
-    HttpProtocolBuilder protocol =
-        http.baseUrl(run.url().toString())
-            .disableWarmUp()
-            .disableCaching()
-            .disableFollowRedirect()
-            .userAgentHeader("tallystick-gatling");
+    HttpProtocolBuilder protocol = new LedgerProtocol(run.url(), signer, tls).httpProtocol();
     if (keys.isPresent()) {
       BankKeys banks = keys.get();
       return protocol.sign((request, session) -> banks.signerOf(senderOf(session)).sign(request));

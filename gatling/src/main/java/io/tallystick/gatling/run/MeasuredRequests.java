@@ -13,6 +13,7 @@ import io.tallystick.gatling.measure.Measurements;
 import io.tallystick.gatling.transfer.Answer;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.function.ToIntFunction;
 
 /**
  * Requests whose response times and refusals are counted. Failures have the ledger's error code,
@@ -34,20 +35,24 @@ final class MeasuredRequests {
 
   /** A GET request for a path, which may contain Gatling expressions. */
   ChainBuilder get(String name, String path) {
-    return send(name, http(name).get(path), 0, Answer::toRead);
+    return send(
+        name,
+        http(name).get(path),
+        session -> 0,
+        (session, body) -> Answer.toRead(statusOf(session), body));
   }
 
   /**
    * Sends a request and counts its outcome.
    *
    * @param settles how many transfers it settles if it succeeds
-   * @param code returns the result code of a response from its status and body
+   * @param code returns the result code of a response from its {@link #statusOf status} and body
    */
   ChainBuilder send(
       String name,
       HttpRequestActionBuilder request,
-      int settles,
-      BiFunction<Integer, byte[], String> code) {
+      ToIntFunction<Session> settles,
+      BiFunction<Session, byte[], String> code) {
     return exec(session ->
             session.removeAll(ANSWER, RESPONSE_MS).set(SENT_MS, System.currentTimeMillis()))
         .exec(
@@ -56,8 +61,7 @@ final class MeasuredRequests {
                 responseTimeInMillis().saveAs(RESPONSE_MS),
                 bodyBytes()
                     .withDefault(EMPTY)
-                    .transformWithSession(
-                        (body, session) -> code.apply(session.getInt(STATUS), body))
+                    .transformWithSession((body, session) -> code.apply(session, body))
                     .saveAs(ANSWER),
                 bodyBytes()
                     .withDefault(EMPTY)
@@ -65,7 +69,11 @@ final class MeasuredRequests {
                     .is(Answer.DONE)
                     .name("answer")
                     .logActualValueInError(true)))
-        .exec(session -> count(session, name, settles));
+        .exec(session -> count(session, name, settles.applyAsInt(session)));
+  }
+
+  static int statusOf(Session session) {
+    return session.getInt(STATUS);
   }
 
   /** Counts a wait other than for a response. Gatling counts failures. */

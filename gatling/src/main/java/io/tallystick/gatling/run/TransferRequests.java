@@ -1,21 +1,28 @@
 package io.tallystick.gatling.run;
 
 import static io.gatling.javaapi.core.CoreDsl.ByteArrayBody;
+import static io.gatling.javaapi.core.CoreDsl.exec;
 import static io.gatling.javaapi.http.HttpDsl.http;
 
 import io.gatling.javaapi.core.ChainBuilder;
+import io.gatling.javaapi.core.Session;
 import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import io.tallystick.gatling.transfer.Answer;
 import io.tallystick.gatling.transfer.BodyFormat;
 import io.tallystick.gatling.transfer.Transfer;
+import io.tallystick.gatling.transfer.TransferFlag;
+import io.tallystick.gatling.transfer.TransferId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Requests with transfers from the session. A request fails unless every row returns {@code
  * created}, since a run uses each id once.
  */
 public final class TransferRequests {
-  private static final String PATH = "/v1/transfers";
+  private static final String FIRST = "tallystick.first";
+  private static final String SECOND = "tallystick.second";
 
   private final BodyFormat format;
   private final MeasuredRequests requests;
@@ -31,12 +38,57 @@ public final class TransferRequests {
    * @param rows number of transfers in the list
    */
   public ChainBuilder post(String name, String key, int rows) {
+    return post(name, key, session -> rows);
+  }
+
+  /**
+   * Sends a list of any length. Chains with a post or void follow in a second request, once the
+   * first has created their holds.
+   */
+  public ChainBuilder postHoldsFirst(String name, String key) {
+    return exec(session -> split(session, session.get(key)))
+        .doIf(session -> size(session, FIRST) > 0)
+        .then(post(name, FIRST, session -> size(session, FIRST)))
+        .doIf(
+            session ->
+                size(session, SECOND) > 0
+                    && (size(session, FIRST) == 0
+                        || MeasuredRequests.responseMs(session).isPresent()))
+        .then(post(name, SECOND, session -> size(session, SECOND)));
+  }
+
+  private static Session split(Session session, List<Transfer> rows) {
+    List<Transfer> first = new ArrayList<>();
+    List<Transfer> second = new ArrayList<>();
+    int from = 0;
+    boolean resolves = false;
+    for (int row = 0; row < rows.size(); row++) {
+      resolves |= !rows.get(row).pendingId().equals(TransferId.NONE);
+      if (!rows.get(row).has(TransferFlag.LINKED) || row == rows.size() - 1) {
+        (resolves ? second : first).addAll(rows.subList(from, row + 1));
+        from = row + 1;
+        resolves = false;
+      }
+    }
+    return session.set(FIRST, first).set(SECOND, second);
+  }
+
+  private static int size(Session session, String key) {
+    return session.<List<Transfer>>get(key).size();
+  }
+
+  private ChainBuilder post(String name, String key, ToIntFunction<Session> rows) {
     HttpRequestActionBuilder post =
         http(name)
-            .post(PATH)
+            .post(LedgerProtocol.TRANSFERS)
             .header("Content-Type", format.contentType())
             .body(ByteArrayBody(session -> format.encode(session.<List<Transfer>>get(key))));
     return requests.send(
-        name, post, rows, (status, body) -> Answer.toTransfers(status, body, format, rows));
+        name,
+        post,
+        rows,
+        (session, body) ->
+            Answer.toTransfers(
+                MeasuredRequests.statusOf(session), body, format, rows.applyAsInt(session)));
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.gatling.transfer;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferFlags;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -34,10 +35,11 @@ final class JsonTransfers {
         text.append(",\"debit_account_id\":\"").append(transfer.debitAccount());
         text.append("\",\"credit_account_id\":\"").append(transfer.creditAccount()).append('"');
       }
-      text.append(",\"ledger\":").append(transfer.ledger());
+      text.append(",\"ledger\":").append(Integer.toUnsignedString(transfer.ledger()));
       text.append(",\"code\":").append(transfer.code());
     } else {
       text.append(",\"pending_id\":\"").append(transfer.pendingId().text()).append('"');
+      transfer.details().ifPresent(details -> addUserData(text, details));
     }
     // A void without an amount releases the whole hold. Every other row has an amount.
     if (!transfer.has(TransferFlag.VOID_PENDING_TRANSFER)) {
@@ -53,6 +55,10 @@ final class JsonTransfers {
   private static void addDetails(StringBuilder text, Details details) {
     text.append(",\"debit_account_id\":\"").append(details.debit().toHex());
     text.append("\",\"credit_account_id\":\"").append(details.credit().toHex()).append('"');
+    addUserData(text, details);
+  }
+
+  private static void addUserData(StringBuilder text, Details details) {
     if (!details.userData128().equals(Id.ZERO)) {
       text.append(",\"user_data_128\":\"").append(details.userData128().toDecimal()).append('"');
     }
@@ -74,11 +80,9 @@ final class JsonTransfers {
     }
     text.append(",\"flags\":");
     char before = '[';
-    for (TransferFlag flag : TransferFlag.values()) {
-      if (transfer.has(flag)) {
-        text.append(before).append('"').append(flag.text()).append('"');
-        before = ',';
-      }
+    for (String name : TransferFlags.names(transfer.flags())) {
+      text.append(before).append('"').append(name).append('"');
+      before = ',';
     }
     text.append(']');
   }

@@ -57,7 +57,8 @@ final class GatlingRunTest {
     int code;
     try (ScriptedServer ledger = new ScriptedServer(this::answer)) {
       System.setProperty("url", ledger.url().toString());
-      GatlingRun run = new GatlingRun(SteadyState.class, folder.resolve("results"), folder);
+      GatlingRun run =
+          new GatlingRun(SteadyState.class, folder.resolve("results"), folder, new RunOutput());
       code = run.run(new PrintWriter(output), values);
     }
     assertThat(code).as(output.toString()).isZero();

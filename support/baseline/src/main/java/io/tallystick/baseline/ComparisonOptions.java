@@ -26,7 +26,8 @@ public final class ComparisonOptions {
   @Option(
       names = "--save",
       paramLabel = "RUN.json",
-      description = "Save the median and spread of the runs as a baseline for later ones.")
+      description =
+          "Save the median and spread of the runs as a baseline for later ones. Worse runs do not replace --baseline.")
   Path save;
 
   @Option(
@@ -129,13 +130,16 @@ public final class ComparisonOptions {
     }
     Map<Metric, Spread> spreads = new LinkedHashMap<>();
     values.forEach((metric, all) -> spreads.put(metric, Spread.of(all)));
-    if (save != null) {
+    boolean worse = earlier.isPresent() && compare(earlier.get(), spreads, out);
+    if (save != null && worse && Files.exists(save) && Files.isSameFile(save, baseline)) {
+      // Otherwise a second try of the same build would pass.
+      out.println("not saved: a worse run does not replace its baseline");
+    } else if (save != null) {
       Map<String, Spread> named = new LinkedHashMap<>();
       spreads.forEach((metric, spread) -> named.put(metric.name(), spread));
       new SavedRuns(kind, runs, named).write(save);
       out.println("saved: " + save);
     }
-    boolean worse = earlier.isPresent() && compare(earlier.get(), spreads, out);
     if (earlier.isEmpty() && runs > 1) {
       show(spreads, out);
     }

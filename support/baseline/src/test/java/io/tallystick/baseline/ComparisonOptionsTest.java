@@ -108,6 +108,16 @@ final class ComparisonOptionsTest {
   }
 
   @Test
+  void aWorseRunNeverReplacesItsBaseline() {
+    String samePlace = folder.resolve(".").resolve("run.json").toString();
+    assertThat(measure("100 101 102", "--save", file())).isZero();
+    assertThat(measure("200 201 202", "--baseline", file(), "--save", samePlace)).isEqualTo(1);
+    assertThat(measure("200 201 202", "--baseline", file(), "--save", file())).isEqualTo(1);
+    assertThat(measure("50 51 52", "--baseline", file(), "--save", file())).isZero();
+    assertThat(measure("100 101 102", "--baseline", file())).isEqualTo(1);
+  }
+
+  @Test
   void aFailedRunIsNeitherRepeatedNorSaved() {
     codeOfRuns = 3;
     assertThat(measure("1 2 3", "--save", file())).isEqualTo(3);

@@ -1,0 +1,74 @@
+package io.tallystick.gatling.command;
+
+import io.tallystick.gatling.command.AssertionResults.Result;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
+import picocli.CommandLine.Option;
+import scala.Console;
+
+/** The options for what the runs of one command print and write beside their reports. */
+final class RunOutput {
+  @Option(
+      names = "--quiet",
+      description = "Print only failed assertions, the report's path and one line for each run.")
+  boolean quiet;
+
+  @Option(
+      names = "--junit",
+      paramLabel = "FILE",
+      description = "Write the assertions of all runs as JUnit XML.")
+  Path junit;
+
+  private final List<Result> results = new ArrayList<>();
+  private int runs;
+
+  /** Removes the file of an earlier command, which a CI server would take for this one's. */
+  void begin() throws IOException {
+    if (junit != null) {
+      if (Files.isDirectory(junit) || !Files.isDirectory(junit.toAbsolutePath().getParent())) {
+        throw new IllegalArgumentException(
+            "--junit must name a file in a folder that exists, not " + junit);
+      }
+      Files.deleteIfExists(junit);
+    }
+  }
+
+  /** Runs Gatling. It prints through Scala's console, which its threads inherit. */
+  int gatling(IntSupplier run) {
+    return quiet ? Console.withOut(OutputStream.nullOutputStream(), run::getAsInt) : run.getAsInt();
+  }
+
+  /** Reports the assertions of the run whose files are in a folder. */
+  void assertions(Path run, PrintWriter out) {
+    if (!quiet && junit == null) {
+      return;
+    }
+    runs++;
+    for (Result one : AssertionResults.read(run)) {
+      String name = runs == 1 ? one.assertion() : one.assertion() + " (run " + runs + ")";
+      results.add(new Result(name, one.held(), one.actual()));
+      if (quiet && !one.held()) {
+        out.println("failed: " + one.assertion() + " (" + one.actual() + ")");
+      }
+    }
+  }
+
+  /** Writes the file. It shows a failure whenever the exit code does, also for a worse run. */
+  void end(String simulation, int exitCode) throws IOException {
+    if (junit == null) {
+      return;
+    }
+    if (exitCode != 0 && results.stream().allMatch(Result::held)) {
+      results.add(
+          new Result(
+              "The runs end and are not worse than the baseline", false, "exit code " + exitCode));
+    }
+    JunitFile.write(junit, simulation, results);
+  }
+}

@@ -1,0 +1,59 @@
+package io.tallystick.gatling.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.base.ScriptedServer;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.HashMap;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Element;
+
+/** A plain simulation that calls a shop and a ledger, run as a CI server would. */
+final class PlainSimulationTest {
+  @TempDir Path folder;
+
+  @AfterEach
+  void forgetSettings() {
+    System.clearProperty("url");
+    System.clearProperty("shop.url");
+  }
+
+  @Test
+  void refusedTransfersFailTheAssertionAndItsTestCase() throws Exception {
+    RunOutput output = new RunOutput();
+    output.quiet = true;
+    output.junit = folder.resolve("junit.xml");
+    StringWriter printed = new StringWriter();
+    try (ScriptedServer shop = new ScriptedServer(ScriptedServer.json(200, "{}"));
+        ScriptedServer ledger = new ScriptedServer(PlainSimulationTest::refuseTransfers)) {
+      System.setProperty("url", ledger.url().toString());
+      System.setProperty("shop.url", shop.url().toString());
+      GatlingRun run = new GatlingRun(Checkout.class, folder.resolve("results"), folder, output);
+      int code = run.run(new PrintWriter(printed), new HashMap<>());
+      output.end("Checkout", code);
+      assertThat(code).isEqualTo(1);
+      assertThat(shop.requests()).hasSize(10).containsOnly("GET /basket HTTP/1.1");
+      assertThat(ledger.requests()).filteredOn(line -> line.contains("/v1/transfers")).hasSize(10);
+    }
+    assertThat(printed.toString()).startsWith("failed: ").contains("(actual: 10.0)");
+    Element suite =
+        DocumentBuilderFactory.newDefaultInstance()
+            .newDocumentBuilder()
+            .parse(output.junit.toFile())
+            .getDocumentElement();
+    assertThat(suite.getAttribute("tests")).isEqualTo("1");
+    assertThat(suite.getAttribute("failures")).isEqualTo("1");
+    assertThat(suite.getElementsByTagName("failure").item(0).getTextContent())
+        .isEqualTo("actual: 10.0");
+  }
+
+  private static String refuseTransfers(ScriptedServer.Request request) {
+    String result = request.target().equals("/v1/transfers") ? "exceeds_credits" : "created";
+    return ScriptedServer.json(200, "[{\"result\":\"" + result + "\"}]");
+  }
+}
