@@ -156,6 +156,7 @@ public final class DriverCommand implements Callable<Integer> {
         Metric.rate("transfers_per_s", !options.open()),
         figures.path("transfers_per_s").asDouble());
     if (figures.hasNonNull("p99_ms")) {
+      compared.put(Metric.time("p50_ms", LATENCY_RESOLUTION_MS), figures.path("p50_ms").asDouble());
       compared.put(Metric.time("p99_ms", LATENCY_RESOLUTION_MS), figures.path("p99_ms").asDouble());
     }
     List<String> problems = report.problems();

@@ -48,7 +48,8 @@ public final class DriverOptions {
       description =
           "bulk-uniform, bulk-zipf, bulk-hot-pair, bulk-million-accounts,"
               + " bulk-ten-million-accounts, bulk-two-phase, bulk-linked, bulk-pvp, json-single,"
-              + " json-single-signed, json-bulk, guarded-single, read-mix, three-nodes, or a file"
+              + " json-single-signed, json-bulk, client-single, client-combining,"
+              + " guarded-single, read-mix, three-nodes, or a file"
               + " with the extension .conf (default: ${DEFAULT-VALUE}).")
   public Scenario scenario;
 
@@ -68,7 +69,9 @@ public final class DriverOptions {
   @Option(
       names = "--connections",
       paramLabel = "N",
-      description = "Connections, each with one request in flight (default: 4 in bulk, else 64).")
+      description =
+          "Connections, each with one request in flight (default: 4 in bulk, else 64); with"
+              + " the Java client, calls in flight (1,024 if it combines them).")
   public Integer connections;
 
   @Option(
@@ -238,7 +241,14 @@ public final class DriverOptions {
   }
 
   int connections() {
-    return connections == null ? (bulk() ? 4 : 64) : connections;
+    if (connections != null) {
+      return connections;
+    }
+    return combines() ? 1_024 : bulk() ? 4 : 64;
+  }
+
+  private boolean combines() {
+    return scenario.encoding() == Scenario.Encoding.COMBINING_CLIENT;
   }
 
   int seconds() {
@@ -377,6 +387,9 @@ public final class DriverOptions {
     if (scenario.guarded() && rows() != 1) {
       return "--rows must be 1 for guarded accounts, whose actors accept single transfers only";
     }
+    if (scenario.usesClient() && (rows() != 1 || scenario.reads() || open() || findCapacity)) {
+      return "the Java client sends single transfers as fast as they settle: no reads, --rows, --rate or --find-capacity";
+    }
     if (scenario.reads() && signed()) {
       return "--key and --signed only sign transfers: they cannot be used for a scenario with"
           + " reads";
@@ -387,8 +400,8 @@ public final class DriverOptions {
     if (!participant.isEmpty() && accounts() > AccountIds.HASHED_MAX) {
       return "--accounts must be up to " + AccountIds.HASHED_MAX + " with --participant";
     }
-    if (connections() < 1 || connections() > 1_000) {
-      return "--connections must be 1 … 1000";
+    if (connections() < 1 || connections() > (combines() ? 10_000 : 1_000)) {
+      return "--connections must be 1 … " + (combines() ? 10_000 : 1_000);
     }
     if (report != null && !isInFolder(report.toAbsolutePath())) {
       return "--report requires a file in an existing folder, not " + report;

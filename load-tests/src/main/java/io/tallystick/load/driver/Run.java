@@ -13,7 +13,7 @@ import org.HdrHistogram.Histogram;
 
 /** One run: starts, monitors and stops the connections, and returns the measurements. */
 final class Run {
-  private static final int TRANSFER_CODE = 1;
+  static final int TRANSFER_CODE = 1;
 
   /** Processors per connection thread: most are left to the server. */
   private static final int PROCESSORS_PER_THREAD = 2;
@@ -86,6 +86,11 @@ final class Run {
     for (WorkerLoop loop : loops) {
       threads.add(new Thread(loop, "connections-" + threads.size()));
     }
+    if (options.scenario.usesClient()) {
+      stats.add(new WorkerStats(window, false, latencies));
+      RowSource rows = rowSource(seed, 0, new AtomicLong(1));
+      threads.add(new Thread(new ClientLoop(options, signer, rows, window, stats.get(0)), "calls"));
+    }
     ProcessorWait processorWait = new ProcessorWait(window);
     threads.add(new Thread(processorWait, "processor-wait"));
     Progress progress = new Progress(progressOut, options.quiet, window, stats);
@@ -130,7 +135,7 @@ final class Run {
   /** Request writers of all connections, grouped by the thread that serves them. */
   private List<List<RequestWriter>> requestsOfThreads(long seed) {
     AtomicLong nextOrderedId = new AtomicLong(1);
-    int connections = options.connections();
+    int connections = options.scenario.usesClient() ? 0 : options.connections();
     int processors = Runtime.getRuntime().availableProcessors();
     int threads = Math.min(Math.max(1, processors / PROCESSORS_PER_THREAD), connections);
     List<List<RequestWriter>> all = new ArrayList<>();
@@ -151,7 +156,13 @@ final class Run {
     }
   }
 
-  private RequestWriter requests(long seed, int index, AtomicLong nextOrderedId) {
+  private AccountDraw accountDraw(long seed) {
+    Scenario scenario = options.scenario;
+    return AccountDraw.of(
+        scenario.firstAccount(), options.accounts(), scenario.zipfExponent(), seed);
+  }
+
+  private RowSource rowSource(long seed, int index, AtomicLong nextOrderedId) {
     long own = SplitMix64.derive(seed, index);
     IdSource ids =
         options.ids == DriverOptions.Ids.ordered
@@ -159,35 +170,39 @@ final class Run {
             : IdSource.random(SplitMix64.derive(own, 1));
     int rows = options.rows();
     Scenario scenario = options.scenario;
-    AccountDraw accounts =
-        AccountDraw.of(
-            scenario.firstAccount(),
-            options.accounts(),
-            scenario.zipfExponent(),
-            SplitMix64.derive(own, 3));
     RowSource source =
         new UniformRows(
             ids, SplitMix64.derive(own, 2), scenario.firstAccount(), options.accounts());
-    source = scenario.zipfExponent() == 0 ? source : new DrawnRows(source, accounts);
     source =
-        switch (scenario.shape()) {
-          case SINGLE_PHASE -> source;
-          case TWO_PHASE -> new TwoPhaseRows(source, rows);
-          case LINKED -> new LinkedRows(source, scenario.chainRows());
-        };
+        scenario.zipfExponent() == 0
+            ? source
+            : new DrawnRows(source, accountDraw(SplitMix64.derive(own, 3)));
+    return switch (scenario.shape()) {
+      case SINGLE_PHASE -> source;
+      case TWO_PHASE -> new TwoPhaseRows(source, rows);
+      case LINKED -> new LinkedRows(source, scenario.chainRows());
+    };
+  }
+
+  private RequestWriter requests(long seed, int index, AtomicLong nextOrderedId) {
+    long own = SplitMix64.derive(seed, index);
+    Scenario scenario = options.scenario;
+    RowSource source = rowSource(seed, index, nextOrderedId);
+    int rows = options.rows();
     RequestWriter writes =
-        switch (scenario.encoding()) {
-          case BINARY ->
-              new BinaryRequests(
-                  options.url, source, accountIds, rows, ledgerNumber, TRANSFER_CODE);
-          case JSON -> new JsonRequests(options.url, source, rows, options.ledger, TRANSFER_CODE);
-        };
+        scenario.encoding() == Scenario.Encoding.BINARY
+            ? new BinaryRequests(options.url, source, accountIds, rows, ledgerNumber, TRANSFER_CODE)
+            : new JsonRequests(options.url, source, rows, options.ledger, TRANSFER_CODE);
     if (signer != null) {
       return new SignedRequests(writes, signer, RequestHead.PATH);
     }
     return scenario.reads()
         ? new MixedRequests(
-            writes, options.url, scenario.readPercent(), accounts, SplitMix64.derive(own, 4))
+            writes,
+            options.url,
+            scenario.readPercent(),
+            accountDraw(SplitMix64.derive(own, 5)),
+            SplitMix64.derive(own, 4))
         : writes;
   }
 

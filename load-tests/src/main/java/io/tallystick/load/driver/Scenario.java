@@ -46,7 +46,11 @@ public record Scenario(
   /** Encoding of rows. */
   public enum Encoding {
     BINARY,
-    JSON
+    JSON,
+    /** Calls of the Java client, each in a request of its own. */
+    CLIENT,
+    /** Calls of the Java client, which combines them. */
+    COMBINING_CLIENT
   }
 
   /** Relation between rows. */
@@ -66,6 +70,11 @@ public record Scenario(
   /** The first account; all numbers have ten digits. Guarded accounts have their own range. */
   long firstAccount() {
     return guarded ? FIRST_GUARDED_ACCOUNT : DriverOptions.FIRST_ACCOUNT;
+  }
+
+  /** Whether the Java client sends the transfers. */
+  boolean usesClient() {
+    return encoding == Encoding.CLIENT || encoding == Encoding.COMBINING_CLIENT;
   }
 
   /** Whether some requests are reads. */

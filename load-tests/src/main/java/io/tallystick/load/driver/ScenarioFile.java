@@ -22,7 +22,7 @@ import java.util.TreeSet;
  *
  * <pre>
  *   about = "One line for people"
- *   encoding = binary         # or json
+ *   encoding = binary         # or json; client, combining-client: singles of the Java client
  *   accounts = 10000          # 2 … 1,000,000,000
  *   rows = 8190               # of a request, 1 … 8,190
  *   shape = single-phase      # or two-phase, linked (binary only)
@@ -49,6 +49,8 @@ public final class ScenarioFile {
           "json-single",
           "json-single-signed",
           "json-bulk",
+          "client-single",
+          "client-combining",
           "guarded-single",
           "read-mix",
           "three-nodes");
@@ -146,7 +148,7 @@ public final class ScenarioFile {
             (int) whole("read-percent", 0, 99),
             config.getBoolean("signed"),
             nodes());
-    if (scenario.encoding() == Encoding.JSON && scenario.shape() != Shape.SINGLE_PHASE) {
+    if (scenario.encoding() != Encoding.BINARY && scenario.shape() != Shape.SINGLE_PHASE) {
       throw wrong(name, "shape = " + config.getString("shape") + ": needs encoding = binary");
     }
     if (scenario.shape() == Shape.LINKED && scenario.chainRows() > scenario.rows()) {
