@@ -42,6 +42,7 @@
     <disruptor.version>4.0.0</disruptor.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <typesafe.config.version>1.4.2</typesafe.config.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <kryo.version>5.6.2</kryo.version>
     <lz4.version>1.10.1</lz4.version>
     <jackson.version>2.18.12</jackson.version>
@@ -100,6 +101,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${aws-sdk.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId><version>${project.version}</version></dependency>

@@ -198,7 +198,7 @@ run_command() {
       options=$client_options
       class_path=$(whole_class_path)
       ;;
-    verify | rebuild | "cluster demo" | "cluster rebuild" | "tls dev" | "tls client")
+    verify | rebuild | restore | "cluster demo" | "cluster rebuild" | "tls dev" | "tls client")
       options=$walk_options
       class_path=$(whole_class_path)
       ;;

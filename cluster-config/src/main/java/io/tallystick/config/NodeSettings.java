@@ -29,6 +29,7 @@ public record NodeSettings(
     Gateway gateway,
     Agreement agreement,
     Store store,
+    Archive archive,
     Journal journal,
     Cassandra cassandra,
     Clock clock) {
@@ -195,14 +196,48 @@ public record NodeSettings(
   /** The comparison of batches between replicas. */
   public record Agreement(long heartbeatMs, long noMajorityAfterMs) {}
 
-  /** Local files. */
+  /**
+   * Local files.
+   *
+   * @param hotBytes size beyond which old segment files leave for the archive; 0: none do
+   */
   public record Store(
       int indexEntriesMax,
       long checkpointLogBytes,
       int checkpointPagesPerSlice,
       long freeBytesMin,
       int columnRecords,
-      long recentBytes) {}
+      long recentBytes,
+      long hotBytes) {}
+
+  /**
+   * The node's archive.
+   *
+   * @param folder empty for no archive
+   * @param intervalMs longest time between packs while anything changes
+   * @param copy {@code s3://bucket/prefix}; empty for no copy
+   */
+  public record Archive(Optional<Path> folder, long intervalMs, Optional<String> copy, S3 s3) {}
+
+  /**
+   * Access to S3. Checked only when it is used, since the environment may set it for other
+   * programs.
+   *
+   * @param endpoint empty for that of AWS in the region
+   * @param sessionToken empty unless the credentials are temporary
+   */
+  public record S3(
+      String endpoint,
+      String region,
+      String accessKeyId,
+      String secretAccessKey,
+      String sessionToken) {
+    /** Without the secrets. */
+    @Override
+    public String toString() {
+      return "S3 at " + (endpoint.isEmpty() ? "AWS" : endpoint) + " in " + region;
+    }
+  }
 
   /** Sizes of journal units and limits of the backlog. */
   public record Journal(

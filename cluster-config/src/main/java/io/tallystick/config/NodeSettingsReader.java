@@ -65,6 +65,7 @@ final class NodeSettingsReader {
                 read.durationMs("agreement.heartbeat", 10, 10_000),
                 read.durationMs("agreement.no-majority-after", 100, 3_600_000)),
             store(read),
+            ArchiveSettings.archive(read),
             journal(read),
             cassandra(read),
             new Clock(read.durationMs("clock.jump-max", 1_000, 86_400_000)));
@@ -159,7 +160,8 @@ final class NodeSettingsReader {
         (int) read.number("store.checkpoint-pages-per-slice", 1, 1 << 20),
         read.bytes("store.free-bytes-min", 0, 1L << 40),
         (int) read.number("store.column-records", 1 << 10, 1 << 21),
-        read.bytes("store.recent-bytes", 0, 4L << 30));
+        read.bytes("store.recent-bytes", 0, 4L << 30),
+        read.bytes("store.hot-bytes", 0, 1L << 50));
   }
 
   private static Journal journal(SettingsReader read) {

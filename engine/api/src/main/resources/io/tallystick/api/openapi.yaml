@@ -2292,6 +2292,10 @@ components:
       additionalProperties: true
       required: [ledgers]
       properties:
+        epoch:
+          type: integer
+          format: int64
+          description: The group's epoch. A restore, or a rebuild from a survivor, begins the next multiple of 1,000.
         ledgers:
           type: array
           items:

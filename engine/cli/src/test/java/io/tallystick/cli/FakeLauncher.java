@@ -1,10 +1,13 @@
 package io.tallystick.cli;
 
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RebuildOptions;
 import io.tallystick.node.RebuildReport;
+import io.tallystick.node.RestoreOptions;
+import io.tallystick.node.RestoreReport;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.StartProgress;
 import io.tallystick.node.VerifyOptions;
@@ -83,6 +86,17 @@ public final class FakeLauncher implements NodeLauncher {
         List.of(new VerifyReport.LedgerTotals(978, "EUR", 2, "0", "12345", "0", "12345")),
         damages,
         List.of("the journal is 1 batch behind"));
+  }
+
+  @Override
+  public VerifyReport verifyArchive(
+      String archive, KnownBatch expected, Optional<Path> config, VerifyProgress progress) {
+    throw new UnsupportedOperationException("tests of archives use real ones");
+  }
+
+  @Override
+  public RestoreReport restore(RestoreOptions options, VerifyProgress progress) {
+    throw new UnsupportedOperationException("tests of archives use real ones");
   }
 
   @Override

@@ -23,7 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the ledger's state. Only for the apply thread, between batches. */
 public final class LedgerReads {
@@ -152,6 +154,21 @@ public final class LedgerReads {
   /** Number of guarded accounts that were ever claimed. */
   public int claimedAccounts() {
     return state.guards().count();
+  }
+
+  /**
+   * The policy versions of claimed accounts, in the order of their first claims.
+   *
+   * @param from position of the first account; from {@link #claimedAccounts} on there are none
+   */
+  public Map<Id, Long> policyVersions(int from, int countMax) {
+    GuardTable guards = state.guards();
+    Map<Id, Long> versions = new LinkedHashMap<>();
+    for (int slot = from; slot < guards.count() && slot - from < countMax; slot++) {
+      Id account = new Id(guards.accountHigh(slot), guards.accountLow(slot));
+      versions.put(account, guards.policyVersion(slot));
+    }
+    return versions;
   }
 
   /** A guarded account's claim and the debits made under grants; null if it was never claimed. */

@@ -24,6 +24,18 @@ public interface NodeLauncher {
    */
   VerifyReport verify(VerifyOptions options, VerifyProgress progress);
 
+  /**
+   * Verifies an archive in the same way; its results stand in place of the local store's.
+   *
+   * @param archive a folder, or {@code s3://bucket/prefix}
+   * @param expected a head that must be in the archive, or null
+   */
+  VerifyReport verifyArchive(
+      String archive, KnownBatch expected, Optional<Path> config, VerifyProgress progress);
+
+  /** Fills a new data folder from an archive, in a new epoch. */
+  RestoreReport restore(RestoreOptions options, VerifyProgress progress);
+
   /** The random id of the ledger group in a data folder; empty if there is none. */
   Optional<UUID> group(Path data);
 

@@ -39,6 +39,8 @@ public final class IdIndex implements IdTable, AutoCloseable {
 
   public void insert(long hash, long number) {}
 
+  public void screenWith(Confirm first) {}
+
   @Override
   public long find(int kind, long idHigh, long idLow, long below, Confirm confirm) {
     return NONE;

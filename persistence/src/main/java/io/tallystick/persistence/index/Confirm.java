@@ -11,4 +11,10 @@ public interface Confirm {
    * thread of the lookup, at most a few times; {@code number} is below the lookup's limit.
    */
   boolean matches(int kind, long number, long idHigh, long idLow);
+
+  /** Asks {@code next} only if this one matches. */
+  default Confirm and(Confirm next) {
+    return (kind, number, idHigh, idLow) ->
+        matches(kind, number, idHigh, idLow) && next.matches(kind, number, idHigh, idLow);
+  }
 }

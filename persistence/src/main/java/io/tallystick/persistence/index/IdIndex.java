@@ -45,6 +45,7 @@ public final class IdIndex implements IdTable, AutoCloseable {
   private volatile Tables tables;
   private volatile TallystickException failure;
   private volatile boolean closing;
+  private volatile Confirm screen = (kind, number, idHigh, idLow) -> true;
 
   /** Used only by the inserting thread. */
   private final Prefetch prefetch = new Prefetch();
@@ -138,9 +139,14 @@ public final class IdIndex implements IdTable, AutoCloseable {
     table.insert(hash, number);
   }
 
+  /** Sets a cheap test that matches must pass before their records are read. */
+  public void screenWith(Confirm first) {
+    screen = first;
+  }
+
   @Override
   public long find(int kind, long idHigh, long idLow, long below, Confirm confirm) {
-    return find(hash(kind, idHigh, idLow), kind, idHigh, idLow, below, confirm);
+    return find(hash(kind, idHigh, idLow), kind, idHigh, idLow, below, screen.and(confirm));
   }
 
   /**

@@ -33,9 +33,6 @@ public final class RowColumns {
   private static final int WORDS = ROW_BYTES / Long.BYTES;
   private static final int HEAD_BYTES = 2 * Integer.BYTES;
 
-  /** Number of rows that are read once for each column; they fit into a core's first cache. */
-  private static final int BLOCK_ROWS = 128;
-
   private RowColumns() {}
 
   /** The payload in columns; null if it has no rows, or is not a sequence of batches. */
@@ -54,50 +51,8 @@ public final class RowColumns {
       from = row + ROW_BYTES;
     }
     out.putBytes(payload, from, payload.length - from);
-    long[][] columns = columns(payload, rows);
-    for (int word = 0; word < WORDS; word++) {
-      new WordColumn(columns, word).write(out);
-    }
+    RowWords.write(payload, rows, WORDS, out);
     return out.toBytes();
-  }
-
-  /**
-   * The words of all rows. A column whose words are all equal, as most are, holds only the first.
-   */
-  private static long[][] columns(byte[] payload, int[] rows) {
-    long[][] columns = new long[WORDS][];
-    for (int word = 0; word < WORDS; word++) {
-      columns[word] = new long[] {LittleEndian.getLong(payload, rows[0] + word * Long.BYTES)};
-    }
-    for (int from = 1; from < rows.length; from += BLOCK_ROWS) {
-      int to = Math.min(rows.length, from + BLOCK_ROWS);
-      for (int word = 0; word < WORDS; word++) {
-        columns[word] = extended(columns[word], payload, rows, from, to, word * Long.BYTES);
-      }
-    }
-    return columns;
-  }
-
-  /** A column that also has the words at {@code offset} of the rows {@code from … to - 1}. */
-  private static long[] extended(
-      long[] column, byte[] payload, int[] rows, int from, int to, int offset) {
-    long[] words = column;
-    if (column.length == 1) {
-      long first = column[0];
-      long different = 0;
-      for (int i = from; i < to; i++) {
-        different |= LittleEndian.getLong(payload, rows[i] + offset) ^ first;
-      }
-      if (different == 0) {
-        return column;
-      }
-      words = new long[rows.length];
-      Arrays.fill(words, 0, from, first);
-    }
-    for (int i = from; i < to; i++) {
-      words[i] = LittleEndian.getLong(payload, rows[i] + offset);
-    }
-    return words;
   }
 
   /**
@@ -119,16 +74,7 @@ public final class RowColumns {
     if (rows.length != count) {
       throw new IllegalArgumentException("rows " + count + ", found " + rows.length);
     }
-    long[][] columns = new long[WORDS][count];
-    for (int word = 0; word < WORDS; word++) {
-      new WordColumn(columns, word).read(in);
-    }
-    in.requireEnd();
-    for (int i = 0; i < count; i++) {
-      for (int word = 0; word < WORDS; word++) {
-        LittleEndian.putLong(payload, rows[i] + word * Long.BYTES, columns[word][i]);
-      }
-    }
+    RowWords.read(in, payload, rows, WORDS);
   }
 
   /** Copies the rest to its original places; returns the offsets of the rows. */

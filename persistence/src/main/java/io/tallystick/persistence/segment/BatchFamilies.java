@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 
 /** The families of a batch store, and the checks that a batch is complete in all of them. */
 final class BatchFamilies implements AutoCloseable {
   private static final int CHECK_BYTES = 1 << 16;
 
+  final BatchStoreSettings settings;
+  final ColdFiles cold;
   final FrameLayout layout;
   final FixedSegments frames;
   final FixedSegments records;
@@ -21,25 +24,34 @@ final class BatchFamilies implements AutoCloseable {
   final BatchEntries recordsByBatch;
   final List<BatchEntries> extrasByBatch = new ArrayList<>();
 
-  private interface Opener {
-    FixedSegments open(
-        Path parent, FamilySettings settings, FileAccess files, FailedWrites failures);
+  /** Opens the folder of a family, or creates it. */
+  interface Opener {
+    FamilyFolder open(Path parent, FamilySettings settings, FileAccess files);
   }
 
-  private BatchFamilies(
+  BatchFamilies(
       Path folder,
       BatchStoreSettings settings,
       FileAccess files,
       FailedWrites failures,
+      FamilyReader archive,
       Opener opener) {
-    layout = new FrameLayout(settings.headerBytes(), settings.extras().size());
-    FamilySettings frameSettings =
-        FamilySettings.frames(layout.frameBytes(), settings.framesPerFile());
-    frames = opener.open(folder, frameSettings, files, failures);
-    records = opener.open(folder, settings.records(), files, failures);
-    sides = opener.open(folder, settings.sides(), files, failures);
-    for (FamilySettings extra : settings.extras()) {
-      extras.add(opener.open(folder, extra, files, failures).checksummed());
+    this.settings = settings;
+    layout = settings.frameLayout();
+    cold = new ColdFiles(folder, files, archive);
+    List<FamilySettings> families = settings.families();
+    IntFunction<FixedSegments> open =
+        index ->
+            new FixedSegments(
+                opener.open(folder, families.get(index), files),
+                Optional.of(cold.family(index)),
+                files,
+                failures);
+    frames = open.apply(BatchStoreSettings.FRAMES);
+    records = open.apply(BatchStoreSettings.RECORDS);
+    sides = open.apply(BatchStoreSettings.SIDES);
+    for (int index = BatchStoreSettings.FIRST_EXTRA; index < families.size(); index++) {
+      extras.add(open.apply(index).checksummed());
     }
     recordsByBatch =
         new BatchEntries(records, this, Frame::endNumber, (first, frame) -> inspectRecords(frame));
@@ -54,20 +66,15 @@ final class BatchFamilies implements AutoCloseable {
     }
   }
 
-  static BatchFamilies open(
-      Path folder, BatchStoreSettings settings, FileAccess files, FailedWrites failures) {
-    return new BatchFamilies(folder, settings, files, failures, FixedSegments::open);
-  }
-
-  static BatchFamilies openForReading(
-      Path folder, BatchStoreSettings settings, FileAccess files, FailedWrites failures) {
-    return new BatchFamilies(folder, settings, files, failures, FixedSegments::openForReading);
-  }
-
   /** The frame of this height; fails if it is damaged. */
   Frame frame(long height) {
     byte[] bytes = new byte[layout.frameBytes()];
     frames.read(height - 1, bytes, 0);
+    return frame(height, bytes);
+  }
+
+  /** Decodes the frame of this height; fails if it is damaged. */
+  Frame frame(long height, byte[] bytes) {
     if (!layout.whole(bytes)) {
       throw damageOfFrame(height, "the frame's checksum is wrong").exception();
     }
@@ -229,8 +236,7 @@ final class BatchFamilies implements AutoCloseable {
     return damage(frame.height(), sides, frame.sideOffset(), frame.sideBytes(), what);
   }
 
-  private static Damage damage(
-      long height, FixedSegments family, long first, long count, String what) {
+  static Damage damage(long height, FixedSegments family, long first, long count, String what) {
     return new Damage(
         height,
         family.fileOf(first),

@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * The folder of one family: names of its files, number of complete records, and truncation.
@@ -105,14 +106,23 @@ final class FamilyFolder {
             Locale.ROOT, "%s-%0" + NUMBER_DIGITS + "d%s", settings.name(), number, SUFFIX));
   }
 
-  /** Number of complete records before the first file that is missing or not full. */
-  long countOfWholeRecords() {
+  FamilySettings settings() {
+    return settings;
+  }
+
+  /**
+   * Number of complete records before the first file that is missing or not full.
+   *
+   * @param firstFile the files before this one count as full
+   * @param isCold whether a missing file counts as full nevertheless
+   */
+  long countOfWholeRecords(long firstFile, LongPredicate isCold) {
     long fullBytes = settings.recordsPerFile() * settings.recordBytes();
     try {
-      for (long number = 0; ; number++) {
+      for (long number = firstFile; ; number++) {
         Path file = file(number);
         long bytes = files.exists(file) ? files.size(file) : 0;
-        if (bytes < fullBytes) {
+        if (bytes < fullBytes && !isCold.test(number)) {
           return number * settings.recordsPerFile() + bytes / settings.recordBytes();
         }
       }
@@ -125,7 +135,7 @@ final class FamilyFolder {
   void cutTo(long count) throws IOException {
     long lastFile = count / settings.recordsPerFile();
     long lastBytes = count % settings.recordsPerFile() * settings.recordBytes();
-    deleteFilesAfter(lastFile, lastBytes == 0);
+    deleteFiles(number -> number > lastFile || (number == lastFile && lastBytes == 0));
     Path file = file(lastFile);
     if (lastBytes > 0 && files.size(file) != lastBytes) {
       try (FileChannel channel = files.openForWriting(file)) {
@@ -136,13 +146,11 @@ final class FamilyFolder {
     files.forceFolder(path);
   }
 
-  private void deleteFilesAfter(long lastFile, boolean lastToo) throws IOException {
+  /** Deletes files by their numbers. */
+  void deleteFiles(LongPredicate which) throws IOException {
     for (Path each : files.list(path)) {
-      if (each.getFileName().toString().endsWith(SUFFIX)) {
-        long number = numberOf(each);
-        if (number > lastFile || (number == lastFile && lastToo)) {
-          files.delete(each);
-        }
+      if (each.getFileName().toString().endsWith(SUFFIX) && which.test(numberOf(each))) {
+        files.delete(each);
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.tallystick.persistence.segment;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.AppendedFile;
 import io.tallystick.persistence.file.ChannelWriter;
@@ -16,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -44,7 +44,7 @@ public final class FixedSegments implements AutoCloseable {
   private final FamilyFolder folder;
   private final FileAccess files;
   private final FailedWrites poison;
-  private final FileReads readers;
+  private final FamilyReads readers;
   private final ChannelWriter staging = new ChannelWriter(PART_BYTES);
   private final Object forceLock = new Object();
   private final Object writerLock = new Object();
@@ -78,14 +78,15 @@ public final class FixedSegments implements AutoCloseable {
   /** Number of readable records. Updated after their bytes have been written. */
   private volatile long count;
 
-  private FixedSegments(
-      FamilySettings settings, FamilyFolder folder, FileAccess files, FailedWrites poison) {
-    this.settings = settings;
+  /** {@code cold} is empty for a family that never leaves its folder. */
+  FixedSegments(
+      FamilyFolder folder, Optional<ColdFiles.Family> cold, FileAccess files, FailedWrites poison) {
+    this.settings = folder.settings();
     this.folder = folder;
     this.files = files;
     this.poison = poison;
-    this.readers = new FileReads(files, folder::file, PART_BYTES);
-    this.count = folder.countOfWholeRecords();
+    this.readers = new FamilyReads(folder, cold, new FileReads(files, folder::file, PART_BYTES));
+    this.count = folder.countOfWholeRecords(readers.coldFiles(), readers::isColdByNow);
   }
 
   /**
@@ -97,15 +98,8 @@ public final class FixedSegments implements AutoCloseable {
    */
   public static FixedSegments open(
       Path parent, FamilySettings settings, FileAccess files, FailedWrites poison) {
-    FamilyFolder folder = FamilyFolder.open(parent, settings, files);
-    return new FixedSegments(settings, folder, files, poison);
-  }
-
-  /** Opens an existing family for reading; changes no file. */
-  static FixedSegments openForReading(
-      Path parent, FamilySettings settings, FileAccess files, FailedWrites poison) {
-    FamilyFolder folder = FamilyFolder.openForReading(parent, settings, files);
-    return new FixedSegments(settings, folder, files, poison);
+    return new FixedSegments(
+        FamilyFolder.open(parent, settings, files), Optional.empty(), files, poison);
   }
 
   /** Appends {@code records} records from {@code source}; returns the first one's number. */
@@ -162,29 +156,31 @@ public final class FixedSegments implements AutoCloseable {
    * Reads {@code records} records, starting at {@code number}.
    *
    * @throws TallystickException DAMAGED, {@code segment_cut}, if a file has become shorter;
-   *     DAMAGED, {@code file_missing}
+   *     DAMAGED, {@code file_missing}; UNAVAILABLE, {@code archive_unavailable}
    */
   public void read(long number, int records, byte[] target, int offset) {
     Checks.inRange(number, 0, count - records, "number of the first record to read");
     int recordBytes = settings.recordBytes();
-    if (recent.read(number * recordBytes, target, offset, records * recordBytes)) {
-      return;
+    if (!recent.read(number * recordBytes, target, offset, records * recordBytes)) {
+      readers.read(number, records, target, offset);
     }
-    long next = number;
-    int to = offset;
-    int left = records;
-    while (left > 0) {
-      long file = next / settings.recordsPerFile();
-      long within = next % settings.recordsPerFile();
-      int here = (int) Math.min(left, settings.recordsPerFile() - within);
-      long position = within * recordBytes;
-      ByteBuffer part = ByteBuffer.wrap(target, to, here * recordBytes);
-      if (!readers.readFully(file, position, part)) {
-        throw cut(file, position + part.position() - to, position + (long) here * recordBytes);
-      }
-      to += here * recordBytes;
-      next += here;
-      left -= here;
+  }
+
+  /** Number of the first record that is in a local file; earlier ones are in the archive. */
+  public long firstHot() {
+    return readers.coldFiles() * settings.recordsPerFile();
+  }
+
+  /** Deletes the local files of records before {@link #firstHot}. */
+  void deleteColdFiles() {
+    long coldFiles = readers.coldFiles();
+    try {
+      folder.deleteFiles(number -> number < coldFiles);
+    } catch (IOException e) {
+      throw StorageFailure.writing(folder.path(), e);
+    } finally {
+      // The space of a deleted file is free only once its channels are closed.
+      readers.reset();
     }
   }
 
@@ -251,7 +247,7 @@ public final class FixedSegments implements AutoCloseable {
    */
   void forceFrom(long number) {
     poison.check();
-    for (long next = number; next < count; ) {
+    for (long next = Math.max(number, firstHot()); next < count; ) {
       long inFile = settings.recordsPerFile() - next % settings.recordsPerFile();
       long records = Math.min(count - next, inFile);
       Path file = fileOf(next);
@@ -286,7 +282,7 @@ public final class FixedSegments implements AutoCloseable {
    */
   public void truncateTo(long newCount) {
     poison.check();
-    Checks.inRange(newCount, 0, count, "records to keep");
+    Checks.inRange(newCount, firstHot(), count, "records to keep");
     synchronized (forceLock) {
       try {
         closeWriter();
@@ -340,13 +336,6 @@ public final class FixedSegments implements AutoCloseable {
       writer = null;
     }
     writerFile = -1;
-  }
-
-  private TallystickException cut(long file, long end, long expected) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "segment_cut",
-        folder.file(file) + " ends at byte " + end + ", bytes up to " + expected + " are missing");
   }
 
   /** Closes the files without forcing them. */

@@ -32,6 +32,25 @@ record Frame(
     return firstNumber + count;
   }
 
+  /** Number of entries in a family up to and including this batch. */
+  long endOf(int family) {
+    return switch (family) {
+      case BatchStoreSettings.RECORDS -> endNumber();
+      case BatchStoreSettings.SIDES -> sideEnd();
+      case BatchStoreSettings.FRAMES -> height;
+      default -> extraCounts[family - BatchStoreSettings.FIRST_EXTRA];
+    };
+  }
+
+  /** CRC32C of what this batch added to a family other than the frames. */
+  int crcOf(int family) {
+    return switch (family) {
+      case BatchStoreSettings.RECORDS -> recordsCrc;
+      case BatchStoreSettings.SIDES -> sideCrc;
+      default -> extraCrcs[family - BatchStoreSettings.FIRST_EXTRA];
+    };
+  }
+
   /** Offset of the next batch's side section. */
   long sideEnd() {
     return sideOffset + sideBytes;

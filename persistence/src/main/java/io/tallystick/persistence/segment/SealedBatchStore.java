@@ -71,10 +71,22 @@ public final class SealedBatchStore implements AutoCloseable {
       LinkCheck linkCheck,
       long checkFrom,
       FileAccess files) {
+    return open(folder, settings, linkCheck, checkFrom, files, FamilyReader.NO_ARCHIVE);
+  }
+
+  /** The same for a store whose {@linkplain ColdFiles old files} may be in an archive. */
+  public static SealedBatchStore open(
+      Path folder,
+      BatchStoreSettings settings,
+      LinkCheck linkCheck,
+      long checkFrom,
+      FileAccess files,
+      FamilyReader archive) {
     FailedWrites poison = new FailedWrites("batch store " + folder);
     boolean known = ForcedHeight.exists(folder, files);
     StoreFolders.make(folder, files);
-    BatchFamilies families = BatchFamilies.open(folder, settings, files, poison);
+    BatchFamilies families =
+        new BatchFamilies(folder, settings, files, poison, archive, FamilyFolder::open);
     if (!known && families.all().stream().anyMatch(family -> family.count() > 0)) {
       throw TallystickException.of(
           ErrorKind.DAMAGED,
@@ -107,9 +119,16 @@ public final class SealedBatchStore implements AutoCloseable {
    */
   public static SealedBatchStore openForReading(
       Path folder, BatchStoreSettings settings, FileAccess files) {
+    return openForReading(folder, settings, files, FamilyReader.NO_ARCHIVE);
+  }
+
+  /** The same for a store whose old files may be in an archive. */
+  public static SealedBatchStore openForReading(
+      Path folder, BatchStoreSettings settings, FileAccess files, FamilyReader archive) {
     FailedWrites poison = new FailedWrites("batch store " + folder);
     ForcedHeight forced = ForcedHeight.read(folder, files);
-    BatchFamilies families = BatchFamilies.openForReading(folder, settings, files, poison);
+    BatchFamilies families =
+        new BatchFamilies(folder, settings, files, poison, archive, FamilyFolder::openForReading);
     long height = families.frames.count();
     Frame last = null;
     while (height > 0 && last == null) {
@@ -367,6 +386,11 @@ public final class SealedBatchStore implements AutoCloseable {
           "There is no batch " + height + "; the newest is " + lastHeight());
     }
     return height;
+  }
+
+  /** The store as an archive sees it. */
+  public StoreFamilies families() {
+    return new StoreFamilies(this, families);
   }
 
   /** The files of all families, for status and tests: records, sides, headers, extras. */

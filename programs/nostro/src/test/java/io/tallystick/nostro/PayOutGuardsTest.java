@@ -80,6 +80,27 @@ final class PayOutGuardsTest {
   }
 
   @Test
+  void afterARestoreNoOrderIsPlacedOrWrittenAgainUntilItIsConfirmed() throws IOException {
+    PayOut earlier = new PayOut("NORTH", "EUR", 10_00, "earlier");
+    program.payApproved(earlier);
+    Files.delete(MemberFolders.visible(program.out).get(0));
+    program.approve(PAY_OUT);
+    bank.ledger.holdPayOuts(true);
+
+    program.serve();
+    assertThat(program.refusals).containsExactly("pay_outs_held");
+    assertThat(refusal(() -> program.pay(PAY_OUT))).isEqualTo("pay_outs_held");
+    assertThat(refusal(() -> program.pay(earlier))).isEqualTo("pay_outs_held");
+    assertThat(bank.has("NORTH")).isEqualTo(90_00);
+    assertThat(MemberFolders.visible(program.out)).isEmpty();
+
+    bank.ledger.holdPayOuts(false);
+    program.serve();
+    assertThat(bank.has("NORTH")).isEqualTo(50_00);
+    assertThat(MemberFolders.visible(program.out)).hasSize(1);
+  }
+
+  @Test
   void afterSevenDaysOnlyTheCommandPays() throws IOException {
     program.approve(PAY_OUT);
     bank.ledger.pass(Duration.ofDays(7).plusSeconds(1));

@@ -58,6 +58,24 @@ public final class CarriedPolicies implements EntityJournal {
             });
   }
 
+  /** Reads from the journal with the newer policy. */
+  @Override
+  public CompletionStage<Opened> read(String id) {
+    Optional<Id> account = JournalIds.account(id);
+    if (account.isEmpty() || lookedAt.contains(id)) {
+      return present.read(id);
+    }
+    return former
+        .read(id)
+        .thenCompose(old -> present.read(id).thenApply(now -> newer(account.get(), old, now)));
+  }
+
+  private static Opened newer(Id account, Opened old, Opened now) {
+    boolean isOldNewer = state(account, old).version() > state(account, now).version();
+    (isOldNewer ? now : old).close();
+    return isOldNewer ? old : now;
+  }
+
   private static GuardState state(Id account, Opened opened) {
     return GuardState.of(account, opened.snapshot(), opened.events());
   }

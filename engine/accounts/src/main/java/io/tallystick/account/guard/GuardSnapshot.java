@@ -18,7 +18,11 @@ final class GuardSnapshot {
   private GuardSnapshot() {}
 
   static byte[] write(GuardState state) {
-    List<byte[]> events = state.summary().stream().map(GuardEventBytes::write).toList();
+    return write(state.summary());
+  }
+
+  static byte[] write(List<GuardEvent> summary) {
+    List<byte[]> events = summary.stream().map(GuardEventBytes::write).toList();
     int bytes = 1 + Integer.BYTES;
     for (byte[] event : events) {
       bytes += Integer.BYTES + event.length;

@@ -9,7 +9,7 @@ public final class JournalIds {
 
   private JournalIds() {}
 
-  static String of(Id account) {
+  public static String of(Id account) {
     return PREFIX + account.toHex();
   }
 

@@ -15,6 +15,11 @@ public interface EntityJournal {
    */
   CompletionStage<Opened> open(String id);
 
+  /** The same for a reader beside the entity's owner: writes nothing, not even a migration. */
+  default CompletionStage<Opened> read(String id) {
+    return open(id);
+  }
+
   /**
    * Announces that a request will wait at an entity, so that {@link #waiting} includes the entity
    * until then.

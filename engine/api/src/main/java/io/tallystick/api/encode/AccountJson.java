@@ -86,9 +86,10 @@ public final class AccountJson {
   }
 
   /** Writes all ledgers. Totals are included only for callers who can see all accounts. */
-  public static void writeLedgers(JsonGenerator json, List<LedgerRow> rows, boolean totals)
-      throws IOException {
+  public static void writeLedgers(
+      JsonGenerator json, List<LedgerRow> rows, long epoch, boolean totals) throws IOException {
     json.writeStartObject();
+    json.writeNumberField("epoch", epoch);
     json.writeArrayFieldStart("ledgers");
     for (LedgerRow row : rows) {
       json.writeStartObject();

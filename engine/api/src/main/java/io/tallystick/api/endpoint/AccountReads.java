@@ -41,7 +41,8 @@ public final class AccountReads {
             request,
             consistency,
             Queries::ledgers,
-            rows -> json -> AccountJson.writeLedgers(json, rows, visibility.all()));
+            rows ->
+                json -> AccountJson.writeLedgers(json, rows, context.epoch(), visibility.all()));
   }
 
   /** {@code GET /v1/accounts/{id}}. */

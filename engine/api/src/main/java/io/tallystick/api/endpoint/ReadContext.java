@@ -28,6 +28,10 @@ public final class ReadContext {
     return edge;
   }
 
+  long epoch() {
+    return queries.status().epoch();
+  }
+
   QueryAnswers asked() {
     return asked;
   }

@@ -137,6 +137,11 @@ public final class CommandTree {
     commands.put("net", () -> new CommandLine(new NetCommand(console)));
     commands.put("verify", () -> new CommandLine(new VerifyCommand(console, launcher)));
     commands.put("rebuild", () -> new CommandLine(new RebuildCommand(console, launcher)));
+    commands.put(
+        "restore",
+        () ->
+            new CommandLine(new RestoreCommand(console, launcher))
+                .addSubcommand(new RestoreConfirmCommand(console)));
     commands.put("simulate", () -> new CommandLine(new SimulateCommand(console)));
     commands.put(
         "tls",

@@ -8,10 +8,16 @@ import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code start}. */
 @Command(
@@ -30,6 +36,7 @@ import picocli.CommandLine.Mixin;
       "  ./tallystick start",
       "  ./tallystick start --data /var/lib/tallystick --port 9000",
       "  ./tallystick start --cassandra 10.0.0.5:9042",
+      "  ./tallystick start --archive /mnt/archive",
       "  ./tallystick start --config /etc/tallystick/node.conf",
       "  ./tallystick start --security signed --operator-key operator.pem",
       "  ./tallystick start --node 1 --cassandra 10.0.0.5:9042 --config node.conf \\",
@@ -46,6 +53,16 @@ final class StartCommand implements Callable<Integer> {
   @Mixin final LedgerNodesOption ledgerNodes = new LedgerNodesOption();
   @Mixin final OutputOption output = new OutputOption();
 
+  @Option(
+      names = "--archive",
+      paramLabel = "DIR",
+      description =
+          "Write packs of all settled batches into this folder, for restore; it belongs to this"
+              + " node alone (default: setting archive.folder, which is none).")
+  String archive;
+
+  @Spec CommandSpec spec;
+
   private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
@@ -56,7 +73,7 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    NodeOptions options = ledgerNodes.over(security.over(node.options(place, config)));
+    NodeOptions options = withArchive(ledgerNodes.over(security.over(node.options(place, config))));
     boolean gateway = options.place().role() == NodeRole.GATEWAY;
     if (!gateway && options.cassandra().mode() == CassandraChoice.Mode.NONE) {
       console
@@ -87,5 +104,19 @@ final class StartCommand implements Callable<Integer> {
       console.out().flush();
       return run.serve();
     }
+  }
+
+  private NodeOptions withArchive(NodeOptions options) {
+    if (archive == null) {
+      return options;
+    }
+    // An unset variable in a script must not turn the backup off unnoticed.
+    if (archive.isBlank() || options.place().role() == NodeRole.GATEWAY) {
+      throw new ParameterException(
+          spec.commandLine(), "--archive requires a folder, and is only for ledger nodes");
+    }
+    Map<String, String> settings = new HashMap<>(options.settings());
+    settings.put("archive.folder", archive);
+    return options.with(settings);
   }
 }

@@ -10,9 +10,11 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.VerifyOptions;
+import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
 import java.nio.file.Files;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,6 +37,7 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  ./tallystick verify",
       "  ./tallystick verify --data /backup/data --without-cassandra",
+      "  ./tallystick verify --archive /mnt/archive",
       "  ./tallystick verify --expect 1200:5f0c..."
     })
 final class VerifyCommand extends ClientCommand {
@@ -48,6 +51,13 @@ final class VerifyCommand extends ClientCommand {
       description = "A head that you know; detects missing batches at the end.")
   String expect;
 
+  @Option(
+      names = "--archive",
+      paramLabel = "DIR|URL",
+      description =
+          "Verify this archive instead of a data folder: a folder, or s3://BUCKET/PREFIX.")
+  String archive;
+
   private final Supplier<NodeLauncher> launcher;
 
   VerifyCommand(Console console, Supplier<NodeLauncher> launcher) {
@@ -57,7 +67,35 @@ final class VerifyCommand extends ClientCommand {
 
   @Override
   int run(LedgerClient client) {
-    ApiClient api = client.api();
+    return archive == null ? verifyFolder(client.api()) : verifyArchive();
+  }
+
+  private int verifyArchive() {
+    if (data.isNamed() || cassandra.isExternal()) {
+      throw usage("--archive is verified alone: omit --data and --cassandra");
+    }
+    KnownBatch head = expect == null ? null : expected();
+    VerifyReport report =
+        withProgress(
+            progress -> launcher.get().verifyArchive(archive, head, config.file(), progress));
+    if (output.json) {
+      output.print(console(), VerifyView.toJson(report));
+    } else {
+      VerifyView.printArchive(report, archive, console().out());
+    }
+    return report.intact() ? ExitCode.DONE : ExitCode.REFUSED;
+  }
+
+  private VerifyReport withProgress(Function<VerifyProgress, VerifyReport> verification) {
+    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+      VerifyView view = new VerifyView(System::nanoTime);
+      return verification.apply(
+          (stage, height, last, records) ->
+              progress.update(() -> view.progress(stage, height, last, records)));
+    }
+  }
+
+  private int verifyFolder(ApiClient api) {
     if (!Files.isDirectory(data.folder())) {
       throw usage("there is no data folder " + data.folder() + "; set it with --data");
     }
@@ -77,17 +115,7 @@ final class VerifyCommand extends ClientCommand {
     KnownBatch head = expect == null ? stated.head() : expected();
     VerifyOptions options =
         new VerifyOptions(data.folder(), head, cassandra.choice(), config.file());
-    VerifyReport report;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      report =
-          launcher
-              .get()
-              .verify(
-                  options,
-                  (stage, height, last, records) ->
-                      progress.update(() -> view.progress(stage, height, last, records)));
-    }
+    VerifyReport report = withProgress(progress -> launcher.get().verify(options, progress));
     if (output.json) {
       ObjectNode json = VerifyView.toJson(report);
       json.put("compared_with_server", stated.head() != null);

@@ -44,12 +44,7 @@ public final class VerifyView {
   }
 
   public static void print(VerifyReport report, VerifyOptions options, PrintWriter out) {
-    out.printf(
-        "local store  height %s, %s records, %s, %s%n",
-        Quantities.count(report.localHeight()),
-        Quantities.count(report.records()),
-        Quantities.duration(report.localMs() * NANOS_PER_MS),
-        rates(report));
+    printCopy("local store", report, out);
     if (report.journalHeight() == VerifyReport.JOURNAL_LEFT_OUT) {
       out.println("Cassandra    skipped");
     } else if (report.journalAway()) {
@@ -60,6 +55,25 @@ public final class VerifyView {
           Quantities.count(report.journalHeight()),
           Quantities.duration(report.journalMs() * NANOS_PER_MS));
     }
+    printResult(report, options.data().toString(), out);
+  }
+
+  public static void printArchive(VerifyReport report, String address, PrintWriter out) {
+    printCopy("archive", report, out);
+    printResult(report, address, out);
+  }
+
+  private static void printCopy(String name, VerifyReport report, PrintWriter out) {
+    out.printf(
+        "%-12s height %s, %s records, %s, %s%n",
+        name,
+        Quantities.count(report.localHeight()),
+        Quantities.count(report.records()),
+        Quantities.duration(report.localMs() * NANOS_PER_MS),
+        rates(report));
+  }
+
+  private static void printResult(VerifyReport report, String place, PrintWriter out) {
     if (report.localHeight() > 0) {
       out.println("head         " + report.localHeight() + ":" + report.localHash());
     }
@@ -78,7 +92,7 @@ public final class VerifyView {
           "Intact: every hash link, Merkle root and balance is correct, and debits equal credits.");
     } else {
       report.damages().forEach(damage -> out.println(text(damage)));
-      out.println("NOT INTACT: " + options.data() + " differs from what was written.");
+      out.println("NOT INTACT: " + place + " differs from what was written.");
     }
   }
 

@@ -101,6 +101,14 @@ public final class GuardTable {
     words.set(place + 1, words.get(place + 1) + 1);
   }
 
+  public long accountLow(int slot) {
+    return word(slot, 0);
+  }
+
+  public long accountHigh(int slot) {
+    return word(slot, 1);
+  }
+
   public long incarnation(int slot) {
     return word(slot, INCARNATION);
   }

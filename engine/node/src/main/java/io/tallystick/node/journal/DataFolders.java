@@ -159,6 +159,7 @@ public final class DataFolders {
             folder.checkpoints(),
             folder.columns(),
             folder.journalPosition(),
+            folder.restored().root(),
             // Deleted last: its presence marks unfinished work, whose files can be discarded after
             // a crash.
             folder.rebuildMark())) {

@@ -103,7 +103,7 @@ public final class JournalFollower implements Duty, AutoCloseable {
                     cassandra.settings(),
                     Optional.of(cassandra.positionFile()),
                     historyOf(identity),
-                    new SegmentUnits(store, sealedBarrier),
+                    new SegmentUnits(store, sealedBarrier, identity.restoredHeight()),
                     cassandra.place(),
                     status -> {
                       if (status.state() == JournalStatus.State.UP) {

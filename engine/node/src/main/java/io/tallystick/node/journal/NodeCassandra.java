@@ -242,7 +242,7 @@ public final class NodeCassandra implements AutoCloseable {
     }
   }
 
-  private void awaitChild(long waitMs) {
+  void awaitChild(long waitMs) {
     try {
       if (child != null && !child.awaitUp(waitMs)) {
         LOG.warn("Cassandra has not started after {} ms; the node starts without it", waitMs);

@@ -32,12 +32,16 @@ public final class PolicyJournal {
     if (cassandra != null) {
       EntityHost host = new EntityHost(cassandra.settings());
       teardown.add("entity journal", host);
-      Shared shared = new Shared(host, group.name() + "|" + group.id());
+      EntityJournal shared = shared(host, group);
       return alone && Files.exists(folder.policies())
           ? new CarriedPolicies(shared, files(folder, teardown))
           : shared;
     }
     return alone ? files(folder, teardown) : new NoJournal();
+  }
+
+  static EntityJournal shared(EntityHost host, GroupIdentity group) {
+    return new Shared(host, group.name() + "|" + group.id());
   }
 
   private static FileJournal files(NodeFolder folder, Teardown teardown) {

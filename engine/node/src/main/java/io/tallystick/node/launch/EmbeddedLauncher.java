@@ -6,18 +6,23 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import io.tallystick.node.RebuildOptions;
 import io.tallystick.node.RebuildReport;
+import io.tallystick.node.RestoreOptions;
+import io.tallystick.node.RestoreReport;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.StartProgress;
 import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
+import io.tallystick.node.offline.ArchiveHistory;
+import io.tallystick.node.offline.ArchiveVerify;
+import io.tallystick.node.offline.JournalHistory;
 import io.tallystick.node.offline.OfflineVerify;
-import io.tallystick.node.offline.Rebuild;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.node.survivor.SurvivorRebuild;
@@ -176,6 +181,17 @@ public final class EmbeddedLauncher implements NodeLauncher {
   }
 
   @Override
+  public VerifyReport verifyArchive(
+      String archive, KnownBatch expected, Optional<Path> config, VerifyProgress progress) {
+    return ArchiveVerify.run(archive, expected, NodeConfiguration.of(config).settings(), progress);
+  }
+
+  @Override
+  public RestoreReport restore(RestoreOptions options, VerifyProgress progress) {
+    return ArchiveHistory.restore(options, NodeConfiguration.of(options.config()), progress);
+  }
+
+  @Override
   public Optional<UUID> group(Path data) {
     return GroupIdentity.read(FileAccess.standard(), new NodeFolder(data).identity())
         .map(GroupIdentity::id);
@@ -188,6 +204,6 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   @Override
   public RebuildReport rebuild(RebuildOptions options, VerifyProgress progress) {
-    return new Rebuild(options, NodeConfiguration.of(options.config()), progress).run();
+    return JournalHistory.rebuild(options, NodeConfiguration.of(options.config()), progress);
   }
 }

@@ -18,6 +18,7 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.StartProgress;
 import io.tallystick.node.Teardown;
+import io.tallystick.node.archive.NodeArchive;
 import io.tallystick.node.cluster.NodeCluster;
 import io.tallystick.node.cluster.NodeMembers;
 import io.tallystick.node.cluster.NodeOrdering;
@@ -26,6 +27,7 @@ import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.journal.JournalReach;
 import io.tallystick.node.journal.NodeCassandra;
 import io.tallystick.node.journal.PolicyJournal;
+import io.tallystick.node.journal.RestoredFolder;
 import io.tallystick.node.journal.WriteBehind;
 import io.tallystick.node.publiclog.LogLink;
 import io.tallystick.node.publiclog.LogMeters;
@@ -69,6 +71,7 @@ public final class LocalNode implements RunningNode {
   private final LongSupplier wallNanos;
   private final StartProgress progress;
   private final NodeEnd end;
+  private NodeArchive archive;
   private URI url;
 
   private LocalNode(
@@ -121,12 +124,14 @@ public final class LocalNode implements RunningNode {
       DataFolders.clean(folder);
     }
     teardown.add("data folder lock", DataFolderLock.take(folder.root()));
+    NodeArchive.lock(settings, folder, teardown);
     boolean history = Files.exists(folder.identity());
     NodeCassandra cassandra =
         NodeCassandra.start(options, configuration, folder, history, progress);
     if (cassandra != null) {
       teardown.add("cassandra", cassandra);
     }
+    RestoredFolder.complete(folder, cassandra, progress);
     ActorSystem<Void> system = NodeSystem.start(options.place(), configuration);
     teardown.add("actor system", () -> NodeSystem.stop(system));
     NodeCluster cluster = options.place().isAlone() ? null : cluster(system);
@@ -137,6 +142,7 @@ public final class LocalNode implements RunningNode {
     if (cassandra != null && history) {
       requireSameHistory(cassandra, identity);
     }
+    archive = NodeArchive.start(settings, store.store(), identity, cluster == null, teardown);
     Ordering ordering = order(cluster, system, identity, store);
     teardown.add("ordering", ordering);
     closeDoorUntilLed();
@@ -363,6 +369,7 @@ public final class LocalNode implements RunningNode {
     PublicLog log =
         publicLog(identity).start(store.store(), journal, components.log(), pipelines, teardown);
     new LogMeters(registry, log).bind();
+    archive.attach(pipelines, policies, log, registry);
     NodeHttp http = new NodeHttp(options, settings);
     ApiServer server =
         NodeHttp.opened(

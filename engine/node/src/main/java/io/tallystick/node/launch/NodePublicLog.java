@@ -28,7 +28,7 @@ record NodePublicLog(
 
   /** Call this with a failure of the journal before the node stops. */
   void journalFailed(Throwable failure) {
-    String origin = PublicLogTerms.origin(settings, identity, isAlone);
+    String origin = PublicLogTerms.origin(settings, folder, identity, isAlone);
     new JournalObjection(folder.publicLog(), origin, identity.epoch()).record(failure);
   }
 

@@ -15,7 +15,7 @@ import io.tallystick.node.VerifyReport;
 import io.tallystick.node.journal.JournalBatchSource;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
-import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.node.store.OldHistory;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.persistence.journal.HistoryTable;
 import io.tallystick.persistence.journal.JournalPosition;
@@ -23,7 +23,6 @@ import io.tallystick.persistence.journal.JournalReader;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.persistence.segment.SealedBatchStore;
-import io.tallystick.pipeline.BatchLinks;
 import io.tallystick.protocol.hash.Hash;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +34,7 @@ final class JournalWalk {
   private static final String DIFFERS = "journal_differs";
 
   private final NodeFolder folder;
+  private final OldHistory history;
   private final GroupIdentity identity;
   private final long localHeight;
   private final Optional<Ledger> replayed;
@@ -54,6 +54,7 @@ final class JournalWalk {
    */
   JournalWalk(
       NodeFolder folder,
+      OldHistory history,
       GroupIdentity identity,
       long localHeight,
       Optional<Ledger> replayed,
@@ -61,6 +62,7 @@ final class JournalWalk {
       List<VerifyReport.Damage> damages,
       List<String> notes) {
     this.folder = folder;
+    this.history = history;
     this.identity = identity;
     this.localHeight = localHeight;
     this.replayed = replayed;
@@ -73,9 +75,7 @@ final class JournalWalk {
   /** Verifies up to the end or the first damage; returns the last valid height. */
   long walk(JournalSettings settings) {
     try (CqlSession session = JournalSessions.open(settings);
-        SealedBatchStore store =
-            SealedBatchStore.openForReading(
-                folder.segments(), BatchLinks.settings(), FileAccess.standard())) {
+        SealedBatchStore store = history.openForReading()) {
       List<HistoryRow> histories =
           new HistoryTable(session, settings.keyspace()).rows(identity.name());
       Map<Long, Long> epochs = new HashMap<>();
@@ -152,9 +152,7 @@ final class JournalWalk {
    * settle.
    */
   private boolean isLocalByNow(long height, Hash hash) {
-    try (SealedBatchStore now =
-        SealedBatchStore.openForReading(
-            folder.segments(), BatchLinks.settings(), FileAccess.standard())) {
+    try (SealedBatchStore now = history.openForReading()) {
       return height <= now.lastHeight() && Hash.of(now.readHash(height), 0).equals(hash);
     }
   }

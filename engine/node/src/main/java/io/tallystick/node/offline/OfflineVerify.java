@@ -19,6 +19,7 @@ import io.tallystick.node.journal.VerifyJournal;
 import io.tallystick.node.store.BalanceEntriesReplay;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
+import io.tallystick.node.store.OldHistory;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.BatchLinks;
@@ -60,10 +61,10 @@ public final class OfflineVerify {
                         ErrorKind.NOT_FOUND,
                         "no_history",
                         "the folder " + options.data() + " contains no settled history"));
+    NodeConfiguration configuration = NodeConfiguration.of(options.config());
+    OldHistory history = new OldHistory(folder, configuration.settings().archive().folder());
     Walk local;
-    try (SealedBatchStore store =
-        SealedBatchStore.openForReading(
-            folder.segments(), BatchLinks.settings(), FileAccess.standard())) {
+    try (SealedBatchStore store = history.openForReading()) {
       local = walkLocal(store, identity);
     }
     // Taken now, since batches for which Cassandra is ahead are replayed into the same ledger.
@@ -73,6 +74,7 @@ public final class OfflineVerify {
     JournalWalk walk =
         new JournalWalk(
             folder,
+            history,
             identity,
             local.result().state().head().height(),
             replayed,
@@ -82,8 +84,7 @@ public final class OfflineVerify {
     long journalMs = 0;
     long journalHeight = VerifyReport.JOURNAL_LEFT_OUT;
     try (VerifyJournal journal =
-        VerifyJournal.open(
-            options.cassandra(), NodeConfiguration.of(options.config()), folder, notes)) {
+        VerifyJournal.open(options.cassandra(), configuration, folder, notes)) {
       if (journal.isThere()) {
         long start = System.nanoTime();
         journalHeight = walk.walk(journal.settings());
@@ -186,7 +187,7 @@ public final class OfflineVerify {
     };
   }
 
-  private static List<VerifyReport.LedgerTotals> totals(Ledger ledger) {
+  static List<VerifyReport.LedgerTotals> totals(Ledger ledger) {
     List<VerifyReport.LedgerTotals> totals = new ArrayList<>();
     for (LedgerView view : ledger.reads().ledgers()) {
       totals.add(

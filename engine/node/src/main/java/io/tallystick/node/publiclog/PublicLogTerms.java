@@ -36,7 +36,7 @@ public final class PublicLogTerms {
       GroupIdentity identity,
       boolean isAlone,
       StartProgress progress) {
-    String origin = origin(settings, identity, isAlone);
+    String origin = origin(settings, folder, identity, isAlone);
     if (origin.isEmpty()) {
       return Optional.empty();
     }
@@ -67,8 +67,11 @@ public final class PublicLogTerms {
   }
 
   /** The log's name; empty if the node signs nothing. */
-  public static String origin(Publication settings, GroupIdentity identity, boolean isAlone) {
-    return settings.origin().isEmpty() && isAlone ? ownOrigin(identity) : settings.origin();
+  public static String origin(
+      Publication settings, NodeFolder folder, GroupIdentity identity, boolean isAlone) {
+    return settings.origin().isEmpty() && isAlone
+        ? ownOrigin(identity) + RestoredLog.originSuffix(folder.publicLog())
+        : settings.origin();
   }
 
   /** A name that is unique to this ledger. */

@@ -6,9 +6,11 @@ import io.tallystick.batch.verify.LedgerRecordReplay;
 import io.tallystick.batch.verify.RecordReplay;
 import io.tallystick.ledger.ApplyOutput;
 import io.tallystick.ledger.BalanceEntry;
+import io.tallystick.persistence.index.column.RecordSource;
 import io.tallystick.persistence.segment.FixedSegments;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Replays records, and compares the stored balance entries with those from the replay, since no
@@ -16,7 +18,8 @@ import java.util.Optional;
  */
 public final class BalanceEntriesReplay implements RecordReplay {
   private final LedgerRecordReplay ledger;
-  private final FixedSegments stored;
+  private final RecordSource stored;
+  private final LongSupplier storedCount;
   private byte[] bytes = new byte[0];
 
   /**
@@ -24,7 +27,13 @@ public final class BalanceEntriesReplay implements RecordReplay {
    * @param stored the balance entries of the whole history
    */
   public BalanceEntriesReplay(LedgerRecordReplay ledger, FixedSegments stored) {
+    this(ledger, stored::read, stored::count);
+  }
+
+  public BalanceEntriesReplay(
+      LedgerRecordReplay ledger, RecordSource stored, LongSupplier storedCount) {
     this.ledger = ledger;
+    this.storedCount = storedCount;
     this.stored = stored;
   }
 
@@ -39,8 +48,9 @@ public final class BalanceEntriesReplay implements RecordReplay {
     if (count == 0) {
       return Optional.empty();
     }
-    if (stored.count() < first + count) {
-      return fault("balance entries through " + (first + count - 1), stored.count() + " entries");
+    if (storedCount.getAsLong() < first + count) {
+      return fault(
+          "balance entries through " + (first + count - 1), storedCount.getAsLong() + " entries");
     }
     int length = count * BalanceEntry.BYTES;
     if (bytes.length < length) {

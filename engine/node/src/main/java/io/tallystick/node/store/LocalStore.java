@@ -34,6 +34,7 @@ public final class LocalStore implements AutoCloseable {
 
   private final SealedBatchStore store;
   private final IdIndex index;
+  private final IdScreen screen;
   private final TransferColumns columns;
   private final LedgerPast past;
   private final Checkpoints checkpoints;
@@ -42,12 +43,14 @@ public final class LocalStore implements AutoCloseable {
   private LocalStore(
       SealedBatchStore store,
       IdIndex index,
+      IdScreen screen,
       TransferColumns columns,
       LedgerPast past,
       Checkpoints checkpoints,
       RecoveredLedger restored) {
     this.store = store;
     this.index = index;
+    this.screen = screen;
     this.columns = columns;
     this.past = past;
     this.checkpoints = checkpoints;
@@ -72,33 +75,10 @@ public final class LocalStore implements AutoCloseable {
             BatchLinks.settings(),
             BatchLinks.CHECK,
             Math.max(1, checkpoints.newestHeight()),
-            files);
+            files,
+            new OldHistory(folder, settings.archive().folder()));
     store.records().keepRecent(settings.store().recentBytes());
-    IdIndex index =
-        IdIndex.open(
-            folder.index(),
-            IndexSettings.standard().withTableEntriesMax(settings.store().indexEntriesMax()),
-            store.recordCount(),
-            number -> store.forceAll(),
-            new IndexEvents() {
-              @Override
-              public void dropped(long coveredThrough, String reason) {
-                LOG.warn(
-                    "rebuilding the id index from record {} on: {}", coveredThrough + 1, reason);
-              }
-
-              @Override
-              public void failed(TallystickException failure) {
-                failed.accept(failure);
-              }
-
-              @Override
-              public boolean hasRoom(long bytes) {
-                return FreeSpace.usableBytes(folder.index()) - bytes
-                    >= settings.store().freeBytesMin();
-              }
-            },
-            files);
+    IdIndex index = openIndex(folder, settings, store, failed);
     SettledIds.insertFrom(index, store, index.coveredThrough() + 1);
     checkpoints.forceSegmentsWith(store::forceAll);
     LedgerPast past = new LedgerPast(store, index, settings.commit().slots());
@@ -129,7 +109,37 @@ public final class LocalStore implements AutoCloseable {
             settings.store().columnRecords(),
             new ColumnUpkeep(store, folder, settings.store().freeBytesMin()),
             files);
-    return new LocalStore(store, index, columns, past, checkpoints, restored);
+    IdScreen screen = new IdScreen(folder, store, index, files);
+    return new LocalStore(store, index, screen, columns, past, checkpoints, restored);
+  }
+
+  private static IdIndex openIndex(
+      NodeFolder folder,
+      NodeSettings settings,
+      SealedBatchStore store,
+      Consumer<Throwable> failed) {
+    return IdIndex.open(
+        folder.index(),
+        IndexSettings.standard().withTableEntriesMax(settings.store().indexEntriesMax()),
+        store.recordCount(),
+        number -> store.forceAll(),
+        new IndexEvents() {
+          @Override
+          public void dropped(long coveredThrough, String reason) {
+            LOG.warn("rebuilding the id index from record {} on: {}", coveredThrough + 1, reason);
+          }
+
+          @Override
+          public void failed(TallystickException failure) {
+            failed.accept(failure);
+          }
+
+          @Override
+          public boolean hasRoom(long bytes) {
+            return FreeSpace.usableBytes(folder.index()) - bytes >= settings.store().freeBytesMin();
+          }
+        },
+        FileAccess.standard());
   }
 
   public SealedBatchStore store() {
@@ -207,6 +217,7 @@ public final class LocalStore implements AutoCloseable {
   @Override
   public void close() {
     try {
+      screen.close();
       columns.close();
     } finally {
       index.close();

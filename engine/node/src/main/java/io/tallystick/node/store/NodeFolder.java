@@ -70,6 +70,11 @@ public record NodeFolder(Path root) {
     return root.resolve("public-log");
   }
 
+  /** What a restore has left for the first start; see {@code RestoredFolder}. */
+  public NodeFolder restored() {
+    return new NodeFolder(root.resolve("restored"));
+  }
+
   /** Policies of guarded accounts, if they are stored in files. */
   public Path policies() {
     return root.resolve("policies");

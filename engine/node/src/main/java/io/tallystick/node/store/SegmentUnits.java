@@ -29,6 +29,7 @@ public final class SegmentUnits implements UnitSource {
   private final SealedBatchStore store;
   private final Supplier<? extends CompletionStage<?>> sealedBarrier;
   private final BatchCursor cursor;
+  private final long restoredHeight;
 
   /**
    * @param sealedBarrier completes once the segments contain everything that the group has settled
@@ -36,6 +37,18 @@ public final class SegmentUnits implements UnitSource {
    */
   public SegmentUnits(
       SealedBatchStore store, Supplier<? extends CompletionStage<?>> sealedBarrier) {
+    this(store, sealedBarrier, 0);
+  }
+
+  /**
+   * @param restoredHeight the last height before this node's epoch. A restore may end an epoch
+   *     within a unit, which then ends there
+   */
+  public SegmentUnits(
+      SealedBatchStore store,
+      Supplier<? extends CompletionStage<?>> sealedBarrier,
+      long restoredHeight) {
+    this.restoredHeight = restoredHeight;
     this.store = store;
     this.sealedBarrier = sealedBarrier;
     this.cursor = store.cursor(1);
@@ -71,11 +84,17 @@ public final class SegmentUnits implements UnitSource {
         return Optional.of(new Extent(height, next - 1, payloadBytes));
       }
       payloadBytes += bytes;
-      if (header.closesJournalUnit()) {
+      if (header.closesJournalUnit() || endsEpoch(header)) {
         return Optional.of(new Extent(height, next, payloadBytes));
       }
     }
     return Optional.empty();
+  }
+
+  private boolean endsEpoch(BatchHeader header) {
+    long height = header.height();
+    return height == restoredHeight
+        || (height < restoredHeight && epochOf(height + 1) != header.epoch());
   }
 
   /** A sealed batch consists of header, hash, records and side section (docs/batch-format.md). */

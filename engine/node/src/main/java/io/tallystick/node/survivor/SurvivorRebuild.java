@@ -32,6 +32,7 @@ import io.tallystick.persistence.journal.JournalReader;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.pipeline.EntryReplay;
 import io.tallystick.pipeline.RecoveredLedger;
+import io.tallystick.protocol.Restores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,7 +110,8 @@ public final class SurvivorRebuild {
   private record Journal(HistoryTable histories, JournalReader reader) {}
 
   private RebuildReport rebuild(GroupIdentity old, Optional<Journal> journal, long startNanos) {
-    long epoch = old.epoch() + 1;
+    // As after a restore: programs hold their pay-outs, since answered transfers may be missing.
+    long epoch = Restores.nextEpoch(old.epoch());
     Optional<JournalReader> reader =
         journal.filter(found -> hasHistory(found, old, epoch)).map(Journal::reader);
     SurvivorNotes notes;
@@ -226,7 +228,7 @@ public final class SurvivorRebuild {
   private Optional<String> retireOrigin(GroupIdentity old, long epoch) {
     boolean alone = !Files.exists(folder.replica());
     String configured =
-        PublicLogTerms.origin(configuration.settings().log().publication(), old, alone);
+        PublicLogTerms.origin(configuration.settings().log().publication(), folder, old, alone);
     return RetiredOrigin.record(folder.publicLog(), configured, epoch);
   }
 }

@@ -153,4 +153,16 @@ class SegmentUnitsTest {
         .as("no majority answers")
         .isFalse();
   }
+
+  @Test
+  void aRestoreEndsAnOpenUnitWithItsEpoch() {
+    append(1, 1, false);
+    append(1_000, 1, false);
+    append(1_000, 1, false);
+    SegmentUnits units = new SegmentUnits(store, CompletableFuture::new, 3);
+    assertThat(units.unitAfter(0, 1).orElseThrow().lastHeight()).isEqualTo(1);
+    assertThat(units.unitAfter(1, 1).orElseThrow().lastHeight()).isEqualTo(3);
+    append(2_000, 1, false);
+    assertThat(units.unitAfter(3, 1)).isEmpty();
+  }
 }

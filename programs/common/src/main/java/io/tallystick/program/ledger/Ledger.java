@@ -1,5 +1,7 @@
 package io.tallystick.program.ledger;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
 import io.tallystick.protocol.Id;
@@ -46,6 +48,26 @@ public interface Ledger {
    * is known.
    */
   CompletableFuture<List<RowResult>> submit(List<Posting> rows);
+
+  /**
+   * Whether the ledger was restored from an archive, and no operator has confirmed that yet. A bank
+   * may then have executed orders that the ledger has forgotten. Only a server can be restored.
+   */
+  default boolean holdsPayOuts() {
+    return false;
+  }
+
+  /** Called before money is paid out or an order is written, also for a repeat. */
+  default void requirePayOutsAllowed() {
+    if (holdsPayOuts()) {
+      throw TallystickException.of(
+          ErrorKind.CONFLICT,
+          "pay_outs_held",
+          "the ledger was restored and may have forgotten payments that the bank has made, so"
+              + " nothing is paid out until an operator runs ./tallystick restore confirm: see"
+              + " Resume pay-outs in docs/recovery.md");
+    }
+  }
 
   /** The id under which the ledger stores a transfer of this program. */
   PublicId publicId(Id id);

@@ -2,12 +2,15 @@ package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Checks;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.Balances;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.NewAccount;
+import io.tallystick.client.RestoreState;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Submission;
@@ -36,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,6 +58,9 @@ public final class RemoteLedger implements Ledger {
   private final OwnAccounts own;
   private final Authorship authorship;
   private final ForeignMoney foreign;
+
+  /** The last restore when it was first asked for; negative before. */
+  private final AtomicLong knownRestore = new AtomicLong(-1);
 
   /** Ledger codes by account name. */
   private final Map<String, String> ledgers = new ConcurrentHashMap<>();
@@ -141,6 +148,20 @@ public final class RemoteLedger implements Ledger {
     return rows.size() < BULK_ROWS_MIN || isQuarantine
         ? client.submitAsync(transfers).thenApply(Submission::rows)
         : client.submitBulk(transfers);
+  }
+
+  /** Fails for good if the ledger went back while this program ran: its caches are then wrong. */
+  @Override
+  public boolean holdsPayOuts() {
+    RestoreState state = RestoreState.read(client.api());
+    knownRestore.compareAndSet(-1, state.epoch());
+    if (knownRestore.get() != state.epoch()) {
+      throw TallystickException.of(
+          ErrorKind.CONFLICT,
+          "ledger_restored",
+          "the ledger was restored while this program was running: restart the program");
+    }
+    return state.holdsPayOuts();
   }
 
   @Override

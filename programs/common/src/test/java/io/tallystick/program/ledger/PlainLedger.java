@@ -40,6 +40,7 @@ public final class PlainLedger implements Ledger {
   private final ForeignBook foreign = new ForeignBook();
   private final Map<String, String> foreignLedgers = new TreeMap<>();
   private long timeNs = BEGIN_NS;
+  private boolean holdsPayOuts;
   private int answersUntilLoss = Integer.MAX_VALUE;
   private RuntimeException failure;
   private final long scope;
@@ -73,6 +74,16 @@ public final class PlainLedger implements Ledger {
   /** Lets every body fail from now on, as if the server were unreachable. */
   public void failWith(RuntimeException problem) {
     failure = problem;
+  }
+
+  /** As after a restore, and after its confirmation. */
+  public synchronized void holdPayOuts(boolean isHeld) {
+    holdsPayOuts = isHeld;
+  }
+
+  @Override
+  public synchronized boolean holdsPayOuts() {
+    return holdsPayOuts;
   }
 
   @Override

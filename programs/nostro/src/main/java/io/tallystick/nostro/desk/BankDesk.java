@@ -88,7 +88,10 @@ public final class BankDesk {
       new AccountClaims(ledger, money).update(List.of(), tables.nostros());
     }
     OrderFolder out = new OrderFolder(BankFolder.orders(folder), calendars);
-    out.finish(orders::find, requests::isWithdrawn);
+    // Statements still load meanwhile: they show what the bank has paid.
+    if (!ledger.holdsPayOuts()) {
+      out.finish(orders::find, requests::isWithdrawn);
+    }
     if (!tables.nostros().isEmpty()) {
       BankFileLoading loading =
           new BankFileLoading(

@@ -123,6 +123,7 @@ public final class PayOuts {
     // Any value serves, as long as another program has another.
     long writer = new SecureRandom().nextLong() >>> 1;
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      ledger.requirePayOutsAllowed();
       // Taken before the checks, so that an order which is placed meanwhile fails this attempt.
       List<Posting> rows = requests.placing(order, writer);
       try {
@@ -157,6 +158,7 @@ public final class PayOuts {
 
   /** The result of a pay-out that was ordered before; empty if it was not. */
   Optional<Paid> repeat(PayOut payOut) throws IOException {
+    ledger.requirePayOutsAllowed();
     String key = PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
     Optional<Placed> placed = orders.find(key);
     if (placed.isEmpty()) {

@@ -78,6 +78,7 @@ public final class Treasury {
 
   /** Pays out an available balance to the bank's external account. */
   public PaymentOutcome payOut(Money money, String who) {
+    ledger.requirePayOutsAllowed();
     ledger.open(QueueAccounts.of(List.of(money.name().payer()), money.currency()));
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Posting posting =

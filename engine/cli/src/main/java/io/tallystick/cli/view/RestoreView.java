@@ -1,0 +1,116 @@
+package io.tallystick.cli.view;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TerminalText;
+import io.tallystick.cli.format.Quantities;
+import io.tallystick.cli.format.Times;
+import io.tallystick.node.RebuildReport;
+import io.tallystick.node.RestoreOptions;
+import io.tallystick.node.RestoreReport;
+import io.tallystick.options.TextTable;
+import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
+
+/** Shows the result of a restore. */
+public final class RestoreView {
+  private RestoreView() {}
+
+  public static void print(RestoreReport report, RestoreOptions options, PrintWriter out) {
+    RebuildReport history = report.history();
+    out.printf(
+        "%s %s up to height %s (%s records, settled by %s) in %s, epoch %d%nhead %d:%s%n",
+        report.isWritten() ? "restored" : "can restore",
+        options.data(),
+        Quantities.count(history.height()),
+        Quantities.count(history.records()),
+        Times.formatNanos(report.timeNs()),
+        Quantities.duration(TimeUnit.MILLISECONDS.toNanos(history.elapsedMs())),
+        history.epoch(),
+        history.height(),
+        history.hash());
+    if (!options.until().equals(RestoreOptions.Until.END)) {
+      print(report.discarded(), out);
+    }
+    history.notes().forEach(note -> out.println("note: " + TerminalText.of(note)));
+    out.println();
+    out.println(
+        report.isWritten()
+            ? "Next: start the node with an empty Cassandra, a new log origin and a new archive."
+                + " Programs pay nothing out until ./tallystick restore confirm. See Restore in"
+                + " docs/recovery.md."
+            : "Nothing was restored. To discard all this, repeat the command with"
+                + " --discard-later.");
+  }
+
+  private static void print(RestoreReport.Discarded discarded, PrintWriter out) {
+    out.printf(
+        "discards %s%s answered transfers in %s batches; their ids can be used again%n",
+        discarded.isComplete() ? "" : "at least ",
+        Quantities.count(discarded.transfers()),
+        Quantities.count(discarded.batches()));
+    if (!discarded.revocations().isEmpty()) {
+      out.printf("%nDiscarded revocations. Repeat them before members can reach the ledger:%n");
+      TextTable table = TextTable.titled("time", "participant", "what");
+      discarded
+          .revocations()
+          .forEach(
+              one -> table.row(Times.formatNanos(one.timeNs()), one.participant(), one.what()));
+      table.print(out);
+    }
+    if (!discarded.payOuts().isEmpty()) {
+      out.printf("%nDiscarded pay-outs and payment orders. The bank may have executed them:%n");
+      TextTable table = TextTable.titled("time", "code", "account", "amount", "note");
+      for (RestoreReport.PayOut one : discarded.payOuts()) {
+        table.row(
+            Times.formatNanos(one.timeNs()),
+            one.code(),
+            TerminalText.of(one.account()),
+            one.amount(),
+            TerminalText.of(one.note()));
+      }
+      table.print(out);
+    }
+    if (discarded.unlisted() > 0) {
+      out.println("and " + Quantities.count(discarded.unlisted()) + " more, which are not listed");
+    }
+  }
+
+  public static ObjectNode toJson(RestoreReport report) {
+    RebuildReport history = report.history();
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("restored", report.isWritten());
+    json.put("height", history.height()).put("hash", history.hash());
+    json.put("time", Times.formatNanos(report.timeNs()));
+    json.put("records", history.records()).put("epoch", history.epoch());
+    json.put("elapsed_ms", history.elapsedMs());
+    json.set("discarded", toJson(report.discarded()));
+    history.notes().forEach(json.putArray("notes")::add);
+    return json;
+  }
+
+  private static ObjectNode toJson(RestoreReport.Discarded discarded) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("batches", discarded.batches()).put("transfers", discarded.transfers());
+    json.put("complete", discarded.isComplete()).put("unlisted", discarded.unlisted());
+    ArrayNode revocations = json.putArray("revocations");
+    for (RestoreReport.Revocation one : discarded.revocations()) {
+      revocations
+          .addObject()
+          .put("time", Times.formatNanos(one.timeNs()))
+          .put("participant", one.participant())
+          .put("what", one.what());
+    }
+    ArrayNode payOuts = json.putArray("pay_outs");
+    for (RestoreReport.PayOut one : discarded.payOuts()) {
+      payOuts
+          .addObject()
+          .put("time", Times.formatNanos(one.timeNs()))
+          .put("code", one.code())
+          .put("account", one.account())
+          .put("amount", one.amount())
+          .put("note", one.note());
+    }
+    return json;
+  }
+}

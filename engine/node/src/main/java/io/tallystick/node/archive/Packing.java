@@ -1,0 +1,95 @@
+package io.tallystick.node.archive;
+
+import io.tallystick.persistence.archive.PackWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Decides when a pack is due and what it carries. One thread takes steps; any may attach. */
+final class Packing {
+  /** A pack takes no further attachment beyond this size. */
+  private static final long ATTACHED_BYTES_MAX = 16 << 20;
+
+  private final PackWriter writer;
+  private final Runnable force;
+  private final long intervalNs;
+  private final LongSupplier nanoTime;
+
+  /** The newest value of each name that no pack has yet. */
+  private final Map<String, byte[]> waiting = new ConcurrentHashMap<>();
+
+  private volatile Supplier<Optional<String>> checkpoints = Optional::empty;
+  private String lastCheckpoint = "";
+  private long dueNs;
+
+  /**
+   * @param force makes all sealed batches durable
+   */
+  Packing(PackWriter writer, Runnable force, long intervalMs, LongSupplier nanoTime) {
+    this.writer = writer;
+    this.force = force;
+    this.intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
+    this.nanoTime = nanoTime;
+    this.dueNs = nanoTime.getAsLong();
+  }
+
+  void attach(String name, byte[] value) {
+    waiting.put(name, value);
+  }
+
+  void checkpointsFrom(Supplier<Optional<String>> newest) {
+    checkpoints = newest;
+  }
+
+  /**
+   * Writes a pack if one is due.
+   *
+   * @param isEnding whether the node stops, so that nothing may be left for later
+   * @return whether a pack was written
+   */
+  boolean step(boolean isEnding) {
+    long now = nanoTime.getAsLong();
+    boolean isDue = isEnding || now - dueNs >= 0;
+    if (isDue) {
+      force.run();
+    }
+    if (!writer.resume() || !(isDue || writer.isPackFull())) {
+      return false;
+    }
+    attachCheckpoint();
+    if (!writer.isBehind() && waiting.isEmpty()) {
+      return false;
+    }
+    Map<String, byte[]> attachments = someWaiting();
+    writer.write(attachments);
+    attachments.forEach(waiting::remove);
+    dueNs = now + intervalNs;
+    return true;
+  }
+
+  private void attachCheckpoint() {
+    String newest = checkpoints.get().orElse(lastCheckpoint);
+    if (!newest.equals(lastCheckpoint)) {
+      attach(NodeArchive.CHECKPOINT, newest.getBytes(StandardCharsets.UTF_8));
+      lastCheckpoint = newest;
+    }
+  }
+
+  private Map<String, byte[]> someWaiting() {
+    Map<String, byte[]> taken = new TreeMap<>();
+    long bytes = 0;
+    for (Map.Entry<String, byte[]> each : waiting.entrySet()) {
+      if (bytes >= ATTACHED_BYTES_MAX) {
+        break;
+      }
+      taken.put(each.getKey(), each.getValue());
+      bytes += each.getValue().length;
+    }
+    return taken;
+  }
+}
