@@ -34,7 +34,12 @@ public enum ChainOutcome {
     if (first.isTakenOtherwise()) {
       return DUPLICATE;
     }
-    for (RowResult row : List.of(first, second)) {
+    return ofRefused(List.of(first, second));
+  }
+
+  /** The outcome of a chain that failed for another reason than a taken id. */
+  public static ChainOutcome ofRefused(List<RowResult> chain) {
+    for (RowResult row : chain) {
       if (row.result().equals(RowResult.ID_ALREADY_FAILED)) {
         return NEXT_ATTEMPT;
       }
@@ -49,7 +54,7 @@ public enum ChainOutcome {
       }
     }
     Checks.that(
-        false, "a presentment is never refused: " + first.result() + ", " + second.result());
+        false, "a record is never refused: " + chain.stream().map(RowResult::result).toList());
     return NEXT_ATTEMPT;
   }
 }

@@ -27,18 +27,22 @@ public final class Clearing {
 
   private boolean latestBinIsOwn;
 
+  /** Only a file with disputes is accepted from a member that has left. */
+  private final boolean hasSenderLeft;
+
   public Clearing(TakenFile file, Tables tables) {
     this.file = file;
     this.tables = tables;
+    this.hasSenderLeft = file.hasDisputes() && tables.members().get(file.member()).left();
     LocalDate day = file.taken().atZone(ZoneOffset.UTC).toLocalDate();
     this.interchange = new Interchange(tables.interchange(), day);
   }
 
   /** Decides on a record other than a reversal. */
   public Decision judge(Presentment record) {
-    Rejection foreign = foreignArn(record, record.arn());
-    if (foreign != null) {
-      return Decision.of(foreign);
+    Rejection refused = refuseSender(record, record.arn());
+    if (refused != null) {
+      return Decision.of(refused);
     }
     Optional<BinRange> card = tables.bins().find(record.card().first());
     if (card.isEmpty()) {
@@ -74,9 +78,9 @@ public final class Clearing {
    * @param original the cleared record with the reversed ARN
    */
   public Decision judgeReversal(Presentment record, Optional<Original> original) {
-    Rejection foreign = foreignArn(record, record.reversedArn());
-    if (foreign != null) {
-      return Decision.of(foreign);
+    Rejection refused = refuseSender(record, record.reversedArn());
+    if (refused != null) {
+      return Decision.of(refused);
     }
     if (original.isEmpty()
         || !original.get().isKnownTo(file)
@@ -129,7 +133,11 @@ public final class Clearing {
     return tables.members().get(member).currencies().contains(currency);
   }
 
-  private Rejection foreignArn(Presentment record, String arn) {
+  private Rejection refuseSender(Presentment record, String arn) {
+    if (hasSenderLeft) {
+      return Rejection.of(
+          record, Field.ARN, "member_left", "a member that has left sends only disputes");
+    }
     String bin = Arn.bin(arn);
     if (!bin.equals(latestBin)) {
       latestBinIsOwn = tables.bins().acquires(file.member(), bin);

@@ -23,7 +23,12 @@ public final class FileTally {
         CurrencyTotal::plus);
   }
 
-  /** Adds a record that was not. */
+  /** Adds a step of a dispute, which is in no total. */
+  public void disputed() {
+    accepted++;
+  }
+
+  /** Adds a record that was rejected. */
   public void rejected() {
     rejected++;
   }

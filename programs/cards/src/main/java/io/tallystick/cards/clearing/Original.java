@@ -22,11 +22,11 @@ public record Original(Settled principal, Settled interchange) {
     return principal.timestampNs() < file.takenNs() || principal.data().data128().equals(file.id());
   }
 
-  String acquirer() {
+  public String acquirer() {
     return member(Payer.ACQUIRER);
   }
 
-  String issuer() {
+  public String issuer() {
     return member(Payer.ISSUER);
   }
 
@@ -36,7 +36,7 @@ public record Original(Settled principal, Settled interchange) {
     return Accounts.memberOf(paid ? moved.debit() : moved.credit());
   }
 
-  private Kind kind() {
+  public Kind kind() {
     return Kind.ofCode(principal.code()).orElseThrow();
   }
 

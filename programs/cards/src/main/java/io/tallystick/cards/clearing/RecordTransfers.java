@@ -56,6 +56,11 @@ public record RecordTransfers(
     return ids.presentment(arn, FIRST, attempt, leg);
   }
 
+  /** The id of a leg of the reversal of a record. */
+  public static Id reversalId(String arn, int attempt, int leg, Ids ids) {
+    return ids.presentment(arn, REVERSAL, attempt, leg);
+  }
+
   /** Interchange from the sender's point of view: negative if the sender pays it. */
   public long feeOfSender() {
     String sender = Accounts.position(acquirer, interchange.ledger());

@@ -21,8 +21,9 @@ import java.util.HexFormat;
  * @param sequence number of the member's file
  * @param id of the transfer that recorded it; in the user data of all its transfers
  * @param takenNs when it was accepted, in nanoseconds since 1970
+ * @param hasDisputes whether it has records of disputes
  */
-public record TakenFile(String member, int sequence, Id id, long takenNs) {
+public record TakenFile(String member, int sequence, Id id, long takenNs, boolean hasDisputes) {
   /** End of the note of files that get a {@linkplain FinishedFile mark} when they are finished. */
   private static final String MARKED = " marked when finished";
 
@@ -65,7 +66,7 @@ public record TakenFile(String member, int sequence, Id id, long takenNs) {
   }
 
   /** User data of the transfers of one of its lines. */
-  UserData userData(int line) {
+  public UserData userData(int line) {
     return new UserData(id, (long) sequence << Integer.SIZE | line, 0);
   }
 }

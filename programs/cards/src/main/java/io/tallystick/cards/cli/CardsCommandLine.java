@@ -57,6 +57,8 @@ public final class CardsCommandLine {
             .with("pay-in", () -> new MoneyCommands.PayIn(context))
             .with("pay-out", () -> new MoneyCommands.PayOut(context))
             .with("correct", () -> new MoneyCommands.Correct(context))
+            .with("disputes", () -> new DisputeCommands.ListOpen(context))
+            .with("dispute", () -> DisputeCommands.dispute(context))
             .with("check", () -> new CheckCommand(context, Program.CARDS))
             .with("quarantine", () -> new QuarantineCommand(context, Program.CARDS))
             .with("bank", () -> BankCommands.create(context, new CardBank()))

@@ -1,7 +1,10 @@
 package io.tallystick.cards.cli;
 
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.exchange.ClearedFile;
+import io.tallystick.cards.flow.DisputeReads;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
@@ -12,6 +15,8 @@ import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.ledger.Ledger;
+import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,15 +27,19 @@ final class CardsPages {
 
   private static final int WINDOWS = 20;
   private static final int REFUSED_MAX = 20;
+  private static final int CASES_MAX = 200;
+  private static final int DECISIONS_MAX = 20;
 
   private final Ledger ledger;
+  private final InstantSource clock;
   private final BankTasks banks;
 
   /** Recently refused files, newest first. Guarded by itself. */
   private final Deque<ClearedFile> refused = new ArrayDeque<>();
 
-  CardsPages(Ledger ledger) {
+  CardsPages(Ledger ledger, InstantSource clock) {
     this.ledger = ledger;
+    this.clock = clock;
     this.banks = new BankTasks(ledger);
   }
 
@@ -48,6 +57,7 @@ final class CardsPages {
             "files",
             "Files",
             () -> new PageContent().table("Files", FileListCommand.list(ledger, "").table())),
+        new ConsolePage("disputes", "Disputes", this::disputes),
         new ConsolePage(
             "members",
             "Members",
@@ -65,6 +75,32 @@ final class CardsPages {
         refused.removeLast();
       }
     }
+  }
+
+  private PageContent disputes() {
+    LocalDate today = CaseState.day(clock.instant());
+    List<CaseState> open = new DisputeReads(ledger).open(today, any -> true);
+    List<CaseState> shown = open.subList(0, Math.min(open.size(), CASES_MAX));
+    String title =
+        shown.size() < open.size() ? "The " + CASES_MAX + " cases due first" : "Open cases";
+    return new PageContent()
+        .figure("Open cases", Integer.toString(open.size()))
+        .figure(
+            "In arbitration",
+            Long.toString(open.stream().filter(CaseState::isInArbitration).count()))
+        .table(title, DisputeView.cases(shown, today).table());
+  }
+
+  private static void askForDecision(PageContent page, DisputeStep filed) {
+    page.task(
+        "An arbitration waits for its decision",
+        "%s and %s contest %s, reason %s."
+            .formatted(
+                filed.issuer(),
+                filed.acquirer(),
+                DisputeView.amount(filed.record().amount(), filed.record()),
+                filed.reason()),
+        "./tallystick cards dispute decide " + filed.caseName() + " WINNER");
   }
 
   private PageContent now() {
@@ -96,6 +132,10 @@ final class CardsPages {
                   file.refused() + ". For details see the notice in out/" + file.member() + '.',
                   ""));
     }
+    new DisputeReads(ledger)
+        .arbitrations().stream()
+            .limit(DECISIONS_MAX)
+            .forEach(state -> askForDecision(page, state.step()));
     CardBank program = new CardBank();
     banks.addTo(page, program.money(ledger), program.tables(ledger).nostros());
     return funding.rows().size() == 1 ? page : page.table("Members pay in", funding);

@@ -102,6 +102,7 @@ final class DemoCommand extends ServerDemo {
   @Override
   protected ConsoleServer pages(ClientOptions options) {
     Ledger ledger = new RemoteLedger(LedgerClient.connect(options), Code::isOurs);
-    return ConsoleServer.start(0, CardsPages.TITLE, new CardsPages(ledger).all(), options);
+    return ConsoleServer.start(
+        0, CardsPages.TITLE, new CardsPages(ledger, context.clock()).all(), options);
   }
 }

@@ -33,7 +33,16 @@ final class FileShowCommand extends LedgerCommand {
   private static final List<Integer> CODES =
       Stream.concat(
               Stream.of(Kind.values()).map(Kind::code),
-              Stream.of(Code.INTERCHANGE, Code.SCHEME_FEE))
+              Stream.of(
+                  Code.INTERCHANGE,
+                  Code.SCHEME_FEE,
+                  Code.CHARGEBACK,
+                  Code.REPRESENTMENT,
+                  Code.PRE_ARBITRATION,
+                  Code.ARBITRATION,
+                  Code.ACCEPTANCE,
+                  Code.DISPUTE_INTERCHANGE,
+                  Code.DISPUTE_FEE))
           .toList();
 
   @Parameters(paramLabel = "MEMBER/SEQUENCE", description = "As file list names it, such as A/1.")
@@ -71,7 +80,7 @@ final class FileShowCommand extends LedgerCommand {
     for (int code : CODES) {
       Map<String, Sum> sums = new TreeMap<>();
       ledger.forEach(
-          Query.of(code).with(id),
+          Query.of(code).with(id).between(taken.timestampNs(), Long.MAX_VALUE),
           settled -> {
             Movement movement = settled.movement();
             sums.computeIfAbsent(movement.ledger(), currency -> new Sum()).add(movement);

@@ -25,6 +25,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "load",
     description = {
-      "Put tables in force: members, bins, interchange, scheme-fees, caps, days (.csv or .xlsx).",
+      "Put tables in force: members, bins, interchange, scheme-fees, caps, days, reasons (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. Creates the members' accounts.",
       "If control has approvers, a change of nostros needs them; load again once it is approved."
     })
@@ -79,6 +80,13 @@ final class LoadCommand extends LedgerCommand {
     Optional<List<TableName>> changed = new CardBank().load(ledger, files, who());
     BankRows.warnings(files.getOrDefault(TableName.NOSTROS, List.of()))
         .forEach(context.err()::println);
+    if (changed.isPresent()) {
+      new Catalogue(ledger)
+          .latest(Set.of(TableName.REASONS))
+          .reasons()
+          .warnings()
+          .forEach(this::warn);
+    }
     report(files, changed);
     if (changed.isEmpty()) {
       return waiting.exitCode(true);

@@ -88,7 +88,7 @@ final class ServeCommand extends LedgerCommand {
       throw usage("--close-every must be at least 1 second");
     }
     log = new ServerLog(context, "cards", connection.isJson());
-    pages = new CardsPages(ledger);
+    pages = new CardsPages(ledger, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
     Path out = Files.createDirectories(folder.resolve("out"));
     FileClearing clearing =

@@ -1,8 +1,10 @@
 package io.tallystick.cards.exchange;
 
 import io.tallystick.cards.clearing.RecordTransfers;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileSummary;
+import io.tallystick.cards.file.FileWriter;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.ResultWriter;
 import io.tallystick.cards.file.SealedCard;
@@ -21,7 +23,8 @@ import java.util.TreeMap;
 
 /**
  * Writes the output of clearing a file: the result for its sender, and a file for each issuer with
- * the presentments of its cards. Clearing the same file again writes the same bytes.
+ * the presentments of its cards, and for each other party of its disputes. Clearing the same file
+ * again writes the same bytes.
  */
 final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private final Path out;
@@ -29,7 +32,8 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private final WholeFile resultFile;
   private final OutputStream resultStream;
   private final ResultWriter result;
-  private final Map<String, IssuerSpool> issuers = new TreeMap<>();
+  private final Map<String, RecordSpool> issuers = new TreeMap<>();
+  private final Map<String, RecordSpool> parties = new TreeMap<>();
   private final SortedMap<String, Long> rejects = new TreeMap<>();
   private final boolean repeated;
   private long accepted;
@@ -59,15 +63,27 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   public void accepted(RecordTransfers chain, PublicId transfer, int window) throws IOException {
     accepted++;
     result.accepted(chain.presentment().arn(), transfer.toReference(), window, chain.feeOfSender());
-    IssuerSpool issuer = issuers.get(chain.issuer());
-    if (issuer == null) {
-      issuer = new IssuerSpool(out, header);
-      issuers.put(chain.issuer(), issuer);
-    }
+
     SealedCard card = chain.presentment().card();
-    issuer
-        .writer()
+    writer(issuers, chain.issuer())
         .add(chain.presentment(), card.issuerToken().isEmpty() ? card.token() : card.issuerToken());
+  }
+
+  @Override
+  public void disputed(DisputeStep step, PublicId transfer, int window, long fees)
+      throws IOException {
+    accepted++;
+    result.accepted(step.record().arn(), transfer.toReference(), window, fees);
+    writer(parties, step.otherParty()).add(step.record());
+  }
+
+  private FileWriter writer(Map<String, RecordSpool> spools, String member) throws IOException {
+    RecordSpool spool = spools.get(member);
+    if (spool == null) {
+      spool = new RecordSpool(out, header);
+      spools.put(member, spool);
+    }
+    return spool.writer();
   }
 
   @Override
@@ -78,10 +94,8 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
 
   /** Publishes all files under their names, the result last. */
   ClearedFile finish(Outboxes.Delivery delivery) throws IOException {
-    for (Map.Entry<String, IssuerSpool> issuer : issuers.entrySet()) {
-      issuer.getValue().writer().close();
-      delivery.deliver(issuer.getKey(), name("tcf"), issuer.getValue()::copyTo);
-    }
+    deliver(issuers, name("tcf"), delivery);
+    deliver(parties, name("disputes"), delivery);
     result.finish();
     resultStream.close();
     resultFile.finish();
@@ -89,8 +103,17 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
     return new ClearedFile(header.member(), header.sequence(), accepted, rejects, "", repeated);
   }
 
+  private static void deliver(
+      Map<String, RecordSpool> spools, String name, Outboxes.Delivery delivery) throws IOException {
+    for (Map.Entry<String, RecordSpool> spool : spools.entrySet()) {
+      spool.getValue().writer().close();
+      delivery.deliver(spool.getKey(), name, spool.getValue()::copyTo);
+    }
+  }
+
   @Override
   public void close() {
+    parties.values().forEach(ClearedFiles::discard);
     issuers.values().forEach(ClearedFiles::discard);
     if (!finished) {
       discard(resultStream);

@@ -6,9 +6,10 @@ import java.util.List;
  * Result of the first pass over a file with a correct trailer.
  *
  * @param header the first line
- * @param records number of presentments
+ * @param records number of all records
+ * @param disputes number of those that are steps of disputes
  * @param currencies totals, in the order of their codes
  * @param digest SHA-256 of all bytes before the trailer, in hex: the file's identity
  */
 public record FileSummary(
-    FileHeader header, int records, List<CurrencyTotal> currencies, String digest) {}
+    FileHeader header, int records, int disputes, List<CurrencyTotal> currencies, String digest) {}

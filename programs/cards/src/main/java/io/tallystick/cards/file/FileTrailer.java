@@ -10,7 +10,7 @@ import java.util.Locale;
 /**
  * The last line of a file, with the totals stated by its sender.
  *
- * @param records lines that begin with {@code P|}
+ * @param records lines that begin with {@code P|} or {@code D|}
  * @param currencies totals, in the order of their codes
  * @param hash sum of each ARN's first 22 digits, modulo 10^15
  * @param digest SHA-256 of all bytes before the line, in hex

@@ -34,6 +34,12 @@ public final class FileWriter implements Closeable {
     write(record.note().replace(record.card().token(), token));
   }
 
+  /** Adds a step of a dispute. */
+  public void add(DisputeRecord record) throws IOException {
+    totals.add(record.arn());
+    write(record.note());
+  }
+
   private void write(String text) throws IOException {
     byte[] bytes = (text + '\n').getBytes(StandardCharsets.UTF_8);
     digest.add(bytes, 0, bytes.length);

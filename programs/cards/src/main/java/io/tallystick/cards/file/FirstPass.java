@@ -54,9 +54,9 @@ public final class FirstPass {
       if (line.isType('T')) {
         break;
       }
-      if (!line.isType('P')) {
+      if (!line.isType('P') && !line.isType('D')) {
         throw refused(
-            "file_line_unknown", "line " + line.number() + " begins with neither P| nor T|");
+            "file_line_unknown", "line " + line.number() + " begins with none of P|, D| and T|");
       }
       totals.add(line);
       digest.addLine(line);
@@ -65,7 +65,7 @@ public final class FirstPass {
     refuseMore();
     String found = HexFormat.of().formatHex(digest.finish());
     compare(trailer, found);
-    return new FileSummary(header, totals.records(), totals.currencies(), found);
+    return new FileSummary(header, totals.records(), totals.disputes(), totals.currencies(), found);
   }
 
   private void refuseMore() throws IOException {

@@ -1,7 +1,7 @@
 package io.tallystick.cards.file;
 
 /** Result of validating a record's line. */
-public sealed interface Judged permits Presentment, Rejection {
+public sealed interface Judged permits Presentment, DisputeRecord, Rejection {
   /** The line in its file, from 1. */
   int line();
 

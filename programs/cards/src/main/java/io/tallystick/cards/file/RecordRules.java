@@ -51,8 +51,11 @@ public final class RecordRules {
     this.dates = new Dates(taken);
   }
 
-  /** Validates a line that begins with {@code P|}. */
+  /** Validates a line that begins with {@code P|} or {@code D|}. */
   Judged judge(Line record) {
+    if (record.isType('D')) {
+      return DisputeFields.judge(record, codes);
+    }
     line = record;
     fault = null;
     if (record.fields() != Field.COUNT + 1) {
@@ -196,15 +199,8 @@ public final class RecordRules {
   }
 
   private void checkText(Field field) {
-    switch (Texts.fault(line.bytes(), start(field), end(field), field.charactersMax())) {
-      case NOT_UTF8 ->
-          check(false, field, "text_not_utf8", "UTF-8: the text was saved in another encoding");
-      case CONTROL_CHARACTER ->
-          check(false, field, "text_control_character", "no control characters");
-      case TOO_LONG ->
-          check(false, field, "text_too_long", "at most " + field.charactersMax() + " characters");
-      case NONE -> {}
-    }
+    Texts.Fault found = Texts.fault(line.bytes(), start(field), end(field), field.charactersMax());
+    check(found == Texts.Fault.NONE, field, found.code(), found.rule(field.charactersMax()));
   }
 
   /**

@@ -32,7 +32,8 @@ public final class ResultWriter {
    * @param arn its acquirer reference number
    * @param transfer id of the principal's transfer, for commands
    * @param window the window that it is netted in
-   * @param fees interchange in minor units; negative if the file's sender pays it
+   * @param fees interchange, and a dispute's fee, in minor units; negative if the file's sender
+   *     pays
    */
   public void accepted(String arn, String transfer, int window, long fees) throws IOException {
     accepted++;

@@ -5,14 +5,23 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Validates the records of a file that has passed the first pass. Reversals have a separate pass,
- * since their originals may be later in the file.
+ * Validates the records of a file that has passed the first pass. Reversals and disputes have
+ * separate passes, since their originals may be later in the file.
  */
 public final class SecondPass implements AutoCloseable {
   /** The records that a pass returns. */
   public enum Part {
     PRESENTMENTS,
-    REVERSALS
+    REVERSALS,
+    DISPUTES;
+
+    private static Part of(Line line) {
+      if (line.isType('D')) {
+        return DISPUTES;
+      }
+      boolean reversal = line.fields() > REVERSAL_PLACE && line.length(REVERSAL_PLACE) > 0;
+      return reversal ? REVERSALS : PRESENTMENTS;
+    }
   }
 
   private static final int REVERSAL_PLACE = Field.REVERSAL.place();
@@ -33,8 +42,7 @@ public final class SecondPass implements AutoCloseable {
   /** The next record of this part, or null after the last. */
   public Judged next() throws IOException {
     while (lines.next(line) && !line.isType('T')) {
-      boolean reversal = line.fields() > REVERSAL_PLACE && line.length(REVERSAL_PLACE) > 0;
-      if (reversal == (part == Part.REVERSALS)) {
+      if (Part.of(line) == part) {
         return rules.judge(line);
       }
     }

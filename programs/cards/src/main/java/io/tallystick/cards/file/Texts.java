@@ -11,7 +11,26 @@ final class Texts {
     NONE,
     NOT_UTF8,
     CONTROL_CHARACTER,
-    TOO_LONG
+    TOO_LONG;
+
+    /** The code of the rejection; empty for none. */
+    String code() {
+      return switch (this) {
+        case NONE -> "";
+        case NOT_UTF8 -> "text_not_utf8";
+        case CONTROL_CHARACTER -> "text_control_character";
+        case TOO_LONG -> "text_too_long";
+      };
+    }
+
+    String rule(int charactersMax) {
+      return switch (this) {
+        case NONE -> "";
+        case NOT_UTF8 -> "UTF-8: the text was saved in another encoding";
+        case CONTROL_CHARACTER -> "no control characters";
+        case TOO_LONG -> "at most " + charactersMax + " characters";
+      };
+    }
   }
 
   private Texts() {}

@@ -21,6 +21,7 @@ final class Totals {
   private final Sum unreadable = new Sum("");
   private Sum latest = unreadable;
   private int records;
+  private int disputes;
   private long hash;
 
   private static final class Sum {
@@ -51,16 +52,23 @@ final class Totals {
     if (line.fields() > Field.ARN.place()) {
       addHash(line);
     }
-    if (line.fields() > Field.CURRENCY.place()) {
+    if (line.isType('D')) {
+      disputes++;
+    } else if (line.fields() > Field.CURRENCY.place()) {
       addAmount(line);
     }
   }
 
   /** Adds a record that is being written. */
   void add(String arn, Kind kind, boolean reversal, String currency, long amount) {
+    add(arn);
+    add(sum(currency), kind.isDebit() != reversal, amount);
+  }
+
+  /** Counts a record that is being written, without an amount. */
+  void add(String arn) {
     records++;
     hash = (hash + Long.parseLong(arn, HASHED_FROM, HASHED_TO, 10)) % Tcf.HASH_MODULUS;
-    add(sum(currency), kind.isDebit() != reversal, amount);
   }
 
   private void addHash(Line line) {
@@ -124,6 +132,11 @@ final class Totals {
 
   int records() {
     return records;
+  }
+
+  /** The records that are steps of disputes. They are in no total of a currency. */
+  int disputes() {
+    return disputes;
   }
 
   /** The sum of each ARN's first 22 digits, modulo 10^15. */

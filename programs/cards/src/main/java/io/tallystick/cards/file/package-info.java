@@ -3,8 +3,8 @@
  * line, in memory that does not grow with the file.
  *
  * <p>Uses {@code base} alone. Invariants: a file whose totals differ from its trailer is refused
- * before any record is validated; a record becomes a {@link io.tallystick.cards.file.Presentment}
- * or a {@link io.tallystick.cards.file.Rejection}, never neither; no object outside this package,
- * and no message, contains a card number.
+ * before any record is validated; a record becomes a {@link io.tallystick.cards.file.Presentment},
+ * a {@link io.tallystick.cards.file.DisputeRecord} or a {@link io.tallystick.cards.file.Rejection},
+ * never neither; no object outside this package, and no message, contains a card number.
  */
 package io.tallystick.cards.file;

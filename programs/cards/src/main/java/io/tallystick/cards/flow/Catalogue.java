@@ -69,7 +69,12 @@ public final class Catalogue {
    * thousands of rows, which not every program needs.
    */
   public Tables latest(Set<TableName> some) {
-    return Tables.of(rows(inForce(some, Long.MAX_VALUE)));
+    return asOf(some, Long.MAX_VALUE);
+  }
+
+  /** The same as of a time, in nanoseconds since 1970. */
+  public Tables asOf(Set<TableName> some, long timestampNs) {
+    return Tables.of(rows(inForce(some, timestampNs)));
   }
 
   /** The members as of a time, without the other tables. */

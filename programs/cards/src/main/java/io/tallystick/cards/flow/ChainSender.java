@@ -6,7 +6,9 @@ import io.tallystick.cards.clearing.Decision;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
@@ -121,15 +123,7 @@ final class ChainSender {
     }
     switch (outcome) {
       case CLEARED -> results.accepted(chain, sent, result);
-      case DUPLICATE ->
-          results.rejected(
-              Rejection.of(
-                  chain.presentment(),
-                  Field.ARN,
-                  "arn_duplicate",
-                  chain.presentment().reversal()
-                      ? "original already reversed"
-                      : "another record was cleared under this ARN"));
+      case DUPLICATE -> results.rejected(duplicate(chain.presentment(), sent));
       case ACCOUNT_CLOSED ->
           results.rejected(
               Rejection.of(
@@ -147,5 +141,18 @@ final class ChainSender {
       case ACCOUNT_MISSING -> throw Answers.accountsMissing();
       case NEXT_ATTEMPT -> Checks.that(false, "attempts end with an outcome");
     }
+  }
+
+  private Rejection duplicate(Presentment record, Posting principal) {
+    if (!record.reversal()) {
+      return Rejection.of(
+          record, Field.ARN, "arn_duplicate", "another record was cleared under this ARN");
+    }
+    return ledger
+            .find(principal.id())
+            .filter(taken -> taken.code() == Code.DISPUTE_MARK)
+            .isPresent()
+        ? Rejection.of(record, Field.ARN, "disputed", "a disputed sale cannot be reversed")
+        : Rejection.of(record, Field.ARN, "arn_duplicate", "original already reversed");
   }
 }

@@ -1,11 +1,15 @@
 package io.tallystick.cards.flow;
 
 import io.tallystick.cards.clearing.RecordTransfers;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.program.ledger.PublicId;
 import java.io.IOException;
 
-/** Receives the result of each record, in the order of the file, reversals last. */
+/**
+ * Receives the result of each record, in the order of the file: presentments, then reversals, then
+ * disputes.
+ */
 public interface ClearedRecords {
   /**
    * A record that was cleared.
@@ -15,6 +19,14 @@ public interface ClearedRecords {
    * @param window the window that it is netted in
    */
   void accepted(RecordTransfers chain, PublicId transfer, int window) throws IOException;
+
+  /**
+   * A step of a dispute that was booked.
+   *
+   * @param transfer public id of the transfer of its amount
+   * @param fees interchange and fee in minor units; negative if the sender pays
+   */
+  void disputed(DisputeStep step, PublicId transfer, int window, long fees) throws IOException;
 
   /** A record that was rejected. */
   void rejected(Rejection rejection) throws IOException;

@@ -6,6 +6,9 @@ import io.tallystick.cards.clearing.FileTally;
 import io.tallystick.cards.clearing.Original;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.dispute.DisputeChains;
+import io.tallystick.cards.dispute.DisputeRules;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.fee.SchemeFees;
 import io.tallystick.cards.file.FileSummary;
 import io.tallystick.cards.file.FirstPass;
@@ -72,7 +75,7 @@ public final class FileClearing {
     Collector collector = new Collector(results, fees);
     RecordRules rules =
         new RecordRules(new CardTokens(keys, first -> issuer(tables, first)), file.taken());
-    for (Part part : Part.values()) {
+    for (Part part : List.of(Part.PRESENTMENTS, Part.REVERSALS)) {
       ChainSender sender = new ChainSender(ledger, file, bodiesInFlightMax, collector);
       try (SecondPass pass = new SecondPass(source.open(), rules, part)) {
         if (part == Part.REVERSALS) {
@@ -82,6 +85,11 @@ public final class FileClearing {
         }
       }
       sender.finish();
+    }
+    if (file.hasDisputes()) {
+      try (SecondPass pass = new SecondPass(source.open(), rules, Part.DISPUTES)) {
+        dispute(pass, file, new DisputeRules(file, tables.reasons()), collector);
+      }
     }
     new FeeSender(ledger, catalogue).send(file, fees.total());
     Posting finished = collector.tally.total().posting(file, ids);
@@ -117,6 +125,15 @@ public final class FileClearing {
                   ? Decision.of(rejection)
                   : clearing.judgeReversal((Presentment) next, found.next()));
         }
+      }
+    }
+  }
+
+  private void dispute(SecondPass pass, TakenFile file, DisputeRules rules, Collector collector)
+      throws IOException {
+    try (Originals originals = new Originals(ledger)) {
+      for (List<Judged> some = some(pass); !some.isEmpty(); some = some(pass)) {
+        collector.disputed(new DisputeSender(ledger, originals, file, rules).send(some));
       }
     }
   }
@@ -168,6 +185,29 @@ public final class FileClearing {
       }
       results.accepted(
           chain, ledger.publicId(principal.id()), windows.windowOf(result.timestampNs()));
+    }
+
+    private void disputed(List<DisputeSender.Outcome> outcomes) throws IOException {
+      settledUntil(
+          outcomes.stream()
+              .filter(outcome -> outcome.rejection() == null)
+              .mapToLong(outcome -> outcome.booked().bookedNs())
+              .max()
+              .orElse(0));
+      DisputeChains chains = new DisputeChains();
+      for (DisputeSender.Outcome outcome : outcomes) {
+        if (outcome.rejection() != null) {
+          rejected(outcome.rejection());
+          continue;
+        }
+        DisputeStep step = outcome.booked().step();
+        tally.disputed();
+        results.disputed(
+            step,
+            ledger.publicId(chains.amountId(step)),
+            windows.windowOf(outcome.booked().bookedNs()),
+            outcome.sale().feesOfSender(step));
+      }
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class FileIntake {
   TakenFile take(FileSummary summary) {
     FileHeader header = summary.header();
     if (!followsOwn(header)) {
-      refuseUnlessTaken(header);
+      refuseUnlessTaken(summary);
     }
     Posting posting = TakenFile.posting(summary, ids);
     RowResult result = ledger.submit(List.of(posting)).join().get(0);
@@ -60,7 +60,8 @@ public final class FileIntake {
         result.timestampNs() > 0
             ? result.timestampNs()
             : ledger.find(posting.id()).orElseThrow().timestampNs();
-    return new TakenFile(header.member(), header.sequence(), posting.id(), takenNs);
+    return new TakenFile(
+        header.member(), header.sequence(), posting.id(), takenNs, summary.disputes() > 0);
   }
 
   /**
@@ -73,10 +74,11 @@ public final class FileIntake {
         && member(header.member()).filter(member -> !member.left()).isPresent();
   }
 
-  private void refuseUnlessTaken(FileHeader header) {
+  private void refuseUnlessTaken(FileSummary summary) {
+    FileHeader header = summary.header();
     if (find(header.member(), header.sequence()).isEmpty()) {
       refuseOutOfTurn(header);
-      refuseStranger(header.member());
+      refuseStranger(header.member(), summary.disputes() > 0);
     }
   }
 
@@ -151,9 +153,9 @@ public final class FileIntake {
 
   /**
    * Refuses new files of others than current members. Files accepted before a member left are still
-   * cleared.
+   * cleared, and its disputes go on.
    */
-  private void refuseStranger(String name) {
+  private void refuseStranger(String name, boolean hasDisputes) {
     Member member =
         member(name)
             .orElseThrow(
@@ -162,7 +164,7 @@ public final class FileIntake {
                         ErrorKind.CONFLICT,
                         "member_unknown",
                         name + " is not a member: see members.csv"));
-    if (member.left()) {
+    if (member.left() && !hasDisputes) {
       throw TallystickException.of(
           ErrorKind.CONFLICT, "member_left", name + " has left the scheme: see members.csv");
     }

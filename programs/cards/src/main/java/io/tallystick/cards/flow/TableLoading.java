@@ -64,6 +64,7 @@ public final class TableLoading {
       // Existing tables of earlier releases may violate this rule.
       tables.refuseUnpayableFees();
     }
+    tables.refuseUnpayableDisputeFees();
     // Before the tables are in force, so that every member has accounts when its files are cleared.
     ledger.open(MemberAccounts.of(tables));
     if (!isApproved.test(before, tables)) {

@@ -12,6 +12,9 @@ public final class Accounts {
   /** The account credited by transfers of 0. */
   public static final String MARKED = "marked";
 
+  /** Credited by 1 for each open arbitration, so that a search for them knows when to stop. */
+  public static final String ARBITRATIONS = "arbitrations";
+
   private Accounts() {}
 
   /** A transfer of 0, which marks a point in time or stores a text. */

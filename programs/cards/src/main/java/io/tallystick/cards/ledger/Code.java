@@ -36,6 +36,31 @@ public final class Code {
   public static final int PAY_IN = Codes.CARD_PAY_IN;
   public static final int PAY_OUT = Codes.CARD_PAY_OUT;
   public static final int CORRECTION = Codes.CARD_CORRECTION;
+  public static final int CHARGEBACK = Codes.CARD_CHARGEBACK;
+  public static final int REPRESENTMENT = Codes.CARD_REPRESENTMENT;
+  public static final int PRE_ARBITRATION = Codes.CARD_PRE_ARBITRATION;
+  public static final int ARBITRATION = Codes.CARD_ARBITRATION;
+  public static final int ACCEPTANCE = Codes.CARD_ACCEPTANCE;
+
+  /** Interchange that a step of a dispute returns, or takes back. */
+  public static final int DISPUTE_INTERCHANGE = Codes.CARD_DISPUTE_INTERCHANGE;
+
+  public static final int DISPUTE_FEE = Codes.CARD_DISPUTE_FEE;
+
+  /** A moment of the table {@code closes} has had its close. */
+  public static final int SCHEDULED_CLOSE = Codes.CARD_SCHEDULED_CLOSE;
+
+  /** A numbered step among the disputes of a sale. */
+  public static final int DISPUTE_STEP = Codes.CARD_DISPUTE_STEP;
+
+  /** Takes an id: that of a dispute record's line, or of a disputed sale's reversal. */
+  public static final int DISPUTE_MARK = Codes.CARD_DISPUTE_MARK;
+
+  /** Fixes the amount of an automatic pay-out. */
+  public static final int PAY_OUT_DUE = Codes.CARD_PAY_OUT_DUE;
+
+  /** A settlement's pay-outs are fixed, or one of them has ended. */
+  public static final int PAY_OUT_PROGRESS = Codes.CARD_PAY_OUT_PROGRESS;
 
   private static final Map<Integer, String> NAMES =
       Map.ofEntries(
@@ -54,7 +79,19 @@ public final class Code {
           Map.entry(COLLATERAL_DRAWN, "COLLATERAL_DRAWN"),
           Map.entry(PAY_IN, "PAY_IN"),
           Map.entry(PAY_OUT, "PAY_OUT"),
-          Map.entry(CORRECTION, "CORRECTION"));
+          Map.entry(CORRECTION, "CORRECTION"),
+          Map.entry(CHARGEBACK, "CHARGEBACK"),
+          Map.entry(REPRESENTMENT, "REPRESENTMENT"),
+          Map.entry(PRE_ARBITRATION, "PRE_ARBITRATION"),
+          Map.entry(ARBITRATION, "ARBITRATION"),
+          Map.entry(ACCEPTANCE, "ACCEPTANCE"),
+          Map.entry(DISPUTE_INTERCHANGE, "DISPUTE_INTERCHANGE"),
+          Map.entry(DISPUTE_FEE, "DISPUTE_FEE"),
+          Map.entry(SCHEDULED_CLOSE, "SCHEDULED_CLOSE"),
+          Map.entry(DISPUTE_STEP, "DISPUTE_STEP"),
+          Map.entry(DISPUTE_MARK, "DISPUTE_MARK"),
+          Map.entry(PAY_OUT_DUE, "PAY_OUT_DUE"),
+          Map.entry(PAY_OUT_PROGRESS, "PAY_OUT_PROGRESS"));
 
   private Code() {}
 

@@ -1,5 +1,6 @@
 package io.tallystick.cards.statement;
 
+import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
@@ -60,10 +61,20 @@ public final class RecordTable {
                 EntrySums.counterparty(credit ? movement.debit() : movement.credit()),
                 BigDecimal.valueOf(amount, head.scale()).toPlainString(),
                 head.currency()));
-    for (Field field : FIELDS) {
-      boolean record = RecordNote.isRecord(settled.note());
-      cells.add(record ? RecordNote.field(settled.note(), field) : "");
-    }
+    FIELDS.forEach(field -> cells.add(cell(settled.note(), field)));
     out.row(cells.toArray(String[]::new));
+  }
+
+  private static String cell(String note, Field field) {
+    if (RecordNote.isRecord(note)) {
+      return RecordNote.field(note, field);
+    }
+    if (!DisputeRecord.isNote(note) || (field != Field.ARN && field != Field.TEXT)) {
+      return "";
+    }
+    DisputeRecord step = DisputeRecord.ofNote(note, 0);
+    return field == Field.ARN
+        ? step.arn()
+        : String.join(" ", "case", step.reference(), step.stage().wireName(), step.text()).strip();
   }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The accounts that clearing needs: four of each member in each currency, and three of its own. */
+/** The accounts that clearing needs: four of each member in each currency, and a few of its own. */
 public final class MemberAccounts {
   private static final String HISTORY = "history";
   private static final String LIMITED = "debits_must_not_exceed_credits";
@@ -26,6 +26,10 @@ public final class MemberAccounts {
     accounts.add(new AccountDraft(Accounts.MARK, Ops.LEDGER, OPERATIONS, Set.of()));
     accounts.add(new AccountDraft(Accounts.MARKED, Ops.LEDGER, OPERATIONS, Set.of()));
     accounts.add(SharedAccounts.control());
+    if (tables.reasons().all().findAny().isPresent()) {
+      accounts.add(
+          new AccountDraft(Accounts.ARBITRATIONS, Ops.LEDGER, OPERATIONS, Set.of(HISTORY)));
+    }
     for (Member member : tables.members().values()) {
       for (String currency : member.currencies()) {
         String code = member.code();

@@ -25,7 +25,8 @@ public enum TableName {
   CAPS(5, "caps", "member", "currency", "cap"),
   DAYS(6, "days", "currency", "settlement_day", "funding_until"),
   SETTLEMENT_INSTRUCTIONS(7, "settlement-instructions", BankRow.INSTRUCTION_COLUMNS),
-  NOSTROS(8, "nostros", BankRow.NOSTRO_COLUMNS);
+  NOSTROS(8, "nostros", BankRow.NOSTRO_COLUMNS),
+  REASONS(9, "reasons", "reason", "stage", "days", "fee", "currency");
 
   private final int number;
   private final String wireName;

@@ -32,6 +32,7 @@ public final class Tables {
 
   private final Map<String, Cap> caps = new TreeMap<>();
   private final SettlementDays days = new SettlementDays();
+  private final Reasons reasons = new Reasons();
   private final List<Nostro> nostros;
   private final List<Instruction> instructions;
 
@@ -67,6 +68,7 @@ public final class Tables {
       }
     }
     distinct(rows(rows, TableName.DAYS), SettlementDay::of, days::add);
+    distinct(rows(rows, TableName.REASONS), ReasonRow::of, reasons::add);
     nostros = BankRows.nostros(rows(rows, TableName.NOSTROS));
     instructions = BankRows.instructions(known(rows, TableName.SETTLEMENT_INSTRUCTIONS));
   }
@@ -188,6 +190,16 @@ public final class Tables {
     }
   }
 
+  /** Refuses fees of disputes that could not be booked. */
+  public void refuseUnpayableDisputeFees() {
+    reasons.refuseUnpayable(members.values(), members.get(MemberName.NETWORK));
+  }
+
+  /** Deadlines and fees of disputes. */
+  public Reasons reasons() {
+    return reasons;
+  }
+
   /** All caps. */
   public Collection<Cap> caps() {
     return Collections.unmodifiableCollection(caps.values());
@@ -240,6 +252,8 @@ public final class Tables {
             TableName.NOSTROS,
             nostros.stream()
                 .map(one -> one.texts(Money.scale(one.currency())).toArray(new String[0]))));
+    texts.put(
+        TableName.REASONS, Plain.table(TableName.REASONS, reasons.all().map(ReasonRow::texts)));
     return texts;
   }
 

@@ -35,6 +35,7 @@ class PackagesTest {
         .layer("decisions")
         .definedBy(
             "..cards.clearing..",
+            "..cards.dispute..",
             "..cards.fee..",
             "..cards.table..",
             "..cards.window..",

@@ -46,7 +46,7 @@ class CardsCommandLineTest {
 
   /** A page as the browser receives it. */
   private String page(String name) {
-    return new CardsPages(ledger)
+    return new CardsPages(ledger, () -> Instant.EPOCH)
         .all().stream()
             .filter(page -> page.name().equals(name))
             .map(page -> page.read().get().toJson().toString())

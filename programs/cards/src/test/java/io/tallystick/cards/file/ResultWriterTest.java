@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Accepted and rejected records add up to the file. */
 class ResultWriterTest {
   private static final FileSummary FILE =
-      new FileSummary(new FileHeader("A", 7, Samples.TAKEN), 2, List.of(), "ab12");
+      new FileSummary(new FileHeader("A", 7, Samples.TAKEN), 2, 0, List.of(), "ab12");
 
   @Test
   void everyRecordHasOneLine() throws IOException {

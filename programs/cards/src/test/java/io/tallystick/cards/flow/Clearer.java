@@ -1,6 +1,7 @@
 package io.tallystick.cards.flow;
 
 import io.tallystick.cards.clearing.RecordTransfers;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.FileSummary;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.ResultWriter;
@@ -53,7 +54,7 @@ public final class Clearer {
   }
 
   /** Puts tables into force, each given as CSV without its header. */
-  static void load(Ledger ledger, Map<TableName, String> tables) {
+  public static void load(Ledger ledger, Map<TableName, String> tables) {
     new TableLoading(ledger).load(rows(tables), "test");
   }
 
@@ -94,6 +95,12 @@ public final class Clearer {
                 throws IOException {
               writer.accepted(
                   chain.presentment().arn(), transfer.toString(), window, chain.feeOfSender());
+            }
+
+            @Override
+            public void disputed(DisputeStep step, PublicId transfer, int window, long fees)
+                throws IOException {
+              writer.accepted(step.record().arn(), transfer.toString(), window, fees);
             }
 
             @Override

@@ -38,6 +38,21 @@ public final class Codes {
   public static final int CARD_PAY_IN = 722;
   public static final int CARD_PAY_OUT = 723;
   public static final int CARD_CORRECTION = 730;
+  public static final int CARD_CHARGEBACK = 740;
+  public static final int CARD_REPRESENTMENT = 741;
+  public static final int CARD_PRE_ARBITRATION = 742;
+
+  /** The filing of an arbitration, and its decision. */
+  public static final int CARD_ARBITRATION = 743;
+
+  public static final int CARD_ACCEPTANCE = 744;
+  public static final int CARD_DISPUTE_INTERCHANGE = 745;
+  public static final int CARD_DISPUTE_FEE = 746;
+  public static final int CARD_SCHEDULED_CLOSE = 747;
+  public static final int CARD_DISPUTE_STEP = 748;
+  public static final int CARD_DISPUTE_MARK = 749;
+  public static final int CARD_PAY_OUT_DUE = 750;
+  public static final int CARD_PAY_OUT_PROGRESS = 751;
 
   // --- currency desk ---
 

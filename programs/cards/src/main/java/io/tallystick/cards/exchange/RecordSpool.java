@@ -12,15 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** An issuer's presentments in a temporary file, where the issuer cannot disturb their writing. */
-final class IssuerSpool implements Closeable {
+/** Records for a member in a temporary file, where the member cannot disturb their writing. */
+final class RecordSpool implements Closeable {
   private final FileChannel channel;
   private final FileWriter writer;
 
   /**
    * @param folder of the temporary file; no member may write to it
    */
-  IssuerSpool(Path folder, FileHeader header) throws IOException {
+  RecordSpool(Path folder, FileHeader header) throws IOException {
     channel =
         FileChannel.open(
             Files.createTempFile(folder, ".spool-", ""),

@@ -1,0 +1,152 @@
+package io.tallystick.cards.dispute;
+
+import io.tallystick.cards.clearing.RecordTransfers;
+import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The transfers of disputes. Ids that must have no gaps are on transfers in the ledger {@code OPS},
+ * which no refusal of a position can use up. Not thread-safe.
+ */
+public final class DisputeChains {
+  /** In {@code user_data_64} of the steps that begin or end an arbitration. */
+  public static final long OF_ARBITRATION = 1;
+
+  private final Ids ids = new Ids();
+
+  /** The id of the transfer that numbers a step of a sale. */
+  public Id stepId(String arn, int number) {
+    return ids.of("dispute-step/" + arn + '/' + number);
+  }
+
+  /** The id of the transfer that moves a step's amount. */
+  public Id amountId(DisputeStep step) {
+    return ids.of(key(step), step.attempt());
+  }
+
+  /** The id that either the step or the rejection of a line takes. */
+  public Id lineId(TakenFile file, int line) {
+    return ids.of("dispute-line/" + file.name() + '/' + line);
+  }
+
+  /** A request that waits for approval keeps its ids, so a changed decision needs new ones. */
+  private static String key(DisputeStep step) {
+    String key = "dispute/" + step.caseName() + '/' + step.stage().wireName();
+    return step.stage() == Stage.DECISION ? key + '/' + step.party() + '/' + step.number() : key;
+  }
+
+  /** The chain of a member's step. */
+  public List<Posting> of(DisputeStep step, Sale sale, TakenFile file) {
+    List<Posting> rows = rows(step, sale, file.userData(step.record().line()));
+    rows.add(mark(lineId(file, step.record().line())));
+    if (step.number() == 1) {
+      // Both legs, since a refusal of either has moved the reversal to its next attempt.
+      for (int leg = 0; leg < RecordTransfers.LEGS; leg++) {
+        rows.add(
+            mark(
+                RecordTransfers.reversalId(step.record().arn(), sale.reversalAttempt(), leg, ids)));
+      }
+    }
+    return Ops.chain(rows);
+  }
+
+  /** The chain of a decision, which waits for approval at {@code control}. */
+  public List<Posting> ofDecision(DisputeStep step, Sale sale) {
+    List<Posting> rows = rows(step, sale, UserData.NONE);
+    String control = "control/" + key(step);
+    rows.add(
+        Posting.of(ids.of(control, step.attempt()), Code.CONTROL, Ops.approval(Accounts.MARKED)));
+    return Ops.chain(rows);
+  }
+
+  private List<Posting> rows(DisputeStep step, Sale sale, UserData data) {
+    Movement principal = sale.original().principal().movement();
+    long toIssuer = step.withIssuer() - sale.withIssuer(step.record().reference());
+    List<Posting> rows = new ArrayList<>();
+    rows.add(money(step, "", code(step.stage()), back(principal, toIssuer)).with(data));
+    rows.add(numbered(step, sale));
+    if (step.interchange() != 0) {
+      Movement returned = back(sale.original().interchange().movement(), step.interchange());
+      rows.add(money(step, "/interchange", Code.DISPUTE_INTERCHANGE, returned).with(data));
+    }
+    if (step.feeCharged() > 0) {
+      String currency = sale.currency();
+      Movement fee =
+          new Movement(
+              Accounts.position(step.feePayer(), currency),
+              Accounts.position(MemberName.NETWORK, currency),
+              step.feeCharged(),
+              currency);
+      rows.add(money(step, "/fee", Code.DISPUTE_FEE, fee).with(data));
+    }
+    return rows;
+  }
+
+  private Posting money(DisputeStep step, String part, int code, Movement movement) {
+    return Posting.of(ids.of(key(step) + part, step.attempt()), code, movement)
+        .with(step.record().note());
+  }
+
+  /** Moves an amount against a movement of the sale; a negative one moves with it. */
+  private static Movement back(Movement ofSale, long amount) {
+    Movement along =
+        new Movement(ofSale.debit(), ofSale.credit(), Math.abs(amount), ofSale.ledger());
+    return amount < 0 ? along : along.back();
+  }
+
+  private Posting numbered(DisputeStep step, Sale sale) {
+    CaseState before = sale.cases().get(step.record().reference());
+    Id id = stepId(step.record().arn(), step.number());
+    boolean ends = before != null && before.isInArbitration();
+    if (!ends && step.stage() != Stage.ARBITRATION) {
+      return Posting.of(id, Code.DISPUTE_STEP, Accounts.none()).with(step.note());
+    }
+    Movement filed = new Movement(Accounts.MARKED, Accounts.ARBITRATIONS, 1, Ops.LEDGER);
+    return Posting.of(id, Code.DISPUTE_STEP, ends ? filed.back() : filed)
+        .with(new UserData(Id.ZERO, OF_ARBITRATION, 0))
+        .with(step.note());
+  }
+
+  private static int code(Stage stage) {
+    return switch (stage) {
+      case CHARGEBACK -> Code.CHARGEBACK;
+      case REPRESENTMENT -> Code.REPRESENTMENT;
+      case PRE_ARBITRATION -> Code.PRE_ARBITRATION;
+      case ARBITRATION, DECISION -> Code.ARBITRATION;
+      case ACCEPTANCE -> Code.ACCEPTANCE;
+    };
+  }
+
+  private static Posting mark(Id id) {
+    return Posting.of(id, Code.DISPUTE_MARK, Accounts.none());
+  }
+
+  /** Stores a rejection, since the same record could be in order later. */
+  public Posting ofRejection(Rejection rejection, TakenFile file) {
+    return mark(lineId(file, rejection.line()))
+        .with(String.join("|", rejection.field(), rejection.code(), rejection.text()));
+  }
+
+  /** The rejection that is stored for a record's line; empty if the line was booked. */
+  public static Optional<Rejection> rejection(DisputeRecord record, Settled line) {
+    String[] fields = line.note().split("\\|", 3);
+    return line.note().isEmpty()
+        ? Optional.empty()
+        : Optional.of(record.rejected(fields[0], fields[1], fields[2]));
+  }
+}

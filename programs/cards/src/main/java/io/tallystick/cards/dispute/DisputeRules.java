@@ -1,0 +1,254 @@
+package io.tallystick.cards.dispute;
+
+import io.tallystick.base.Checks;
+import io.tallystick.cards.clearing.Original;
+import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.table.ReasonRow;
+import io.tallystick.cards.table.Reasons;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The state machine of cases, for the records of one file. */
+public final class DisputeRules {
+  /** Bounds the reads for a record, and how often a party can overtake a waiting decision. */
+  static final int CASES_MAX = 20;
+
+  private final TakenFile file;
+  private final Reasons reasons;
+  private final LocalDate day;
+
+  /**
+   * @param reasons in force when the file was accepted
+   */
+  public DisputeRules(TakenFile file, Reasons reasons) {
+    this.file = file;
+    this.reasons = reasons;
+    this.day = CaseState.day(file.taken());
+  }
+
+  /**
+   * Decides on a record.
+   *
+   * @param found what was cleared under its ARN
+   */
+  public Verdict judge(DisputeRecord record, Optional<Sale> found) {
+    // First, so that a third party cannot tell a sale from none.
+    if (found.isEmpty() || !isParty(found.get().original())) {
+      return Verdict.of(
+          record.rejected(
+              "arn",
+              "original_not_found",
+              "nothing that concerns the sender was cleared under this ARN"));
+    }
+    Sale sale = found.get();
+    CaseState before = sale.cases().get(record.reference());
+    String reason = before == null ? record.reason() : before.step().reason();
+    Optional<ReasonRow> row = reasons.find(reason, record.stage(), sale.currency());
+    return refuseSale(record, sale)
+        .or(() -> refuseOrder(record, sale, before))
+        .or(() -> refuseReason(record, before, row))
+        .or(() -> refuseLate(record, sale, before, row))
+        .or(() -> refuseAmount(record, sale, before))
+        .map(Verdict::of)
+        .orElseGet(() -> Verdict.of(step(record, sale, before, reason, row)));
+  }
+
+  private boolean isParty(Original sale) {
+    return sale.issuer().equals(file.member()) || sale.acquirer().equals(file.member());
+  }
+
+  private static Optional<Rejection> refuseSale(DisputeRecord record, Sale sale) {
+    if (!sale.original().kind().isDebit()) {
+      return rejected(record, "arn", "kind_not_disputable", "a refund cannot be disputed");
+    }
+    if (sale.isReversed()) {
+      return rejected(record, "arn", "reversed_before", "the acquirer has reversed this sale");
+    }
+    if (!record.currency().equals(sale.currency())) {
+      return rejected(
+          record,
+          "currency",
+          "original_differs",
+          "amounts are in the sale's currency, " + sale.currency());
+    }
+    return sale.hasCardNumber(record.reference()) || sale.hasCardNumber(record.reason())
+        ? rejected(
+            record,
+            "case",
+            "card_number_repeated",
+            "case and reason may not contain the card number")
+        : Optional.empty();
+  }
+
+  private Optional<Rejection> refuseOrder(DisputeRecord record, Sale sale, CaseState before) {
+    if (before == null) {
+      if (record.stage() != Stage.CHARGEBACK || !sale.original().issuer().equals(file.member())) {
+        return outOfOrder(record, "a case begins with the issuer's chargeback");
+      }
+      return sale.cases().size() < CASES_MAX
+          ? Optional.empty()
+          : rejected(
+              record, "case", "too_many_cases", "a sale has at most " + CASES_MAX + " cases");
+    }
+    Stage reached = before.step().stage();
+    if (reached == Stage.ACCEPTANCE || reached == Stage.DECISION) {
+      return outOfOrder(record, "the case has ended with its " + reached.wireName());
+    }
+    Stage next = reached.next().orElse(Stage.DECISION);
+    boolean isNext = record.stage() == next && before.waitsFor().equals(file.member());
+    return isNext || record.stage() == Stage.ACCEPTANCE
+        ? Optional.empty()
+        : outOfOrder(
+            record, "the next stage is the " + next.wireName() + " of " + before.waitsFor());
+  }
+
+  private static Optional<Rejection> refuseReason(
+      DisputeRecord record, CaseState before, Optional<ReasonRow> row) {
+    if (before != null
+        && !record.reason().isEmpty()
+        && !record.reason().equalsIgnoreCase(before.step().reason())) {
+      return rejected(
+          record,
+          "reason",
+          "reason_unknown",
+          "empty, or the reason of the case: " + before.step().reason());
+    }
+    // A stage that the case was promised remains possible if its row is removed.
+    boolean isKnown =
+        before == null ? row.isPresent() : before.isInArbitration() || before.lastDay().isPresent();
+    if (isKnown) {
+      return Optional.empty();
+    }
+    return before != null && record.stage() == Stage.ACCEPTANCE
+        ? outOfOrder(record, "the case has ended with its " + before.step().stage().wireName())
+        : rejected(
+            record,
+            "reason",
+            "reason_unknown",
+            "no " + record.stage().wireName() + " in " + record.currency() + " has this reason");
+  }
+
+  private Optional<Rejection> refuseLate(
+      DisputeRecord record, Sale sale, CaseState before, Optional<ReasonRow> row) {
+    Instant from = before == null ? sale.original().principal().time() : before.booked();
+    Optional<LocalDate> ofCase = before == null ? Optional.empty() : before.lastDay();
+    Optional<LocalDate> ofRow =
+        row.filter(any -> before == null || record.stage() == Stage.ACCEPTANCE)
+            .map(one -> CaseState.day(from).plusDays(one.days()));
+    return Stream.concat(ofCase.stream(), ofRow.stream())
+        .min(Comparator.naturalOrder())
+        .filter(day::isAfter)
+        .map(last -> record.rejected("stage", "too_late", "the last day was " + last));
+  }
+
+  private static Optional<Rejection> refuseAmount(
+      DisputeRecord record, Sale sale, CaseState before) {
+    long most = before == null ? sale.remainder() : before.step().record().amount();
+    if (record.amount() > most) {
+      return rejected(
+          record, "amount", "amount_exceeds_original", "the remainder is " + most + " minor units");
+    }
+    return record.stage() == Stage.ACCEPTANCE && record.amount() < most
+        ? rejected(
+            record,
+            "amount",
+            "original_differs",
+            "an acceptance concedes all that is contested: " + most + " minor units")
+        : Optional.empty();
+  }
+
+  private DisputeStep step(
+      DisputeRecord record, Sale sale, CaseState before, String reason, Optional<ReasonRow> row) {
+    Original original = sale.original();
+    long toIssuer =
+        switch (record.stage()) {
+          case CHARGEBACK -> record.amount();
+          case REPRESENTMENT -> -record.amount();
+          case PRE_ARBITRATION, ARBITRATION -> 0;
+          case ACCEPTANCE, DECISION ->
+              award(before.step(), original.acquirer().equals(file.member()));
+        };
+    int days =
+        record
+            .stage()
+            .next()
+            .flatMap(next -> reasons.find(reason, next, sale.currency()))
+            .map(ReasonRow::days)
+            .orElse(DisputeStep.NO_DEADLINE);
+    return new DisputeStep(
+        record,
+        sale.steps().size() + 1,
+        file.name(),
+        file.member(),
+        original.issuer(),
+        original.acquirer(),
+        reason,
+        before == null ? record.amount() : before.step().chargeback(),
+        sale.withIssuer(record.reference()) + toIssuer,
+        sale.interchangeFor(toIssuer),
+        row.map(ReasonRow::fee).orElse(0L),
+        days,
+        0);
+  }
+
+  /** What moves to the issuer when a case ends; negative if it moves to the acquirer. */
+  private static long award(DisputeStep latest, boolean issuerWins) {
+    long contested = latest.record().amount();
+    if (latest.stage() == Stage.CHARGEBACK) {
+      return issuerWins ? 0 : -contested;
+    }
+    return issuerWins ? contested : 0;
+  }
+
+  /**
+   * The step that ends an arbitration.
+   *
+   * @param winner the issuer or the acquirer
+   * @param who decides, for the note
+   */
+  public static DisputeStep decision(Sale sale, CaseState arbitration, String winner, String who) {
+    Checks.that(arbitration.isInArbitration(), "only an arbitration is decided");
+    DisputeStep filed = arbitration.step();
+    DisputeRecord contested = filed.record();
+    long toIssuer = award(filed, winner.equals(filed.issuer()));
+    String text = "for " + winner + " by " + who.replace('|', '/');
+    return new DisputeStep(
+        new DisputeRecord(
+            0,
+            contested.arn(),
+            contested.reference(),
+            Stage.DECISION,
+            contested.amount(),
+            contested.currency(),
+            filed.reason(),
+            "",
+            text),
+        sale.steps().size() + 1,
+        "",
+        winner,
+        filed.issuer(),
+        filed.acquirer(),
+        filed.reason(),
+        filed.chargeback(),
+        filed.withIssuer() + toIssuer,
+        sale.interchangeFor(toIssuer),
+        filed.fee(),
+        DisputeStep.NO_DEADLINE,
+        0);
+  }
+
+  private static Optional<Rejection> outOfOrder(DisputeRecord record, String why) {
+    return rejected(record, "stage", "stage_out_of_order", why);
+  }
+
+  private static Optional<Rejection> rejected(
+      DisputeRecord record, String field, String code, String why) {
+    return Optional.of(record.rejected(field, code, why));
+  }
+}

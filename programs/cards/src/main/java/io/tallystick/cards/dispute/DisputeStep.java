@@ -1,0 +1,123 @@
+package io.tallystick.cards.dispute;
+
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.file.Stage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A step of a case. It contains the case's whole state, so the latest step describes the case.
+ *
+ * @param record its amount is the part that is contested from here on
+ * @param number among the steps of all cases of the sale, from 1
+ * @param file name of the record's file, such as {@code B/1}; empty for a decision
+ * @param party the sender; for a decision, the winner
+ * @param reason of the case's chargeback
+ * @param chargeback minor units of the case's chargeback
+ * @param withIssuer the part of it that the issuer has after this step
+ * @param interchange minor units of the sale's interchange that this step returns; negative if it
+ *     takes some back
+ * @param fee minor units; that of an arbitration is charged with its decision
+ * @param days for the next stage, or {@link #NO_DEADLINE}
+ * @param attempt of the ids of its money, from 0
+ */
+public record DisputeStep(
+    DisputeRecord record,
+    int number,
+    String file,
+    String party,
+    String issuer,
+    String acquirer,
+    String reason,
+    long chargeback,
+    long withIssuer,
+    long interchange,
+    long fee,
+    int days,
+    int attempt) {
+  /** No member can send a next stage. */
+  public static final int NO_DEADLINE = -1;
+
+  private static final int NOTE_FIELDS = 14;
+
+  /** The name of its case in commands: {@code ARN/CASE}. */
+  public String caseName() {
+    return record.arn() + '/' + record.reference();
+  }
+
+  public Stage stage() {
+    return record.stage();
+  }
+
+  /** The other member of the case. */
+  public String otherParty() {
+    return party.equals(issuer) ? acquirer : issuer;
+  }
+
+  /** The member that pays the network for this step. */
+  String feePayer() {
+    return stage() == Stage.DECISION ? otherParty() : party;
+  }
+
+  /** Minor units that this step charges. */
+  long feeCharged() {
+    return stage() == Stage.ARBITRATION || feePayer().equals(MemberName.NETWORK) ? 0 : fee;
+  }
+
+  /** The same step with other ids for its money. */
+  public DisputeStep withAttempt(int next) {
+    return new DisputeStep(
+        record,
+        number,
+        file,
+        party,
+        issuer,
+        acquirer,
+        reason,
+        chargeback,
+        withIssuer,
+        interchange,
+        fee,
+        days,
+        next);
+  }
+
+  String note() {
+    return Stream.<Object>of(
+            number,
+            file,
+            record.line(),
+            party,
+            issuer,
+            acquirer,
+            reason,
+            chargeback,
+            withIssuer,
+            interchange,
+            fee,
+            days,
+            attempt,
+            record.note())
+        .map(String::valueOf)
+        .collect(Collectors.joining("|"));
+  }
+
+  static DisputeStep ofNote(String note) {
+    String[] fields = note.split("\\|", NOTE_FIELDS);
+    return new DisputeStep(
+        DisputeRecord.ofNote(fields[13], Integer.parseInt(fields[2])),
+        Integer.parseInt(fields[0]),
+        fields[1],
+        fields[3],
+        fields[4],
+        fields[5],
+        fields[6],
+        Long.parseLong(fields[7]),
+        Long.parseLong(fields[8]),
+        Long.parseLong(fields[9]),
+        Long.parseLong(fields[10]),
+        Integer.parseInt(fields[11]),
+        Integer.parseInt(fields[12]));
+  }
+}

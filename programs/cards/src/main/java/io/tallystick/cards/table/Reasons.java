@@ -1,0 +1,89 @@
+package io.tallystick.cards.table;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.file.Stage;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table {@code reasons}. A row with a reason takes precedence, then one with a currency. */
+public final class Reasons {
+  private final Map<List<String>, ReasonRow> rows = new HashMap<>();
+
+  Reasons() {}
+
+  /** Adds a row unless another one has the same conditions, which is returned. */
+  Optional<ReasonRow> add(ReasonRow row) {
+    return Optional.ofNullable(
+        rows.putIfAbsent(List.of(row.reason(), row.stage().wireName(), row.currency()), row));
+  }
+
+  /** The row of a stage, for a sale in a currency. */
+  public Optional<ReasonRow> find(String reason, Stage stage, String currency) {
+    for (String name : List.of(reason.toLowerCase(Locale.ROOT), "")) {
+      for (String code : List.of(currency, "")) {
+        ReasonRow row = rows.get(List.of(name, stage.wireName(), code));
+        if (row != null) {
+          return Optional.of(row);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The longest deadline in days. */
+  public int longest() {
+    return all().mapToInt(ReasonRow::days).max().orElse(0);
+  }
+
+  /** Names the reasons whose chargebacks no acquirer could contest. */
+  public List<String> warnings() {
+    return all()
+        .filter(row -> row.stage() == Stage.CHARGEBACK && !row.reason().isEmpty())
+        .filter(row -> find(row.reason(), Stage.REPRESENTMENT, row.currency()).isEmpty())
+        .map(
+            row ->
+                "reasons has no representment for "
+                    + (row.reason() + ' ' + row.currency()).strip()
+                    + ", so such a chargeback is final at once")
+        .sorted()
+        .toList();
+  }
+
+  /** Refuses fees in a currency in which the network has no position to receive them. */
+  void refuseUnpayable(Collection<Member> members, Member network) {
+    // It takes two members to dispute; those that have left still can.
+    List<String> disputable =
+        members.stream()
+            .flatMap(member -> member.currencies().stream())
+            .collect(Collectors.groupingBy(code -> code, TreeMap::new, Collectors.counting()))
+            .entrySet()
+            .stream()
+            .filter(count -> count.getValue() > 1)
+            .map(Map.Entry::getKey)
+            .toList();
+    for (ReasonRow row : all().filter(one -> one.fee() > 0).toList()) {
+      for (String currency : row.currency().isEmpty() ? disputable : List.of(row.currency())) {
+        if (!network.currencies().contains(currency)) {
+          throw TallystickException.of(
+              ErrorKind.INVALID,
+              "network_currency_missing",
+              ("reasons has a fee for a %s in %2$s, which NETWORK does not clear: add %2$s to the"
+                      + " currencies of NETWORK in the table of members")
+                  .formatted(row.stage().wireName(), currency));
+        }
+      }
+    }
+  }
+
+  Stream<ReasonRow> all() {
+    return rows.values().stream();
+  }
+}
