@@ -1,9 +1,9 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.cards.flow.CardPayments;
+import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.TableLoading;
-import io.tallystick.cards.flow.Treasury;
-import io.tallystick.cards.flow.Treasury.Payment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableName;
@@ -12,7 +12,6 @@ import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.ledger.AccountClaims;
-import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
@@ -55,21 +54,6 @@ public final class CardBank implements BankProgram {
   }
 
   /**
-   * Records that an operator enters a pay-in: an equal credit from the bank then waits for a
-   * decision, even before the pay-in is approved. Refuses one that the bank has already reported,
-   * since it would count twice.
-   */
-  public void announcePayIn(Ledger ledger, Payment payment, Use use) {
-    BankTables tables = tables(ledger);
-    for (Nostro nostro : tables.nostros()) {
-      if (nostro.currency().equals(payment.currency()) && nostro.use() == use) {
-        new BankLedger(ledger, money(ledger), nostro, tables)
-            .announcePayIn(payment.member(), payment.amount(), payment.reference());
-      }
-    }
-  }
-
-  /**
    * Puts tables in force. A change of {@code nostros} is subject to approval.
    *
    * @return tables that have a new version now; empty while the approval is pending
@@ -105,32 +89,31 @@ public final class CardBank implements BankProgram {
         use == Use.COLLATERAL
             ? Accounts.collateral(member, currency)
             : Accounts.settlement(member, currency);
-    String key = "typed " + account + '/' + payment.reference();
     return new Debts(ledger, money(ledger))
-        .repayment(member, currency, account, payment.amount(), key);
+        .repaymentOfTyped(member, currency, account, payment.amount(), payment.reference());
   }
 
   @Override
   public MemberPayment payment(Ledger ledger, PayOut payOut, String who) {
-    Treasury treasury = new Treasury(ledger);
+    CardPayments payments = new CardPayments(ledger);
     Payment payment =
         new Payment(payOut.member(), payOut.currency(), payOut.amount(), payOut.reference());
     return new MemberPayment() {
       @Override
       public boolean isDone() {
         // Refuses another amount under the same reference.
-        return treasury.isPaidOut(payment)
-            && treasury.payOut(payment, who) == PaymentOutcome.DONE_BEFORE;
+        return payments.isPaidOut(payment)
+            && payments.payOut(payment, who) == PaymentOutcome.DONE_BEFORE;
       }
 
       @Override
       public void refuseUnfunded() {
-        treasury.requireFunds(payment);
+        payments.requireFunds(payment);
       }
 
       @Override
       public void move(List<Posting> order) {
-        treasury.payOut(payment, who, order);
+        payments.payOut(payment, who, order);
       }
     };
   }

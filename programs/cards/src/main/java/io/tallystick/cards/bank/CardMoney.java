@@ -1,7 +1,7 @@
 package io.tallystick.cards.bank;
 
-import io.tallystick.cards.flow.Treasury;
-import io.tallystick.cards.flow.Treasury.Payment;
+import io.tallystick.cards.flow.CardPayments;
+import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
@@ -119,7 +119,7 @@ final class CardMoney implements MemberMoney {
     Movement movement = payIn.movement();
     Predicate<String> isItsOwn =
         reference ->
-            new Treasury(ledger)
+            new CardPayments(ledger)
                 .paidIn(new Payment(member, movement.ledger(), movement.amount(), reference))
                 .equals(Optional.of(payIn));
     return new Typed(

@@ -1,20 +1,19 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.exchange.PaymentFile;
+import io.tallystick.cards.flow.CardPayments;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.CardPayments.Purpose;
 import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.Treasury;
-import io.tallystick.cards.flow.Treasury.Payment;
-import io.tallystick.cards.flow.Treasury.Purpose;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.calendar.ShippedCalendars;
-import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.PaymentCommand;
+import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
 import io.tallystick.program.file.Pacs009;
@@ -34,35 +33,9 @@ import picocli.CommandLine.Parameters;
 final class MoneyCommands {
   private MoneyCommands() {}
 
-  /**
-   * Result of a command.
-   *
-   * @param file the order for the settlement bank; empty if there is none
-   * @param order of a pay-out through a nostro account
-   */
-  private record Moved(PaymentOutcome outcome, Optional<Path> file, Optional<Paid> order) {
-    static Moved of(PaymentOutcome outcome) {
-      return new Moved(outcome, Optional.empty(), Optional.empty());
-    }
-  }
-
-  private abstract static class Move extends LedgerCommand {
+  private abstract static class Move extends PaymentCommand {
     @Parameters(index = "0", paramLabel = "MEMBER", description = "The member's short name.")
     String member;
-
-    @Parameters(index = "1", paramLabel = "CURRENCY", description = "Such as EUR.")
-    String currency;
-
-    @Parameters(index = "2", paramLabel = "AMOUNT", description = "Such as 12.50.")
-    String amount;
-
-    @Option(
-        names = "--reference",
-        required = true,
-        paramLabel = "R",
-        description =
-            "The bank's reference, or your own. A repeat with the same reference has no effect.")
-    String reference;
 
     @Mixin final WaitingOption waiting = new WaitingOption();
 
@@ -75,7 +48,7 @@ final class MoneyCommands {
       catalogue.requireMember(payment.member(), payment.currency());
     }
 
-    abstract Moved move(Ledger ledger, Payment payment) throws IOException;
+    abstract PaymentReport move(Ledger ledger, Payment payment) throws IOException;
 
     @Override
     protected final int run(Ledger ledger) throws IOException {
@@ -83,26 +56,9 @@ final class MoneyCommands {
       Payment payment =
           new Payment(member.toUpperCase(Locale.ROOT), code, amount(amount, code), reference);
       requireMembers(new Catalogue(ledger), payment);
-      Moved moved = move(ledger, payment);
-      PaymentOutcome outcome = moved.outcome();
-      Optional<Path> file = moved.file();
-      if (connection.isJson()) {
-        ObjectNode answer =
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("reference", reference)
-                .put("outcome", outcome.name().toLowerCase(Locale.ROOT));
-        file.ifPresent(path -> answer.put("file", path.toString()));
-        moved.order().flatMap(Paid::state).ifPresent(state -> answer.put("state", state.text()));
-        print(answer);
-      } else {
-        print(sentence(outcome, Money.format(payment.amount(), code) + ' ' + code));
-      }
-      if (!connection.isJson()) {
-        file.ifPresent(path -> print("payment file for the settlement bank: " + path));
-        moved.order().flatMap(Paid::remark).ifPresent(this::print);
-      }
-      return waiting.exitCode(outcome);
+      PaymentReport report = move(ledger, payment);
+      print(report, Money.format(payment.amount(), code) + ' ' + code);
+      return waiting.exitCode(report.outcome());
     }
   }
 
@@ -118,16 +74,22 @@ final class MoneyCommands {
     }
 
     @Override
-    Moved move(Ledger ledger, Payment payment) {
-      Treasury treasury = new Treasury(ledger);
+    PaymentReport move(Ledger ledger, Payment payment) {
+      CardPayments cardPayments = new CardPayments(ledger);
       Purpose purpose = collateral ? Purpose.COLLATERAL : Purpose.SETTLEMENT;
       Use use = collateral ? Use.COLLATERAL : Use.SETTLEMENT;
       CardBank bank = new CardBank();
-      if (treasury.paidIn(payment).isEmpty()) {
-        bank.announcePayIn(ledger, payment, use);
+      if (cardPayments.paidIn(payment).isEmpty()) {
+        bank.announcePayIn(
+            ledger,
+            payment.member(),
+            payment.currency(),
+            payment.amount(),
+            reference,
+            nostro -> nostro.use() == use);
       }
-      return Moved.of(
-          treasury.payIn(payment, purpose, who(), bank.repayment(ledger, payment, use)));
+      return PaymentReport.of(
+          cardPayments.payIn(payment, purpose, who(), bank.repayment(ledger, payment, use)));
     }
   }
 
@@ -154,7 +116,7 @@ final class MoneyCommands {
     }
 
     @Override
-    Moved move(Ledger ledger, Payment payment) throws IOException {
+    PaymentReport move(Ledger ledger, Payment payment) throws IOException {
       if (reference.length() > Pacs009.REFERENCE_MAX) {
         throw usage("banks take references of up to " + Pacs009.REFERENCE_MAX + " characters");
       }
@@ -174,20 +136,17 @@ final class MoneyCommands {
                       payment.member(), payment.currency(), payment.amount(), payment.reference()),
                   Use.SETTLEMENT,
                   who());
-      return paid.isPresent()
-          ? new Moved(paid.get().outcome(), paid.get().file(), paid)
-          : payAtOnce(ledger, payment);
+      return paid.isPresent() ? paid.get().report() : payAtOnce(ledger, payment);
     }
 
-    private Moved payAtOnce(Ledger ledger, Payment payment) throws IOException {
-      Treasury treasury = new Treasury(ledger);
-      PaymentOutcome outcome = treasury.payOut(payment, who());
+    private PaymentReport payAtOnce(Ledger ledger, Payment payment) throws IOException {
+      CardPayments cardPayments = new CardPayments(ledger);
+      PaymentOutcome outcome = cardPayments.payOut(payment, who());
       PaymentFile file =
           new PaymentFile(
               Objects.requireNonNullElse(payments, PAYMENTS),
               new Catalogue(ledger).asOf(Long.MAX_VALUE));
-      return new Moved(
-          outcome, Optional.of(file.write(payment, treasury.paidOut(payment))), Optional.empty());
+      return PaymentReport.of(outcome).withFile(file.write(payment, cardPayments.paidOut(payment)));
     }
   }
 
@@ -195,7 +154,11 @@ final class MoneyCommands {
       name = "correct",
       description = "Move a position from MEMBER to another member. A second person approves it.")
   static final class Correct extends Move {
-    @Option(names = "--to", required = true, paramLabel = "M", description = "Who is credited.")
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "M",
+        description = "The member to credit.")
     String to;
 
     Correct(ProgramContext context) {
@@ -216,8 +179,8 @@ final class MoneyCommands {
     }
 
     @Override
-    Moved move(Ledger ledger, Payment payment) {
-      return Moved.of(new Treasury(ledger).correct(payment, credited(), who()));
+    PaymentReport move(Ledger ledger, Payment payment) {
+      return PaymentReport.of(new CardPayments(ledger).correct(payment, credited(), who()));
     }
   }
 }

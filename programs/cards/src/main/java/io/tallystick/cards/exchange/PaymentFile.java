@@ -1,7 +1,7 @@
 package io.tallystick.cards.exchange;
 
 import io.tallystick.cards.file.MemberName;
-import io.tallystick.cards.flow.Treasury.Payment;
+import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.program.file.Pacs009;

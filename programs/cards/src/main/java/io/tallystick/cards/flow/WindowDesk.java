@@ -13,6 +13,7 @@ import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;

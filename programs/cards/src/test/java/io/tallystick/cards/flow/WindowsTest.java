@@ -3,8 +3,8 @@ package io.tallystick.cards.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.cards.flow.Treasury.Payment;
-import io.tallystick.cards.flow.Treasury.Purpose;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.CardPayments.Purpose;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
@@ -280,34 +280,34 @@ class WindowsTest {
 
   @Test
   void aPayInThatWasRefusedOnceApprovedCanBeRequestedAgain() {
-    Treasury treasury = new Treasury(ledger);
+    CardPayments payments = new CardPayments(ledger);
     Payment payment = new Payment("D", "EUR", 100, "bank-1");
-    treasury.payIn(payment, Purpose.SETTLEMENT, "anna");
+    payments.payIn(payment, Purpose.SETTLEMENT, "anna");
     assertThat(ledger.approveAll()).containsExactly("debit_account_not_found");
     ledger.open(
         Stream.of("ext:D:EUR", "set:D:EUR")
             .map(name -> new AccountDraft(name, "EUR", 620, Set.of()))
             .toList());
-    assertThat(treasury.payIn(payment, Purpose.SETTLEMENT, "anna"))
+    assertThat(payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
         .isEqualTo(PaymentOutcome.WAITING);
     assertThat(ledger.approveAll()).containsExactly("created");
-    assertThat(treasury.payIn(payment, Purpose.SETTLEMENT, "anna"))
+    assertThat(payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
         .isEqualTo(PaymentOutcome.DONE_BEFORE);
     assertThat(ledger.net("set:D:EUR")).isEqualTo(100);
   }
 
   @Test
   void aPayOutLeavesWhatIsOnHoldAndSaysSo() {
-    Treasury treasury = new Treasury(ledger);
+    CardPayments payments = new CardPayments(ledger);
     ledger.hold("set:A:EUR", 30_000);
     int size = ledger.size();
-    assertThatThrownBy(() -> treasury.payOut(new Payment("A", "EUR", 20_001, "out-1"), "anna"))
+    assertThatThrownBy(() -> payments.payOut(new Payment("A", "EUR", 20_001, "out-1"), "anna"))
         .hasMessage("A has 200.00 EUR to pay out; another 300.00 is on hold");
     assertThat(ledger.size()).isEqualTo(size);
     Payment payment = new Payment("A", "EUR", 20_000, "out-1");
-    assertThat(treasury.payOut(payment, "anna")).isEqualTo(PaymentOutcome.DONE);
-    assertThat(treasury.payOut(payment, "anna")).isEqualTo(PaymentOutcome.DONE_BEFORE);
-    assertThatThrownBy(() -> treasury.payOut(new Payment("A", "EUR", 1, "out-1"), "anna"))
+    assertThat(payments.payOut(payment, "anna")).isEqualTo(PaymentOutcome.DONE);
+    assertThat(payments.payOut(payment, "anna")).isEqualTo(PaymentOutcome.DONE_BEFORE);
+    assertThatThrownBy(() -> payments.payOut(new Payment("A", "EUR", 1, "out-1"), "anna"))
         .hasMessageContaining("another payment was booked under this reference");
   }
 

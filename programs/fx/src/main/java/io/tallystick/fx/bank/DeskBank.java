@@ -6,11 +6,9 @@ import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
@@ -55,29 +53,14 @@ public final class DeskBank implements BankProgram {
     }
   }
 
-  /**
-   * Records that an operator enters a pay-in: an equal credit from the bank then waits for a
-   * decision, even before the pay-in is approved. Refuses one that the bank has already reported,
-   * since it would count twice.
-   */
-  public void announcePayIn(Ledger ledger, Payment payment) {
-    BankTables tables = tables(ledger);
-    for (Nostro nostro : tables.nostros()) {
-      if (nostro.currency().equals(payment.currency())) {
-        new BankLedger(ledger, money(ledger), nostro, tables)
-            .announcePayIn(payment.bank(), payment.amount(), payment.reference());
-      }
-    }
-  }
-
   /** The rows that repay a member's debt from a typed pay-in. */
   public List<Posting> repayment(Ledger ledger, Payment payment) {
     MemberMoney money = money(ledger);
     String account = money.account(payment.bank(), payment.currency());
-    String key = "typed " + account + '/' + payment.reference();
     return money.has(payment.bank(), payment.currency())
         ? new Debts(ledger, money)
-            .repayment(payment.bank(), payment.currency(), account, payment.amount(), key)
+            .repaymentOfTyped(
+                payment.bank(), payment.currency(), account, payment.amount(), payment.reference())
         : List.of();
   }
 

@@ -6,11 +6,11 @@ import io.tallystick.fx.desk.history.History;
 import io.tallystick.fx.desk.history.PastDays.Stretch;
 import io.tallystick.fx.desk.history.PastTrades;
 import io.tallystick.fx.desk.history.Snapshot;
+import io.tallystick.fx.desk.money.DeskPayments;
 import io.tallystick.fx.desk.money.LimitResult;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.money.PaymentResult;
 import io.tallystick.fx.desk.money.TableLoading;
-import io.tallystick.fx.desk.money.Treasury;
 import io.tallystick.fx.desk.position.PositionReader;
 import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.desk.settle.Settlement;
@@ -68,7 +68,7 @@ public final class Desk {
   private final History history;
   private final PastTrades past;
   private final TradeDesk trades;
-  private final Treasury treasury;
+  private final DeskPayments payments;
   private final SharedTables shared;
   private final TableLoading loading;
   private final Settlement settlement;
@@ -90,7 +90,7 @@ public final class Desk {
         new TradeDesk(
             ledger, history, past, new Admission(rules.tables(), checks, history.turns()));
     this.balances = new PositionReader(ledger, rules.tables(), rules.scales(), clock);
-    this.treasury = new Treasury(ledger, history, steps, balances);
+    this.payments = new DeskPayments(ledger, history, steps, balances);
     this.shared = new SharedTables(ledger);
     this.loading = new TableLoading(ledger, history, steps, balances, shared);
     this.settlement = new Settlement(history, steps, balances);
@@ -225,7 +225,7 @@ public final class Desk {
   /** The same with the rows that repay the member's debt from it. */
   public PaymentResult payIn(Payment payment, List<Posting> repayment) {
     requireKnown(payment);
-    return treasury.payIn(payment, repayment);
+    return payments.payIn(payment, repayment);
   }
 
   /** Pays out a long balance, provided that all risk tests still pass. */
@@ -240,23 +240,23 @@ public final class Desk {
    */
   public PaymentResult payOut(Payment payment, List<Posting> order) {
     requireKnown(payment);
-    return treasury.payOut(payment, order);
+    return payments.payOut(payment, order);
   }
 
   /** Whether a pay-in with this reference has been recorded. */
   public boolean isPaidIn(Payment payment) {
-    return treasury.isPaidIn(payment);
+    return payments.isPaidIn(payment);
   }
 
   /** Whether money has left under this reference. */
   public boolean isPaidOut(Payment payment) {
-    return treasury.isPaidOut(payment);
+    return payments.isPaidOut(payment);
   }
 
   /** Refuses a pay-out that breaks a risk test, or for which money is missing. */
   public void requireFunds(Payment payment) {
     requireKnown(payment);
-    treasury.requireFunds(payment);
+    payments.requireFunds(payment);
   }
 
   private void requireKnown(Payment payment) {

@@ -4,7 +4,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ops;
-import java.util.List;
 
 /** Refusals by the ledger that the desk does not handle itself. */
 public final class Refusals {
@@ -14,17 +13,6 @@ public final class Refusals {
   private static final String NO_POLICY = "authorisation_required";
 
   private Refusals() {}
-
-  /**
-   * The decisive result of a chain: the row that broke it. Of a chain submitted before, only the
-   * first row reports that.
-   */
-  public static RowResult ofChain(List<RowResult> chain) {
-    return chain.stream()
-        .filter(row -> !row.result().equals(RowResult.LINKED_EVENT_FAILED))
-        .findFirst()
-        .orElse(chain.get(0));
-  }
 
   /**
    * The error shown to operators.

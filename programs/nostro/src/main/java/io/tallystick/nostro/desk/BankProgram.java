@@ -1,9 +1,12 @@
 package io.tallystick.nostro.desk;
 
+import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
+import java.util.function.Predicate;
 
 /** The program that uses the settlement banks: card clearing or the currency desk. */
 public interface BankProgram {
@@ -15,6 +18,29 @@ public interface BankProgram {
 
   /** Decimal places of a currency. */
   int scale(Ledger ledger, String currency);
+
+  /**
+   * Records that an operator enters a pay-in: an equal credit from the bank then waits for a
+   * decision, even before the pay-in is approved. Refuses one that the bank has already reported,
+   * since it would count twice.
+   *
+   * @param mayReceive selects among the nostro accounts of the currency
+   */
+  default void announcePayIn(
+      Ledger ledger,
+      String member,
+      String currency,
+      long amount,
+      String reference,
+      Predicate<Nostro> mayReceive) {
+    BankTables tables = tables(ledger);
+    for (Nostro nostro : tables.nostros()) {
+      if (nostro.currency().equals(currency) && mayReceive.test(nostro)) {
+        new BankLedger(ledger, money(ledger), nostro, tables)
+            .announcePayIn(member, amount, reference);
+      }
+    }
+  }
 
   /** Repays members' debts from what a settlement has just credited them. */
   default void collectDebts(Ledger ledger) {

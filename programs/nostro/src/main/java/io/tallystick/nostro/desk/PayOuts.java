@@ -12,10 +12,12 @@ import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -43,6 +45,12 @@ public final class PayOuts {
   public record Paid(PaymentOutcome outcome, Optional<Path> file, Optional<OrderState> state) {
     private static Paid withoutOrder(PaymentOutcome outcome) {
       return new Paid(outcome, Optional.empty(), Optional.empty());
+    }
+
+    /** The result as commands print it. */
+    public PaymentReport report() {
+      return new PaymentReport(
+          outcome, Optional.empty(), file, state.map(OrderState::text), remark());
     }
 
     /** Explains a repeat that wrote no file. */
@@ -173,7 +181,7 @@ public final class PayOuts {
     if (placed.get().order().amount() != payOut.amount()) {
       throw TallystickException.of(
           ErrorKind.CONFLICT,
-          "reference_used",
+          Treasury.REFERENCE_USED,
           "another amount was paid out under this reference: use a new one");
     }
     return Optional.of(

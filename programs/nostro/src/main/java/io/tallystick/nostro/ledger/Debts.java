@@ -84,8 +84,13 @@ public final class Debts {
     return repayment(member, nostro.currency(), money.account(member, nostro), amount, key);
   }
 
-  /** The same for a credit of this account. */
-  public List<Posting> repayment(
+  /** The same for a pay-in to this account that an operator has entered. */
+  public List<Posting> repaymentOfTyped(
+      String member, String currency, String account, long amount, String reference) {
+    return repayment(member, currency, account, amount, "typed " + account + '/' + reference);
+  }
+
+  private List<Posting> repayment(
       String member, String currency, String account, long amount, String key) {
     String owes = accounts.owes(member, currency);
     if (!owing.computeIfAbsent(owes, name -> balance(name).net() < 0)) {

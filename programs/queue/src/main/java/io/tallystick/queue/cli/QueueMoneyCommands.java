@@ -1,47 +1,32 @@
 package io.tallystick.queue.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.PaymentCommand;
+import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.queue.settle.Treasury;
+import io.tallystick.queue.settle.QueueFunding;
 import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code queue pay-in} and {@code queue pay-out}. */
 final class QueueMoneyCommands {
   private QueueMoneyCommands() {}
 
-  private abstract static class Move extends LedgerCommand {
+  private abstract static class Move extends PaymentCommand {
     @Parameters(index = "0", paramLabel = "BANK", description = "The bank's short name.")
     String bank;
-
-    @Parameters(index = "1", paramLabel = "CURRENCY", description = "Such as EUR.")
-    String currency;
-
-    @Parameters(index = "2", paramLabel = "AMOUNT", description = "Such as 12.50.")
-    String amount;
-
-    @Option(
-        names = "--reference",
-        required = true,
-        paramLabel = "R",
-        description =
-            "The bank's reference, or your own. A repeat with the same reference has no effect.")
-    String reference;
 
     Move(ProgramContext context) {
       super(context);
     }
 
-    abstract PaymentOutcome move(Treasury treasury, Treasury.Money money);
+    abstract PaymentOutcome move(QueueFunding funding, QueueFunding.Money money);
 
     @Override
     protected final int run(Ledger ledger) {
@@ -50,16 +35,8 @@ final class QueueMoneyCommands {
       PaymentName name =
           PaymentTexts.typed(spec, () -> new PaymentName(bank.toUpperCase(Locale.ROOT), reference));
       PaymentOutcome outcome =
-          move(new Treasury(ledger), new Treasury.Money(name, code, minorUnits));
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("reference", reference)
-                .put("outcome", outcome.name().toLowerCase(Locale.ROOT)));
-      } else {
-        print(sentence(outcome, Money.format(minorUnits, code) + ' ' + code));
-      }
+          move(new QueueFunding(ledger), new QueueFunding.Money(name, code, minorUnits));
+      print(PaymentReport.of(outcome), Money.format(minorUnits, code) + ' ' + code);
       return exitCode(outcome);
     }
 
@@ -81,8 +58,8 @@ final class QueueMoneyCommands {
     }
 
     @Override
-    PaymentOutcome move(Treasury treasury, Treasury.Money money) {
-      return treasury.payIn(money, who());
+    PaymentOutcome move(QueueFunding funding, QueueFunding.Money money) {
+      return funding.payIn(money, who());
     }
 
     @Override
@@ -98,8 +75,8 @@ final class QueueMoneyCommands {
     }
 
     @Override
-    PaymentOutcome move(Treasury treasury, Treasury.Money money) {
-      return treasury.payOut(money, who());
+    PaymentOutcome move(QueueFunding funding, QueueFunding.Money money) {
+      return funding.payOut(money, who());
     }
   }
 }

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
 import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.List;
 
@@ -12,9 +13,6 @@ import java.util.List;
 final class Refusals {
   /** Code of a refused transfer. */
   static final String REFUSED = "transfer_refused";
-
-  /** Code of a reference that belongs to a different payment. */
-  static final String REFERENCE_USED = "reference_used";
 
   private Refusals() {}
 
@@ -42,7 +40,7 @@ final class Refusals {
     }
     return TallystickException.of(
         ErrorKind.CONFLICT,
-        REFERENCE_USED,
+        Treasury.REFERENCE_USED,
         "%d of %d payments exist with different values, the first is %s: use new references; "
                 .formatted(names.size(), entered, names.get(0))
             + "the others are queued for the next run");
@@ -51,7 +49,7 @@ final class Refusals {
   static TallystickException referenceUsed(PaymentName name) {
     return TallystickException.of(
         ErrorKind.CONFLICT,
-        REFERENCE_USED,
+        Treasury.REFERENCE_USED,
         name + " exists with different values: use a new reference for a new payment");
   }
 }

@@ -3,8 +3,8 @@ package io.tallystick.queue.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.queue.settle.QueueFunding.Money;
 import io.tallystick.queue.settle.QueueRounds.When;
-import io.tallystick.queue.settle.Treasury.Money;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -31,7 +31,7 @@ class QueueRoundsTest {
 
   private void payIn(String bank, long amount) {
     PaymentName name = new PaymentName(bank, "in-" + payIns++);
-    new Treasury(ledger).payIn(new Money(name, "EUR", amount), "test");
+    new QueueFunding(ledger).payIn(new Money(name, "EUR", amount), "test");
     ledger.approveAll();
   }
 

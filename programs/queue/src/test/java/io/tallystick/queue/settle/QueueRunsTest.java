@@ -11,7 +11,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.PlainLedger.AnswerLostException;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.queue.settle.Treasury.Money;
+import io.tallystick.queue.settle.QueueFunding.Money;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -60,7 +60,7 @@ class QueueRunsTest {
   }
 
   private void payIn(String bank, long amount) {
-    new Treasury(ledger).payIn(new Money(new PaymentName(bank, "in"), "EUR", amount), "test");
+    new QueueFunding(ledger).payIn(new Money(new PaymentName(bank, "in"), "EUR", amount), "test");
     ledger.approveAll();
   }
 
@@ -124,9 +124,9 @@ class QueueRunsTest {
     enter("B/1", "C", 20, Priority.NORMAL);
     payIn("A", 30);
     Money out = new Money(new PaymentName("A", "out"), "EUR", 1);
-    run(new MeddledLedger(ledger, 0, () -> new Treasury(ledger).payOut(out, "other")));
+    run(new MeddledLedger(ledger, 0, () -> new QueueFunding(ledger).payOut(out, "other")));
     assertThat(states(List.of("A/1", "B/1"))).containsOnly(State.WAITING);
-    new Treasury(ledger).payIn(new Money(new PaymentName("A", "more"), "EUR", 1), "test");
+    new QueueFunding(ledger).payIn(new Money(new PaymentName("A", "more"), "EUR", 1), "test");
     ledger.approveAll();
     // The same set again: a refusal has used up an id of its first chain.
     run(ledger);
@@ -214,7 +214,7 @@ class QueueRunsTest {
     run(ledger);
     assertThat(ledger.size() - before).as("the entry alone").isEqualTo(1);
     Money money = new Money(new PaymentName("A", "out"), "EUR", 5);
-    assertThatThrownBy(() -> new Treasury(ledger).payOut(money, "test"))
+    assertThatThrownBy(() -> new QueueFunding(ledger).payOut(money, "test"))
         .hasMessageContaining("on hold");
     ledger.hold("pay:A:EUR", -6);
     run(ledger);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.queue.settle.NaiveQueue.Item;
-import io.tallystick.queue.settle.Treasury.Money;
+import io.tallystick.queue.settle.QueueFunding.Money;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -43,7 +43,7 @@ class RandomQueueTest {
   private long nowSeconds = PlainLedger.BEGIN_NS / 1_000_000_000;
   private final QueueDesk desk = new QueueDesk(ledger, this::now);
   private final QueueRuns runs = new QueueRuns(ledger, new Choice(BestOfAll::of), this::now);
-  private final Treasury treasury = new Treasury(ledger);
+  private final QueueFunding funding = new QueueFunding(ledger);
 
   private Instant now() {
     return Instant.ofEpochSecond(nowSeconds);
@@ -72,7 +72,7 @@ class RandomQueueTest {
   }
 
   private void payIn(String bank, long amount, int action) {
-    treasury.payIn(new Money(new PaymentName(bank, "in-" + action), "EUR", amount), "test");
+    funding.payIn(new Money(new PaymentName(bank, "in-" + action), "EUR", amount), "test");
     ledger.approveAll();
     model.balances.merge(bank, amount, Long::sum);
   }

@@ -20,27 +20,30 @@ public final class PaymentRows {
 
   /** A pay-in. Its final debit of {@code control} subjects it to that account's approval policy. */
   public List<Posting> in(Payment payment) {
-    return in(payment, List.of());
+    return in(payment, credit(payment), List.of());
   }
 
-  /** The same with the rows that repay the member's debt from it. */
-  List<Posting> in(Payment payment, List<Posting> repayment) {
+  /** The first row of a pay-in. */
+  Posting credit(Payment payment) {
+    String currency = payment.currency();
+    Movement movement =
+        new Movement(
+            Accounts.bank(payment.bank(), currency),
+            Accounts.balance(payment.bank(), currency),
+            payment.amount(),
+            currency);
+    return ReferenceNote.on(
+        Posting.of(inId(payment.bank(), currency, payment.reference()), Code.PAY_IN, movement),
+        "pay-in",
+        payment.reference(),
+        payment.who());
+  }
+
+  /** A pay-in from its first row, with the rows that repay the member's debt from it. */
+  List<Posting> in(Payment payment, Posting credit, List<Posting> repayment) {
     String key = key(payment);
     String currency = payment.currency();
-    List<Posting> rows = new ArrayList<>();
-    rows.add(
-        ReferenceNote.on(
-            Posting.of(
-                inId(payment.bank(), currency, payment.reference()),
-                Code.PAY_IN,
-                new Movement(
-                    Accounts.bank(payment.bank(), currency),
-                    Accounts.balance(payment.bank(), currency),
-                    payment.amount(),
-                    currency)),
-            "pay-in",
-            payment.reference(),
-            payment.who()));
+    List<Posting> rows = new ArrayList<>(List.of(credit));
     rows.add(
         Posting.of(
             ids.of("nostro/in/" + key),
@@ -67,9 +70,12 @@ public final class PaymentRows {
     return ids.of("out/" + key(payment));
   }
 
-  /** Distinguishes pay-outs with the same reference. */
-  Id digest(Payment payment) {
-    return ids.digest("out/" + key(payment) + '/' + payment.amount());
+  /** The first row of a pay-out. Its digest distinguishes pay-outs with the same reference. */
+  Posting reservation(Payment payment) {
+    Id digest = ids.digest("out/" + key(payment) + '/' + payment.amount());
+    return Posting.of(outId(payment), Code.PAY_OUT, Accounts.none())
+        .with(new UserData(digest, 0, 0))
+        .with("pay-out " + payment.reference() + " by " + payment.who());
   }
 
   /**
@@ -81,9 +87,7 @@ public final class PaymentRows {
     String key = attempt + "/" + key(payment);
     String currency = payment.currency();
     return List.of(
-        Posting.of(outId(payment), Code.PAY_OUT, Accounts.none())
-            .with(new UserData(digest(payment), 0, 0))
-            .with("pay-out " + payment.reference() + " by " + payment.who()),
+        reservation(payment),
         Posting.of(
             ids.of("paid/" + key),
             Code.PAY_OUT,

@@ -17,6 +17,7 @@ import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TurnNote;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ public final class TableLoading {
   /** Requests changes; returns the first transfer that awaits approval, if any. */
   private Optional<Id> order(List<LimitChange> changes, long after, Scales scales) {
     List<Posting> order = rows.order(changes, after, scales);
-    RowResult ordered = Refusals.ofChain(history.submit(order));
+    RowResult ordered = Ops.decisive(history.submit(order));
     if (!ordered.isWaiting() && !ordered.isSettled()) {
       throw Refusals.error(WHAT, ordered);
     }

@@ -7,28 +7,24 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
-import io.tallystick.client.RowResult;
-import io.tallystick.client.UserData;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
 import io.tallystick.protocol.Id;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Payments between members and their banks, and corrections between members. */
-public final class Treasury {
-  private static final String EXCEEDS_CREDITS = "exceeds_credits";
-
+public final class CardPayments {
   private final Ledger ledger;
-  private final ChainAttempts attempts;
+  private final Treasury treasury;
   private final Ids ids = new Ids();
 
   /** Purpose of a pay-in. */
@@ -47,9 +43,9 @@ public final class Treasury {
    */
   public record Payment(String member, String currency, long amount, String reference) {}
 
-  public Treasury(Ledger ledger) {
+  public CardPayments(Ledger ledger) {
     this.ledger = ledger;
-    this.attempts = new ChainAttempts(ledger);
+    this.treasury = new Treasury(ledger);
   }
 
   /** Records a pay-in entered by an operator. Requires approval by a second person. */
@@ -72,13 +68,6 @@ public final class Treasury {
                 : Accounts.collateral(payment.member(), payment.currency()),
             payment.amount(),
             payment.currency());
-    Optional<Settled> before = paidIn(payment);
-    if (before.isPresent()) {
-      if (!before.get().movement().equals(movement)) {
-        throw referenceUsed();
-      }
-      return PaymentOutcome.DONE_BEFORE;
-    }
     IntFunction<Posting> row =
         attempt ->
             ReferenceNote.on(
@@ -86,13 +75,7 @@ public final class Treasury {
                 "pay-in",
                 payment.reference(),
                 who);
-    List<RowResult> results =
-        attempts.request(attempt -> FourEyes.typed(row.apply(attempt), repayment, ids));
-    if (results.get(0).isTakenOtherwise()) {
-      // A request of an earlier release may still wait, without the reference's length.
-      return typed(attempt -> row.apply(attempt).with(UserData.NONE));
-    }
-    return outcome(results);
+    return treasury.payIn(booking(row), repayment, this::approved);
   }
 
   private Id payInId(Payment payment, int attempt) {
@@ -101,7 +84,7 @@ public final class Treasury {
 
   /** The pay-in with this reference. */
   public Optional<Settled> paidIn(Payment payment) {
-    return findFirst(attempt -> payInId(payment, attempt));
+    return treasury.find(attempt -> payInId(payment, attempt));
   }
 
   /** Pays out available funds of a member's settlement account. */
@@ -121,28 +104,10 @@ public final class Treasury {
             Accounts.outside(payment.member(), payment.currency()),
             payment.amount(),
             payment.currency());
-    Optional<Settled> before = findPaidOut(payment);
-    if (before.isPresent()) {
-      if (!before.get().movement().equals(movement)) {
-        throw referenceUsed();
-      }
-      return PaymentOutcome.DONE_BEFORE;
-    }
-    // Checked first, since a refusal by the ledger would use up an id.
-    requireFunds(payment);
-    String key = payOutKey(payment);
     String note = "pay-out " + payment.reference() + " by " + who;
-    List<RowResult> results =
-        attempts.send(
-            attempt -> {
-              List<Posting> rows = new ArrayList<>(order);
-              rows.add(Posting.of(ids.of(key + attempt), Code.PAY_OUT, movement).with(note));
-              return Ops.chain(rows);
-            });
-    if (results.get(order.size()).result().equals(EXCEEDS_CREDITS)) {
-      requireFunds(payment);
-    }
-    return outcome(results);
+    IntFunction<Posting> row =
+        attempt -> Posting.of(payOutId(payment, attempt), Code.PAY_OUT, movement).with(note);
+    return treasury.payOut(booking(row), order, () -> requireFunds(payment));
   }
 
   /** Whether a pay-out with this reference exists. */
@@ -164,7 +129,7 @@ public final class Treasury {
             : "; another " + Money.format(balance.debitsPending(), currency) + " is on hold";
     throw TallystickException.of(
         ErrorKind.UNPROCESSABLE,
-        "funds_missing",
+        Treasury.FUNDS_MISSING,
         payment.member()
             + " has "
             + Money.format(balance.available(), currency)
@@ -184,29 +149,12 @@ public final class Treasury {
   }
 
   private Optional<Settled> findPaidOut(Payment payment) {
-    String key = payOutKey(payment);
-    return findFirst(attempt -> ids.of(key + attempt));
+    return treasury.find(attempt -> payOutId(payment, attempt));
   }
 
-  /** The settled transfer, after skipping ids used up by refusals. */
-  private Optional<Settled> findFirst(IntFunction<Id> ids) {
-    for (int attempt = 0; ; attempt++) {
-      Id id = ids.apply(attempt);
-      Optional<Settled> paid = ledger.find(id);
-      if (paid.isPresent() || !ledger.isRefused(id)) {
-        return paid;
-      }
-    }
-  }
-
-  private static String payOutKey(Payment payment) {
-    return "payout/"
-        + payment.member()
-        + '/'
-        + payment.currency()
-        + '/'
-        + payment.reference()
-        + '/';
+  private Id payOutId(Payment payment, int attempt) {
+    String key = payment.member() + '/' + payment.currency() + '/' + payment.reference();
+    return ids.of("payout/" + key + '/' + attempt);
   }
 
   /**
@@ -221,37 +169,24 @@ public final class Treasury {
             debited.amount(),
             debited.currency());
     String note = "correction " + debited.reference() + " by " + who;
-    return typed(
-        attempt ->
-            Posting.of(ids.of("correct/" + debited.reference(), attempt), Code.CORRECTION, movement)
-                .with(note));
+    String key = "correct/" + debited.reference();
+    IntFunction<Posting> row =
+        attempt -> Posting.of(ids.of(key, attempt), Code.CORRECTION, movement).with(note);
+    return treasury.payIn(booking(row), List.of(), this::approved);
   }
 
-  private PaymentOutcome typed(IntFunction<Posting> posting) {
-    return outcome(
-        attempts.request(attempt -> FourEyes.typed(posting.apply(attempt), List.of(), ids)));
+  private List<Posting> approved(Posting row, List<Posting> repayment) {
+    return FourEyes.typed(row, repayment, ids);
   }
 
-  private static PaymentOutcome outcome(List<RowResult> chain) {
-    RowResult result = chain.get(0);
-    if (result.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (result.isTakenOtherwise()) {
-      throw referenceUsed();
-    }
-    if (!result.isSettled()) {
-      throw Answers.refused(chain);
-    }
-    return result.result().equals(RowResult.CREATED)
-        ? PaymentOutcome.DONE
-        : PaymentOutcome.DONE_BEFORE;
+  private static Booking booking(IntFunction<Posting> row) {
+    return new Booking(row, CardPayments::referenceUsed, Answers::refused);
   }
 
   private static TallystickException referenceUsed() {
     return TallystickException.of(
         ErrorKind.CONFLICT,
-        "reference_used",
+        Treasury.REFERENCE_USED,
         "another payment was booked under this reference: use a new one");
   }
 }

@@ -1,10 +1,8 @@
-package io.tallystick.cards.flow;
+package io.tallystick.program.ledger;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Posting;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -13,13 +11,13 @@ import java.util.function.IntFunction;
  * settle. Attempts are made in order, since only their ids show whether an earlier attempt has
  * settled.
  */
-final class ChainAttempts {
+public final class ChainAttempts {
   /** More refusals of one step indicate another problem. */
   private static final int ATTEMPTS_MAX = 1_000;
 
   private final Ledger ledger;
 
-  ChainAttempts(Ledger ledger) {
+  public ChainAttempts(Ledger ledger) {
     this.ledger = ledger;
   }
 
@@ -28,7 +26,7 @@ final class ChainAttempts {
    *
    * @param chain returns the rows of an attempt, counted from 0
    */
-  List<RowResult> send(IntFunction<List<Posting>> chain) {
+  public List<RowResult> send(IntFunction<List<Posting>> chain) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       List<RowResult> results = ledger.submit(chain.apply(attempt)).join();
       if (results.stream().noneMatch(ChainAttempts::isUsedUp)) {
@@ -42,7 +40,7 @@ final class ChainAttempts {
    * Submits a chain that may wait for approval. Skips used-up ids first, since the ledger would
    * refuse them only after the approval.
    */
-  List<RowResult> request(IntFunction<List<Posting>> chain) {
+  public List<RowResult> request(IntFunction<List<Posting>> chain) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       List<Posting> rows = chain.apply(attempt);
       if (rows.stream().noneMatch(row -> ledger.isRefused(row.id()))) {

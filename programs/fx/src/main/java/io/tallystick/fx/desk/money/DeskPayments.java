@@ -4,7 +4,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
-import io.tallystick.client.UserData;
 import io.tallystick.fx.currency.MinorUnits;
 import io.tallystick.fx.desk.history.History;
 import io.tallystick.fx.desk.position.AmountBound;
@@ -19,22 +18,18 @@ import io.tallystick.fx.risk.Exposure;
 import io.tallystick.fx.risk.RiskTest;
 import io.tallystick.fx.risk.Room;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Records pay-ins and executes pay-outs. */
-public final class Treasury {
-  /** Code of a reference already used by another payment. */
-  public static final String REFERENCE_USED = "reference_used";
-
-  /** Code of a pay-out above the bank's available balance. */
-  public static final String FUNDS_MISSING = "funds_missing";
-
+/** Pay-ins and pay-outs of the desk. A pay-out takes a turn, since it must pass the risk tests. */
+public final class DeskPayments {
   /** Code of a pay-out above the nostro balance in that currency. */
   public static final String NOSTRO_SHORT = "nostro_short";
 
@@ -44,14 +39,14 @@ public final class Treasury {
       Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._:/ +-]{0,63}");
 
   private final Ledger ledger;
-  private final History history;
+  private final Treasury treasury;
   private final Steps steps;
   private final PositionReader balances;
   private final PaymentRows rows = new PaymentRows();
 
-  public Treasury(Ledger ledger, History history, Steps steps, PositionReader balances) {
+  public DeskPayments(Ledger ledger, History history, Steps steps, PositionReader balances) {
     this.ledger = ledger;
-    this.history = history;
+    this.treasury = new Treasury(ledger, history::submit);
     this.steps = steps;
     this.balances = balances;
   }
@@ -63,39 +58,28 @@ public final class Treasury {
    */
   public PaymentResult payIn(Payment payment, List<Posting> repayment) {
     check(payment);
-    List<Posting> chain = rows.in(payment, repayment);
-    Optional<Settled> before = ledger.find(chain.get(0).id());
-    if (before.isPresent()) {
-      if (!before.get().movement().equals(chain.get(0).movement())) {
-        throw referenceUsed(payment);
-      }
-      return new PaymentResult(PaymentOutcome.DONE_BEFORE, chain.get(0).id());
-    }
-    RowResult result = Refusals.ofChain(history.submit(chain));
-    if (result.isTakenOtherwise()) {
-      // A request of an earlier release may still wait, without the reference's length.
-      List<Posting> former = new ArrayList<>(rows.in(payment));
-      former.set(0, former.get(0).with(UserData.NONE));
-      result = Refusals.ofChain(history.submit(former));
-    }
-    if (result.isTakenOtherwise()) {
-      throw referenceUsed(payment);
-    }
+    Posting row = rows.credit(payment);
     PaymentOutcome outcome =
-        result.isWaiting()
-            ? PaymentOutcome.WAITING
-            : result.result().equals(RowResult.EXISTS)
-                ? PaymentOutcome.DONE_BEFORE
-                : PaymentOutcome.DONE;
-    if (!result.isWaiting() && !result.isSettled()) {
-      throw Refusals.error("pay-in", result);
-    }
-    return new PaymentResult(outcome, chain.get(0).id());
+        treasury.payIn(
+            booking(payment, row, "pay-in"),
+            repayment,
+            (first, repaying) -> rows.in(payment, first, repaying));
+    return new PaymentResult(outcome, row.id());
+  }
+
+  private static Booking booking(Payment payment, Posting row, String what) {
+    return new Booking(
+        attempt -> row,
+        () -> referenceUsed(payment),
+        chain -> {
+          RowResult cause = Ops.decisive(chain);
+          return cause.isTakenOtherwise() ? referenceUsed(payment) : Refusals.error(what, cause);
+        });
   }
 
   /** Whether a pay-in with this reference has been recorded. */
   public boolean isPaidIn(Payment payment) {
-    return ledger.find(rows.in(payment).get(0).id()).isPresent();
+    return ledger.find(rows.credit(payment).id()).isPresent();
   }
 
   /** Whether money has left under this reference. */
@@ -112,14 +96,8 @@ public final class Treasury {
   public PaymentResult payOut(Payment payment, List<Posting> order) {
     check(payment);
     Retries retries = new Retries("pay-out");
-    while (true) {
-      Optional<Settled> before = ledger.find(rows.outId(payment));
-      if (before.isPresent()) {
-        if (!before.get().data().data128().equals(rows.digest(payment))) {
-          throw referenceUsed(payment);
-        }
-        return new PaymentResult(PaymentOutcome.DONE_BEFORE, rows.outId(payment));
-      }
+    Booking booking = booking(payment, rows.reservation(payment), "pay-out");
+    while (!treasury.isBooked(booking)) {
       requireFunds(payment);
       TurnNote note =
           new TurnNote(TurnNote.Kind.PAY_OUT, payment.bank() + " " + payment.reference());
@@ -132,6 +110,7 @@ public final class Treasury {
       // The next round tests the balances as they are by then.
       retries.after(result);
     }
+    return new PaymentResult(PaymentOutcome.DONE_BEFORE, rows.outId(payment));
   }
 
   /** Refuses a pay-out that breaks a risk test, or for which money is missing. */
@@ -141,7 +120,7 @@ public final class Treasury {
     if (exposure.balance(currency) < payment.amount()) {
       throw missing(
           payment,
-          FUNDS_MISSING,
+          Treasury.FUNDS_MISSING,
           "the bank has "
               + balances.text(currency, exposure.balance(currency))
               + onHold(currency, balance(Accounts.balance(payment.bank(), currency))));
@@ -204,7 +183,7 @@ public final class Treasury {
   private static TallystickException referenceUsed(Payment payment) {
     return TallystickException.field(
         ErrorKind.CONFLICT,
-        REFERENCE_USED,
+        Treasury.REFERENCE_USED,
         "reference",
         payment.reference(),
         TallystickException.NO_ROW,

@@ -2,13 +2,14 @@ package io.tallystick.queue.settle;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.chain.QueueIds;
@@ -16,16 +17,12 @@ import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /** Payments between banks' balances in the queue and their external accounts. */
-public final class Treasury {
-  /** Code of a pay-out above the bank's available balance. */
-  public static final String FUNDS_MISSING = "funds_missing";
-
-  /** Most attempts of a pay-out whose earlier ids were burnt. */
-  private static final int ATTEMPTS_MAX = 100;
-
+public final class QueueFunding {
   private final Ledger ledger;
+  private final Treasury treasury;
   private final QueueIds ids = new QueueIds();
 
   /**
@@ -36,8 +33,9 @@ public final class Treasury {
    */
   public record Money(PaymentName name, String currency, long amount) {}
 
-  public Treasury(Ledger ledger) {
+  public QueueFunding(Ledger ledger) {
     this.ledger = ledger;
+    this.treasury = new Treasury(ledger);
   }
 
   /** Records a funding payment, subject to approval. */
@@ -47,13 +45,16 @@ public final class Treasury {
     Posting posting =
         Posting.of(ids.money("in", money.name(), money.currency(), 0), QueueCode.PAY_IN, movement)
             .with("pay-in " + money.name() + " by " + who);
+    List<Posting> repayment = debt(money) > 0 ? List.of(repayment(money)) : List.of();
+    return treasury.payIn(booking(money, attempt -> posting), repayment, this::approved);
+  }
+
+  private List<Posting> approved(Posting payIn, List<Posting> repayment) {
     Posting approval =
-        Posting.of(ids.control(posting.id()), QueueCode.CONTROL, QueueAccounts.approval());
-    List<Posting> rows = new ArrayList<>(List.of(posting, approval));
-    if (debt(money) > 0) {
-      rows.add(repayment(money));
-    }
-    return outcome(ledger.submit(Ops.chain(rows)).join(), money);
+        Posting.of(ids.control(payIn.id()), QueueCode.CONTROL, QueueAccounts.approval());
+    List<Posting> rows = new ArrayList<>(List.of(payIn, approval));
+    rows.addAll(repayment);
+    return Ops.chain(rows);
   }
 
   private long debt(Money money) {
@@ -80,21 +81,14 @@ public final class Treasury {
   public PaymentOutcome payOut(Money money, String who) {
     ledger.requirePayOutsAllowed();
     ledger.open(QueueAccounts.of(List.of(money.name().payer()), money.currency()));
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Posting posting =
-          Posting.of(
-                  ids.money("out", money.name(), money.currency(), attempt),
-                  QueueCode.PAY_OUT,
-                  movement(money))
-              .with("pay-out " + money.name() + " by " + who);
-      if (!ledger.isRefused(posting.id())) {
-        if (ledger.find(posting.id()).isEmpty()) {
-          requireFunds(money);
-        }
-        return outcome(ledger.submit(List.of(posting)).join(), money);
-      }
-    }
-    throw Refusals.referenceUsed(money.name());
+    IntFunction<Posting> row =
+        attempt ->
+            Posting.of(
+                    ids.money("out", money.name(), money.currency(), attempt),
+                    QueueCode.PAY_OUT,
+                    movement(money))
+                .with("pay-out " + money.name() + " by " + who);
+    return treasury.payOut(booking(money, row), List.of(), () -> requireFunds(money));
   }
 
   /** The ledger's own limit would count foreign money, and ignore a debt. */
@@ -120,33 +114,20 @@ public final class Treasury {
         ledger.balances(List.of(account), Ledger.NOW).get(account).debitsPending() > 0;
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
-        FUNDS_MISSING,
+        Treasury.FUNDS_MISSING,
         money.name().payer()
             + " has insufficient funds"
             + (isOnHold ? ": part of its balance is on hold" : "")
             + (debt(money) > 0 ? "; it has spent foreign money, which it still owes" : ""));
   }
 
-  private PaymentOutcome outcome(List<RowResult> results, Money money) {
-    RowResult first = results.get(0);
-    if (first.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (first.isTakenOtherwise()) {
-      throw Refusals.referenceUsed(money.name());
-    }
-    if (first.result().equals("exceeds_credits")) {
-      throw fundsMissing(money);
-    }
-    if (!first.isSettled()) {
-      throw Refusals.of(
-          results.stream()
-              .filter(result -> !result.result().equals(RowResult.LINKED_EVENT_FAILED))
-              .findFirst()
-              .orElse(first));
-    }
-    return first.result().equals(RowResult.CREATED)
-        ? PaymentOutcome.DONE
-        : PaymentOutcome.DONE_BEFORE;
+  private Booking booking(Money money, IntFunction<Posting> row) {
+    return new Booking(
+        row,
+        () -> Refusals.referenceUsed(money.name()),
+        chain ->
+            chain.get(0).result().equals(Treasury.EXCEEDS_CREDITS)
+                ? fundsMissing(money)
+                : Refusals.of(Ops.decisive(chain)));
   }
 }
