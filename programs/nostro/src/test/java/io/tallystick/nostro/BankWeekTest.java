@@ -152,7 +152,7 @@ final class BankWeekTest {
     bank.giveBack(debit.day(), returned.order(), returned.name());
     expected.merge("SOUTH", 40_00L, Long::sum);
     Placed rejected = pay("EAST", 10_00, "out-" + day);
-    orders.answer(new OrderStatus(rejected.name().instruction(), "", "RJCT", "AC04"));
+    orders.answers().record(new OrderStatus(rejected.name().instruction(), "", "RJCT", "AC04"));
     expected.merge("EAST", 10_00L, Long::sum);
   }
 

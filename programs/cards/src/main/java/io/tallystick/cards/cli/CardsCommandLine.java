@@ -69,7 +69,7 @@ public final class CardsCommandLine {
     root.setErr(context.err());
     root.setCaseInsensitiveEnumValuesAllowed(true);
     root.setUsageHelpAutoWidth(true);
-    Failures.tell(root, "cards", context.err());
+    Failures.install(root, "cards", context.err());
     return root;
   }
 

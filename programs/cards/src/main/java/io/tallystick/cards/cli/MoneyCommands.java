@@ -16,7 +16,7 @@ import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
-import io.tallystick.program.file.Pacs009;
+import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.io.IOException;
@@ -117,8 +117,9 @@ final class MoneyCommands {
 
     @Override
     PaymentReport move(Ledger ledger, Payment payment) throws IOException {
-      if (reference.length() > Pacs009.REFERENCE_MAX) {
-        throw usage("banks take references of up to " + Pacs009.REFERENCE_MAX + " characters");
+      if (reference.length() > CreditTransfer.REFERENCE_MAX) {
+        throw usage(
+            "banks take references of up to " + CreditTransfer.REFERENCE_MAX + " characters");
       }
       if (reference.chars().anyMatch(Character::isISOControl)) {
         throw usage("a reference cannot contain control characters, such as a line break");

@@ -42,9 +42,7 @@ public final class PaymentFile {
             paid.time().truncatedTo(ChronoUnit.SECONDS),
             party(MemberName.NETWORK),
             party(payment.member()));
-    Path name = folder.resolve(payment.member() + '-' + payment.currency() + '-' + id + ".xml");
-    Pacs009.write(name, order);
-    return name;
+    return Pacs009.write(folder, payment.member(), order);
   }
 
   private Party party(String member) {

@@ -23,7 +23,7 @@ public final class Failures {
    *
    * @param program its name, which begins each line
    */
-  public static void tell(CommandLine line, String program, PrintWriter err) {
+  public static void install(CommandLine line, String program, PrintWriter err) {
     line.setExecutionExceptionHandler(
         (failure, command, parsed) ->
             failure.getCause() instanceof OutOfMemoryError

@@ -1,33 +1,20 @@
 package io.tallystick.program.file;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.program.currency.SettlementZones;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import javax.xml.stream.XMLStreamException;
 
 /**
- * Writes payment orders between banks: pacs.009.001.08 (ISO 20022, financial institution credit
- * transfer).
+ * Writes the order of a pay-out in a currency without a nostro account: a pacs.009 that names the
+ * two banks, but no accounts.
  */
 public final class Pacs009 {
-  /** The namespace of the message. */
-  public static final String NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pacs.009.001.08";
-
-  /** Maximum length of a reference. */
-  public static final int REFERENCE_MAX = 35;
-
-  private final XmlTree xml;
-
-  private Pacs009(XmlTree xml) {
-    this.xml = xml;
-  }
+  private Pacs009() {}
 
   /**
    * One of the two banks.
@@ -40,7 +27,7 @@ public final class Pacs009 {
    * A payment order.
    *
    * @param id of the message, up to 35 characters
-   * @param reference the pay-out's, up to {@link #REFERENCE_MAX} characters
+   * @param reference the pay-out's, up to {@link CreditTransfer#REFERENCE_MAX} characters
    * @param amount with the currency's decimal places
    * @param currency three letters
    * @param time of the pay-out in the ledger
@@ -56,59 +43,34 @@ public final class Pacs009 {
       Party payer,
       Party payee) {}
 
-  /** Writes a file; an earlier one is replaced. */
-  public static void write(Path file, Order order) throws IOException {
+  /** Writes {@code MEMBER-CURRENCY-ID.xml} into a folder; an earlier file is replaced. */
+  public static Path write(Path folder, String member, Order order) throws IOException {
+    Path file = folder.resolve(member + '-' + order.currency() + '-' + order.id() + ".xml");
     WholeFile.write(file, out -> write(out, order));
+    return file;
   }
 
   /** Writes a whole document in UTF-8. The stream stays open. */
   public static void write(OutputStream out, Order order) {
-    try {
-      XmlTree.write(out, xml -> new Pacs009(xml).document(order));
-    } catch (XMLStreamException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "payment_not_written", "a payment file cannot be written", e);
-    }
+    CreditTransfer transfer =
+        new CreditTransfer(
+            CreditTransfer.Kind.TO_BANK,
+            order.id(),
+            order.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+            new CreditTransfer.PaymentId("", order.reference(), order.id(), ""),
+            order.amount(),
+            order.currency(),
+            order.time().atZone(SettlementZones.of(order.currency())).toLocalDate());
+    XmlTree.write(out, "payment", xml -> transfer.write(xml, () -> parties(xml, order)));
   }
 
-  private void document(Order order) throws XMLStreamException {
-    xml.root("Document", NAMESPACE);
-    xml.open("FICdtTrf");
-    xml.open("GrpHdr");
-    xml.text("MsgId", order.id());
-    xml.text("CreDtTm", order.time().truncatedTo(ChronoUnit.SECONDS).toString());
-    xml.text("NbOfTxs", "1");
-    xml.open("SttlmInf");
-    xml.text("SttlmMtd", "INDA");
-    xml.close();
-    xml.close();
-    xml.open("CdtTrfTxInf");
-    xml.open("PmtId");
-    xml.text("EndToEndId", order.reference());
-    xml.text("TxId", order.id());
-    xml.close();
-    xml.text("IntrBkSttlmAmt", "Ccy", order.currency(), order.amount().toPlainString());
-    xml.text("IntrBkSttlmDt", day(order).toString());
-    party("Dbtr", order.payer());
-    party("Cdtr", order.payee());
-    xml.close();
-    xml.close();
-    xml.close();
+  private static void parties(XmlTree xml, Order order) throws XMLStreamException {
+    xml.element("Dbtr/FinInstnId", () -> bank(xml, order.payer()));
+    xml.element("Cdtr/FinInstnId", () -> bank(xml, order.payee()));
   }
 
-  /** The date in the time zone of the currency's settlement system. */
-  private static LocalDate day(Order order) {
-    return order.time().atZone(SettlementZones.of(order.currency())).toLocalDate();
-  }
-
-  private void party(String role, Party party) throws XMLStreamException {
-    xml.open(role);
-    xml.open("FinInstnId");
-    if (!party.bic().isEmpty()) {
-      xml.text("BICFI", party.bic());
-    }
+  private static void bank(XmlTree xml, Party party) throws XMLStreamException {
+    xml.optional("BICFI", party.bic());
     xml.text("Nm", IsoText.of(party.name(), IsoText.NAME_MAX));
-    xml.close();
-    xml.close();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Files for other parties: XML and payment orders (ISO 20022).
+ * Files for other parties: payment orders and statements (ISO 20022).
  *
  * <p>Uses {@code base} alone. A file gets its name only once it is complete.
  */

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * rows, its check of funds and the wording of its errors.
  *
  * <p>A repeat is recognised by the booked transfer before anything is checked or submitted. It
- * therefore succeeds whoever repeats it, and even if the funds have been spent since.
+ * therefore succeeds for any operator, and even if the funds have been spent since.
  */
 public final class Treasury {
   /** Code of a reference that belongs to a different payment. */

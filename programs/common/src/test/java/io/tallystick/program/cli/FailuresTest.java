@@ -27,7 +27,7 @@ class FailuresTest {
     StringWriter err = new StringWriter();
     CommandLine line = new CommandLine(new Failing(work));
     line.setErr(new PrintWriter(err, true));
-    Failures.tell(line, "fx", new PrintWriter(err, true));
+    Failures.install(line, "fx", new PrintWriter(err, true));
     return line.execute() + " " + err;
   }
 

@@ -79,7 +79,7 @@ public final class FxCommandLine {
     root.setUsageHelpAutoWidth(true);
     root.setCaseInsensitiveEnumValuesAllowed(true);
     root.registerConverter(LocalDate.class, FxCommandLine::date);
-    Failures.tell(root, "fx", context.err());
+    Failures.install(root, "fx", context.err());
     return root;
   }
 

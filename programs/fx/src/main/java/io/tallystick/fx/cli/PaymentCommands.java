@@ -17,7 +17,7 @@ import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.WaitingOption;
-import io.tallystick.program.file.Pacs009;
+import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.io.IOException;
@@ -101,9 +101,11 @@ final class PaymentCommands {
 
     @Override
     PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) throws IOException {
-      if (reference.length() > Pacs009.REFERENCE_MAX) {
+      if (reference.length() > CreditTransfer.REFERENCE_MAX) {
         throw usage(
-            "references in payment orders have up to " + Pacs009.REFERENCE_MAX + " characters");
+            "references in payment orders have up to "
+                + CreditTransfer.REFERENCE_MAX
+                + " characters");
       }
       DeskPayments.check(payment);
       Optional<Paid> paid = order(ledger, open, payment);

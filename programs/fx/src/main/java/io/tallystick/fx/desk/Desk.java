@@ -158,7 +158,7 @@ public final class Desk {
     return trades.capture(captured, now());
   }
 
-  /** Matches two trades that references cannot tell from other candidates. */
+  /** Matches two trades that references cannot distinguish from other candidates. */
   public TradeView match(TradeId ours, TradeId theirs) {
     catchUp();
     return trades.match(ours, theirs);

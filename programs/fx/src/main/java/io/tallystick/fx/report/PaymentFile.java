@@ -31,9 +31,9 @@ public final class PaymentFile {
     String id = paid.id().toString();
     String currency = payment.currency();
     String name = rules.tables().members().get(payment.bank()).name();
-    Path file = folder.resolve(payment.bank() + '-' + currency + '-' + id + ".xml");
-    Pacs009.write(
-        file,
+    return Pacs009.write(
+        folder,
+        payment.bank(),
         new Order(
             id,
             payment.reference(),
@@ -42,6 +42,5 @@ public final class PaymentFile {
             Instant.ofEpochSecond(paid.timestampNs() / NANOS_PER_SECOND),
             DESK,
             new Party("", name.isEmpty() ? payment.bank() : name)));
-    return file;
   }
 }

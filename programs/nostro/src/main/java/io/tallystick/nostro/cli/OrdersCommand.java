@@ -49,7 +49,7 @@ final class OrdersCommand extends LedgerCommand {
       boolean isOpen,
       long refunded,
       String remark) {
-    /** What the banks kept of a returned payment. */
+    /** Charges that the banks deducted from a returned payment. */
     long charges() {
       return refunded == 0 ? 0 : order.amount() - refunded;
     }

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What members owe after money that they had spent was taken back. A debt is the negative balance
- * of an account that cannot rise above 0. All money that reaches a member repays it first. Not
+ * Debts of members who had spent money that was then taken back. A debt is the negative balance of
+ * an account that cannot rise above 0. All money that reaches a member repays it first. Not
  * thread-safe.
  */
 public final class Debts {

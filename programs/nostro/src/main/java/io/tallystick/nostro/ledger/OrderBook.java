@@ -2,12 +2,8 @@ package io.tallystick.nostro.ledger;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
 import io.tallystick.nostro.ledger.OrderJournal.Records;
 import io.tallystick.nostro.message.BankEntry;
-import io.tallystick.nostro.message.OrderReturn;
-import io.tallystick.nostro.message.OrderStatus;
-import io.tallystick.nostro.message.OriginalOrder;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.order.OrderEvent;
 import io.tallystick.nostro.order.OrderEvent.Kind;
@@ -22,7 +18,6 @@ import io.tallystick.nostro.order.StepNote;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
@@ -32,13 +27,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Payment orders whose money has moved, and what the bank reports about them. From its first step
- * on an order is fixed: a repeat writes the same file, even if the tables have changed. Use one
- * instance per file or command, since entries are compared with the orders known when the first
- * was. Not thread-safe.
+ * Payment orders whose money has moved, and the bank's entries for them. From its first step on an
+ * order is fixed: a repeat writes the same file, even if the tables have changed. Use one instance
+ * per file or command, since entries are compared with the orders known when the first was. Not
+ * thread-safe.
  */
 public final class OrderBook {
-  private static final int ATTEMPTS_MAX = 5;
 
   private final Ledger ledger;
   private final BankIds ids;
@@ -83,7 +77,7 @@ public final class OrderBook {
   }
 
   /**
-   * What a bank's entry means for an order.
+   * The effect of a bank's entry on an order.
    *
    * @param payOut empty if several orders fit
    * @param isPlaced whether it is the order's debit or return; if not, it is an open item
@@ -98,14 +92,6 @@ public final class OrderBook {
       long rest,
       String remark,
       boolean isAlarm) {}
-
-  /**
-   * The result of a pacs.002 or pacs.004.
-   *
-   * @param order as it is now; empty unless exactly one of this program's fits
-   * @param alarm a sentence for the operator; empty if the answer is routine
-   */
-  public record OrderAnswer(Optional<Placed> order, String alarm) {}
 
   /**
    * An order for which the bank has yet to book something.
@@ -241,8 +227,8 @@ public final class OrderBook {
   }
 
   /**
-   * The entry with the UETR of the order that it names. MT messages lack it, and it tells the
-   * notices and lines of two orders with equal amounts apart.
+   * The entry with the UETR of the order that it names. MT messages lack it, and it distinguishes
+   * the notices and lines of two orders with equal amounts.
    */
   public BankEntry withUetr(Nostro nostro, BankEntry entry) {
     if (!entry.uetr().isEmpty()) {
@@ -320,82 +306,8 @@ public final class OrderBook {
     return entry(find(payOut).orElseThrow(), OrderEvent.of(kind), key);
   }
 
-  /** Records a bank's pacs.002. */
-  public OrderAnswer answer(OrderStatus status) {
-    List<Placed> orders = search.ofAnswer(status.original(), List.of());
-    Optional<OrderEvent> event = OrderEvent.ofStatus(status.status(), status.reasons());
-    if (orders.isEmpty() && status.status().equals("RJCT")) {
-      return unplaced(status.original(), status.status());
-    }
-    if (orders.size() != 1 || event.isEmpty()) {
-      return unrecorded(orders, status.status());
-    }
-    String why = (status.status() + ' ' + String.join(" ", status.reasons())).strip();
-    return record(orders.get(0), event.get(), why);
-  }
-
-  /** Records a bank's pacs.004. */
-  public OrderAnswer answer(OrderReturn returned) {
-    List<Placed> orders = search.ofAnswer(returned.original(), OrderSearch.amounts(returned));
-    if (orders.isEmpty()) {
-      return unplaced(returned.original(), "return");
-    }
-    if (orders.size() != 1) {
-      return unrecorded(orders, "return");
-    }
-    Placed order = orders.get(0);
-    boolean isSameCurrency = returned.currency().equals(order.order().payee().currency());
-    OrderEvent event = new OrderEvent(Kind.RETURN, isSameCurrency ? returned.amount() : 0);
-    return record(order, event, returned.reason());
-  }
-
-  private OrderAnswer unplaced(OriginalOrder original, String what) {
-    List<String> similar = search.withReferenceOf(original).stream().map(Placed::payOut).toList();
-    return new OrderAnswer(
-        Optional.empty(),
-        similar.isEmpty()
-            ? ""
-            : "the bank's answer (%s) changes nothing: it has the reference, but not the amount of %s"
-                .formatted(what, String.join(", ", similar)));
-  }
-
-  private static OrderAnswer unrecorded(List<Placed> orders, String what) {
-    if (orders.size() <= 1) {
-      return new OrderAnswer(orders.stream().findFirst(), "");
-    }
-    return new OrderAnswer(
-        Optional.empty(),
-        "the bank's answer ("
-            + what
-            + ") changes nothing, since it fits several orders: "
-            + String.join(", ", orders.stream().map(Placed::payOut).toList()));
-  }
-
-  private OrderAnswer record(Placed found, OrderEvent event, String why) {
-    Placed order = found;
-    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      Effect effect = OrderRules.decide(order.order().amount(), order.progress(), event);
-      List<Posting> step = rows.step(order, effect.next(), why);
-      String alarm =
-          effect.remark().isEmpty() ? "" : "order " + order.payOut() + ": " + effect.remark();
-      if (step.isEmpty()) {
-        return new OrderAnswer(Optional.of(order), alarm);
-      }
-      List<RowResult> results = ledger.submit(Ops.chain(step)).join();
-      order = find(order.payOut()).orElseThrow();
-      if (results.get(0).isSettled()) {
-        return new OrderAnswer(Optional.of(order), alarm);
-      }
-      if (!results.get(0).isTakenOtherwise()) {
-        throw Approvals.refusal(results, "the next step of the order " + order.payOut());
-      }
-      // Another program has recorded a step since this one read the order.
-    }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "order_changing",
-        "the order "
-            + order.payOut()
-            + " changed while an answer was recorded; load the file again");
+  /** Records pacs.002 and pacs.004 in this book. */
+  public OrderAnswers answers() {
+    return new OrderAnswers(ledger, rows, search, this::find);
   }
 }

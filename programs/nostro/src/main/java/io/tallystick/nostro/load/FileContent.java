@@ -3,6 +3,7 @@ package io.tallystick.nostro.load;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.OrderAnswers.OrderAnswer;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.BankMessages;
@@ -30,7 +31,7 @@ final class FileContent implements BankMessages {
   private final long heapBytesMax = Runtime.getRuntime().maxMemory();
   private final Map<Nostro, List<Page>> statements = new LinkedHashMap<>();
   private final Map<Nostro, List<Page>> notices = new LinkedHashMap<>();
-  private final List<Function<OrderBook, OrderBook.OrderAnswer>> answers = new ArrayList<>();
+  private final List<Function<OrderBook, OrderAnswer>> answers = new ArrayList<>();
   private ReportHead head;
   private Nostro nostro;
   private final List<byte[]> entries = new ArrayList<>();
@@ -50,7 +51,7 @@ final class FileContent implements BankMessages {
   }
 
   /** Each records one answer to an order. */
-  List<Function<OrderBook, OrderBook.OrderAnswer>> answers() {
+  List<Function<OrderBook, OrderAnswer>> answers() {
     return answers;
   }
 
@@ -91,11 +92,11 @@ final class FileContent implements BankMessages {
 
   @Override
   public void status(OrderStatus status) {
-    answers.add(orders -> orders.answer(status));
+    answers.add(orders -> orders.answers().record(status));
   }
 
   @Override
   public void returned(OrderReturn money) {
-    answers.add(orders -> orders.answer(money));
+    answers.add(orders -> orders.answers().record(money));
   }
 }

@@ -2,7 +2,7 @@ package io.tallystick.nostro.load;
 
 import io.tallystick.nostro.ledger.Debts.Debt;
 import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderAnswers.OrderAnswer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -49,7 +49,7 @@ public final class LoadedFile {
     statements++;
   }
 
-  void addAnswer(OrderBook.OrderAnswer answer) {
+  void addAnswer(OrderAnswer answer) {
     if (!answer.alarm().isEmpty()) {
       alarms.add(answer.alarm());
     }

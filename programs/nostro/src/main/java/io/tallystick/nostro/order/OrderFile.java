@@ -1,7 +1,8 @@
 package io.tallystick.nostro.order;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.file.CreditTransfer;
+import io.tallystick.program.file.CreditTransfer.Kind;
+import io.tallystick.program.file.CreditTransfer.PaymentId;
 import io.tallystick.program.file.XmlTree;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -18,8 +19,7 @@ import javax.xml.stream.XMLStreamException;
  */
 public final class OrderFile {
   private static final String ENVELOPE = "urn:swift:xsd:envelope";
-  private static final String HEADER = "urn:iso:std:iso:20022:tech:xsd:head.001.001.02";
-  private static final String DOCUMENT = "urn:iso:std:iso:20022:tech:xsd:";
+  private static final String HEADER = XmlTree.namespace("head.001.001.02");
 
   /** Cross-border ISO 20022 messages do not allow Z for UTC, so offsets are written in full. */
   private static final DateTimeFormatter TIME =
@@ -52,142 +52,81 @@ public final class OrderFile {
       Instant ordered,
       LocalDate settlementDay,
       boolean isRepeated) {
-    try {
-      XmlTree.write(
-          out,
-          xml -> {
-            OrderFile file = new OrderFile(xml, order, name);
-            xml.root("Envelope", ENVELOPE);
-            file.header(ordered, isRepeated);
-            file.document(ordered, settlementDay);
-            xml.close();
-          });
-    } catch (XMLStreamException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "payment_not_written", "a payment file cannot be written", e);
-    }
+    XmlTree.write(
+        out,
+        "payment",
+        xml -> new OrderFile(xml, order, name).envelope(ordered, settlementDay, isRepeated));
   }
 
-  private void header(Instant ordered, boolean isRepeated) throws XMLStreamException {
-    xml.root("AppHdr", HEADER);
-    for (String role : new String[] {"Fr", "To"}) {
-      xml.open(role);
-      xml.open("FIId");
-      bank(role.equals("Fr") ? order.nostro().ownBic() : order.nostro().bic());
-      xml.close();
-      xml.close();
-    }
-    xml.text("BizMsgIdr", name.instruction());
-    xml.text("MsgDefIdr", message());
+  private void envelope(Instant ordered, LocalDate settlementDay, boolean isRepeated)
+      throws XMLStreamException {
+    CreditTransfer transfer =
+        new CreditTransfer(
+            order.payee().bic().isEmpty() ? Kind.TO_CUSTOMER : Kind.TO_BANK,
+            name.instruction(),
+            TIME.format(ordered),
+            new PaymentId(
+                name.instruction(), SwiftText.reference(order.reference()), "", name.uetr()),
+            BigDecimal.valueOf(order.amount(), order.scale()),
+            order.payee().currency(),
+            settlementDay);
+    xml.root(
+        "Envelope",
+        ENVELOPE,
+        () -> {
+          xml.root("AppHdr", HEADER, () -> header(transfer, isRepeated));
+          transfer.write(xml, () -> parties(transfer));
+        });
+  }
+
+  private void header(CreditTransfer transfer, boolean isRepeated) throws XMLStreamException {
+    bank("Fr/FIId", order.nostro().ownBic());
+    bank("To/FIId", order.nostro().bic());
+    xml.text("BizMsgIdr", transfer.messageId());
+    xml.text("MsgDefIdr", transfer.kind().definition());
     String service = order.nostro().service();
     xml.text("BizSvc", service.isEmpty() ? USUAL_SERVICE : service);
-    xml.text("CreDt", TIME.format(ordered));
-    if (isRepeated) {
-      xml.text("PssblDplct", "true");
-    }
-    xml.close();
+    xml.text("CreDt", transfer.created());
+    xml.optional("PssblDplct", isRepeated ? "true" : "");
   }
 
-  private void document(Instant ordered, LocalDate settlementDay) throws XMLStreamException {
-    xml.root("Document", DOCUMENT + message());
-    xml.open(isToCustomer() ? "FIToFICstmrCdtTrf" : "FICdtTrf");
-    xml.open("GrpHdr");
-    xml.text("MsgId", name.instruction());
-    xml.text("CreDtTm", TIME.format(ordered));
-    xml.text("NbOfTxs", "1");
-    xml.open("SttlmInf");
-    // The receiving bank is also the account servicer.
-    xml.text("SttlmMtd", "INDA");
-    xml.close();
-    xml.close();
-    xml.open("CdtTrfTxInf");
-    xml.open("PmtId");
-    xml.text("InstrId", name.instruction());
-    xml.text("EndToEndId", SwiftText.reference(order.reference()));
-    xml.text("UETR", name.uetr());
-    xml.close();
-    xml.text(
-        "IntrBkSttlmAmt",
-        "Ccy",
-        order.payee().currency(),
-        BigDecimal.valueOf(order.amount(), order.scale()).toPlainString());
-    xml.text("IntrBkSttlmDt", settlementDay.toString());
-    if (isToCustomer()) {
-      xml.text("ChrgBr", "SHAR");
-    }
-    party("InstgAgt", order.nostro().ownBic());
-    party("InstdAgt", order.nostro().bic());
-    if (isToCustomer()) {
+  private void parties(CreditTransfer transfer) throws XMLStreamException {
+    boolean isToCustomer = transfer.kind() == Kind.TO_CUSTOMER;
+    xml.optional("ChrgBr", isToCustomer ? "SHAR" : "");
+    bank("InstgAgt", order.nostro().ownBic());
+    bank("InstdAgt", order.nostro().bic());
+    if (isToCustomer) {
       customers();
     } else {
       banks();
     }
     account("CdtrAcct", order.payee().account());
-    xml.open("RmtInf");
-    xml.text("Ustrd", SwiftText.reference(order.reference()));
-    xml.close();
-    xml.close();
-    xml.close();
-    xml.close();
-  }
-
-  private boolean isToCustomer() {
-    return order.payee().bic().isEmpty();
-  }
-
-  private String message() {
-    return isToCustomer() ? "pacs.008.001.08" : "pacs.009.001.08";
+    xml.text("RmtInf/Ustrd", transfer.id().endToEnd());
   }
 
   private void banks() throws XMLStreamException {
-    party("Dbtr", order.nostro().ownBic());
+    bank("Dbtr", order.nostro().ownBic());
     account("DbtrAcct", order.nostro().account());
     if (!order.payee().agent().isEmpty()) {
-      party("CdtrAgt", order.payee().agent());
+      bank("CdtrAgt", order.payee().agent());
     }
-    party("Cdtr", order.payee().bic());
+    bank("Cdtr", order.payee().bic());
   }
 
   private void customers() throws XMLStreamException {
-    xml.open("Dbtr");
-    xml.open("Id");
-    xml.open("OrgId");
-    xml.text("AnyBIC", order.nostro().ownBic());
-    xml.close();
-    xml.close();
-    xml.close();
+    xml.text("Dbtr/Id/OrgId/AnyBIC", order.nostro().ownBic());
     account("DbtrAcct", order.nostro().account());
-    party("DbtrAgt", order.nostro().bic());
-    party("CdtrAgt", order.payee().agent());
-    xml.open("Cdtr");
-    xml.text("Nm", SwiftText.of(order.payeeName()));
-    xml.close();
-  }
-
-  private void party(String role, String bic) throws XMLStreamException {
-    xml.open(role);
-    bank(bic);
-    xml.close();
+    bank("DbtrAgt", order.nostro().bic());
+    bank("CdtrAgt", order.payee().agent());
+    xml.text("Cdtr/Nm", SwiftText.of(order.payeeName()));
   }
 
   /** A BIC identifies a bank; an additional name could only contradict it. */
-  private void bank(String bic) throws XMLStreamException {
-    xml.open("FinInstnId");
-    xml.text("BICFI", bic);
-    xml.close();
+  private void bank(String role, String bic) throws XMLStreamException {
+    xml.text(role + "/FinInstnId/BICFI", bic);
   }
 
   private void account(String role, String account) throws XMLStreamException {
-    xml.open(role);
-    xml.open("Id");
-    if (Iban.isValid(account)) {
-      xml.text("IBAN", account);
-    } else {
-      xml.open("Othr");
-      xml.text("Id", account);
-      xml.close();
-    }
-    xml.close();
-    xml.close();
+    xml.text(role + (Iban.isValid(account) ? "/Id/IBAN" : "/Id/Othr/Id"), account);
   }
 }

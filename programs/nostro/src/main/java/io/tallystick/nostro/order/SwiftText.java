@@ -1,11 +1,11 @@
 package io.tallystick.nostro.order;
 
+import io.tallystick.program.file.CreditTransfer;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /** Maps references to the character set of CBPR+ (FIN X): {@code out_3@x} is {@code out.3.x}. */
 public final class SwiftText {
-  private static final int REFERENCE_MAX = 35;
   private static final Pattern ACCENT = Pattern.compile("\\p{M}");
   private static final Pattern OUTSIDE = Pattern.compile("[^A-Za-z0-9/?:().,'+ -]");
 
@@ -23,7 +23,8 @@ public final class SwiftText {
   /** The reference as the bank receives it: 1 to 35 characters. */
   public static String reference(String text) {
     String mapped = of(text);
-    String cut = mapped.substring(0, Math.min(mapped.length(), REFERENCE_MAX)).strip();
+    String cut =
+        mapped.substring(0, Math.min(mapped.length(), CreditTransfer.REFERENCE_MAX)).strip();
     return cut.isEmpty() ? "NOTPROVIDED" : SLASH.matcher(cut).replaceAll(".");
   }
 }

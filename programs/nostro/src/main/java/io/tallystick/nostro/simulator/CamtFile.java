@@ -2,30 +2,41 @@ package io.tallystick.nostro.simulator;
 
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.ReportKind;
+import io.tallystick.program.file.CamtWriter;
+import io.tallystick.program.file.CamtWriter.Booked;
+import io.tallystick.program.file.CamtWriter.Head;
+import io.tallystick.program.file.CamtWriter.Version;
 import io.tallystick.program.file.WholeFile;
+import io.tallystick.program.file.XmlTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.stream.XMLStreamException;
 
 /** Writes bookings as camt.053 or camt.054, in version .08 or .02. */
 public final class CamtFile {
-  private final IsoDocument xml;
+  private final XmlTree xml;
   private final SimulatedBank bank;
   private final BankReport report;
-  private final int scale;
+  private final CamtWriter camt;
   private final boolean hasReferences;
   private final boolean isOld;
 
   private CamtFile(
-      IsoDocument xml, SimulatedBank bank, BankReport report, int scale, boolean hasReferences) {
+      XmlTree xml, SimulatedBank bank, BankReport report, int scale, boolean hasReferences) {
     this.xml = xml;
     this.bank = bank;
     this.report = report;
-    this.scale = scale;
     this.hasReferences = hasReferences;
     this.isOld = bank.has(Habit.VERSION_2);
+    this.camt =
+        new CamtWriter(
+            xml,
+            isOld ? Version.V02 : Version.V08,
+            bank.nostro().currency(),
+            minorUnits -> bank.amount(minorUnits, scale));
   }
 
   /** Writes the statement of a day. */
@@ -55,90 +66,54 @@ public final class CamtFile {
   }
 
   static byte[] bytes(SimulatedBank bank, BankReport report, int scale, boolean hasReferences) {
-    return IsoDocument.bytes(
-        xml -> new CamtFile(xml, bank, report, scale, hasReferences).document());
+    return XmlTree.bytes(xml -> new CamtFile(xml, bank, report, scale, hasReferences).document());
   }
 
   private void document() throws XMLStreamException {
-    boolean isStatement = report.isStatement();
-    String id = bank.nostro().name() + '-' + report.number();
-    boolean isConstant = isStatement && bank.has(Habit.CONSTANT_NUMBER);
-    xml.message(
-        (isStatement ? "camt.053" : "camt.054") + (isOld ? ".001.02" : ".001.08"),
-        isStatement ? "BkToCstmrStmt" : "BkToCstmrDbtCdtNtfctn");
-    xml.open("GrpHdr");
-    xml.text("MsgId", id);
-    xml.text("CreDtTm", report.day() + "T18:00:00+00:00");
-    if (isOld) {
-      page("MsgPgntn");
-    }
-    xml.close(1);
-    xml.open(isStatement ? "Stmt" : "Ntfctn");
-    xml.text("Id", id);
-    if (!isOld) {
-      page("StmtPgntn");
-    }
-    xml.text("ElctrncSeqNb", isConstant ? "0" : Integer.toString(report.number()));
-    xml.open("Acct");
-    xml.text("Id/Othr/Id", bank.nostro().account());
-    xml.text("Ccy", bank.nostro().currency());
-    xml.close(1);
-    if (isStatement) {
+    boolean isConstant = report.isStatement() && bank.has(Habit.CONSTANT_NUMBER);
+    Head head =
+        new Head(
+            report.isStatement(),
+            bank.nostro().name() + '-' + report.number(),
+            report.day() + "T18:00:00+00:00",
+            isConstant ? 0 : report.number(),
+            report.page(),
+            report.pages());
+    camt.report(head, this::body);
+  }
+
+  private void body() throws XMLStreamException {
+    camt.account(bank.nostro().account(), () -> {});
+    if (report.isStatement()) {
       balance(report.page() == 1 ? "OPBD" : "ITBD", report.opening(), report.from());
       balance(report.page() == report.pages() ? "CLBD" : "ITBD", report.closing(), report.day());
     }
     for (BankBooking booking : report.bookings()) {
-      entry(booking);
-    }
-    xml.close(3);
-  }
-
-  private void page(String element) throws XMLStreamException {
-    if (report.pages() > 1) {
-      xml.open(element);
-      xml.text("PgNb", Integer.toString(report.page()));
-      xml.text("LastPgInd", Boolean.toString(report.page() == report.pages()));
-      xml.close(1);
+      Optional<LocalDate> bookingDay =
+          bank.has(Habit.BLANK_ENTRY_DATES) ? Optional.empty() : Optional.of(booking.day());
+      camt.entry(
+          new Booked(booking.signed(), booking.isReversal(), bookingDay, booking.day()),
+          () -> {
+            xml.optional(
+                "AcctSvcrRef", hasReferences ? bank.reference(booking, report.kind()) : "");
+            xml.element("NtryDtls", () -> details(booking.payments()));
+          });
     }
   }
 
-  private void balance(String code, long amount, LocalDate day) throws XMLStreamException {
-    if (code.equals("ITBD") && bank.has(Habit.NO_INTERMEDIATE_BALANCES)) {
-      return;
+  private void balance(String type, long amount, LocalDate day) throws XMLStreamException {
+    if (!type.equals("ITBD") || !bank.has(Habit.NO_INTERMEDIATE_BALANCES)) {
+      camt.balance(type, amount, day);
     }
-    xml.open("Bal");
-    xml.text("Tp/CdOrPrtry/Cd", code);
-    amount(amount);
-    side(amount);
-    xml.text("Dt/Dt", day.toString());
-    xml.close(1);
   }
 
-  private void amount(long minorUnits) throws XMLStreamException {
-    xml.amount("Amt", bank.nostro().currency(), bank.amount(minorUnits, scale));
-  }
-
-  private void side(long signed) throws XMLStreamException {
-    xml.text("CdtDbtInd", signed < 0 ? "DBIT" : "CRDT");
-  }
-
-  private void entry(BankBooking booking) throws XMLStreamException {
-    xml.open("Ntry");
-    amount(booking.amount());
-    side(booking.signed());
-    xml.text("RvslInd", booking.isReversal() ? "true" : "");
-    xml.text(isOld ? "Sts" : "Sts/Cd", "BOOK");
-    xml.text("BookgDt/Dt", bank.has(Habit.BLANK_ENTRY_DATES) ? "" : booking.day().toString());
-    xml.text("ValDt/Dt", booking.day().toString());
-    xml.text("AcctSvcrRef", hasReferences ? bank.reference(booking, report.kind()) : "");
-    xml.open("NtryDtls");
-    List<BankBooking> payments = booking.payments();
-    xml.text("Btch/NbOfTxs", payments.size() > 1 ? Integer.toString(payments.size()) : "");
+  private void details(List<BankBooking> payments) throws XMLStreamException {
+    boolean isBatch = payments.size() > 1;
+    xml.optional("Btch/NbOfTxs", isBatch ? Integer.toString(payments.size()) : "");
     for (BankBooking payment :
         bank.has(Habit.INCOMPLETE_BATCHES) ? payments.subList(0, 1) : payments) {
-      detail(payment, /* isOfBatch= */ payments.size() > 1);
+      xml.element("TxDtls", () -> detail(payment, isBatch));
     }
-    xml.close(2);
   }
 
   private void detail(BankBooking payment, boolean isOfBatch) throws XMLStreamException {
@@ -147,39 +122,39 @@ public final class CamtFile {
         quotesNotice || isOfBatch
             ? bank.reference(payment, quotesNotice ? ReportKind.NOTICE : report.kind())
             : "";
-    xml.open("TxDtls");
     if (!own.isEmpty() || !payment.names().equals(BankBooking.Names.NONE)) {
-      xml.open("Refs");
-      xml.text("AcctSvcrRef", own);
-      xml.text("InstrId", payment.names().instruction());
-      xml.text("EndToEndId", payment.names().endToEndId());
-      xml.text("UETR", isOld ? "" : payment.names().uetr());
-      xml.close(1);
+      xml.element("Refs", () -> references(own, payment.names()));
     }
-    int opened = isOld ? xml.open("AmtDtls/TxAmt") : 0;
-    amount(payment.amount());
-    xml.close(opened);
+    camt.amount(isOld ? "AmtDtls/TxAmt/Amt" : "Amt", payment.amount());
     if (!isOld) {
-      side(payment.signed());
+      camt.side(payment.signed());
     }
     party(payment.party(), payment.isPartyDebtor() ? "Dbtr" : "Cdtr");
-    xml.text("RmtInf/Ustrd", payment.text());
-    xml.text("RtrInf/Rsn/Cd", payment.kind() == BankBooking.Kind.RETURN ? "AC04" : "");
-    xml.close(1);
+    xml.optional("RmtInf/Ustrd", payment.text());
+    xml.optional("RtrInf/Rsn/Cd", payment.kind() == BankBooking.Kind.RETURN ? "AC04" : "");
+  }
+
+  private void references(String own, BankBooking.Names names) throws XMLStreamException {
+    xml.optional("AcctSvcrRef", own);
+    xml.optional("InstrId", names.instruction());
+    xml.optional("EndToEndId", names.endToEndId());
+    xml.optional("UETR", isOld ? "" : names.uetr());
   }
 
   private void party(Counterparty party, String role) throws XMLStreamException {
     if (party.equals(Counterparty.UNKNOWN)) {
       return;
     }
-    xml.open("RltdPties");
-    if (party.bic().isEmpty()) {
-      xml.text(role + (isOld ? "/Nm" : "/Pty/Nm"), party.name());
-    } else {
-      xml.text(role + (isOld ? "/Id/OrgId/BICOrBEI" : "/Agt/FinInstnId/BICFI"), party.bic());
-    }
-    xml.text(role + "Acct/Id/Othr/Id", party.account());
-    xml.close(1);
-    xml.text("RltdAgts/" + role + "Agt/FinInstnId/" + (isOld ? "BIC" : "BICFI"), party.agent());
+    xml.element(
+        "RltdPties",
+        () -> {
+          if (party.bic().isEmpty()) {
+            xml.optional(role + (isOld ? "/Nm" : "/Pty/Nm"), party.name());
+          } else {
+            xml.text(role + (isOld ? "/Id/OrgId/BICOrBEI" : "/Agt/FinInstnId/BICFI"), party.bic());
+          }
+          xml.optional(role + "Acct/Id/Othr/Id", party.account());
+        });
+    xml.optional("RltdAgts/" + role + "Agt/FinInstnId/" + (isOld ? "BIC" : "BICFI"), party.agent());
   }
 }

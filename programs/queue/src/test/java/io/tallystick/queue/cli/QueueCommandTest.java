@@ -33,7 +33,7 @@ class QueueCommandTest {
     queue.setOut(out);
     queue.setErr(out);
     queue.setCaseInsensitiveEnumValuesAllowed(true);
-    Failures.tell(queue, "fx", out);
+    Failures.install(queue, "fx", out);
     return queue.execute(line.split(" "));
   }
 
