@@ -9,6 +9,7 @@ import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;
