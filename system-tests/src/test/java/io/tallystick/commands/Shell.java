@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A bash process in an empty folder that has {@code ./tallystick}. Variables, functions and the
@@ -33,6 +34,7 @@ final class Shell implements AutoCloseable {
   private final int firstPort = FreePorts.range(CONSECUTIVE_PORTS + OTHER_PORTS.size());
   private final Deque<Job> jobs = new ArrayDeque<>();
   private final Path files;
+  private final Path work;
   private final Running bash;
   private int calls;
 
@@ -48,7 +50,7 @@ final class Shell implements AutoCloseable {
    */
   Shell(Path folder, Path archives) throws IOException {
     files = Files.createDirectories(folder.resolve("shell"));
-    Path work = Files.createDirectories(folder.resolve("work"));
+    work = Files.createDirectories(folder.resolve("work")).toRealPath();
     Path support = Transcript.FOLDER.toAbsolutePath();
     Files.copy(support.resolve("tallystick.sh"), work.resolve("tallystick"))
         .toFile()
@@ -67,8 +69,11 @@ final class Shell implements AutoCloseable {
 
   Result run(ShellCommand command) throws IOException {
     Path output = files.resolve(calls + ".out");
-    int exitCode = (int) ask(sourced(command, output), "$?");
-    return new Result(exitCode, read(output));
+    try {
+      return new Result((int) ask(sourced(command, output), "$?"), read(output));
+    } catch (AssertionError hang) {
+      throw new AssertionError(command.text() + "did not return:\n" + read(output), hang);
+    }
   }
 
   /** Starts a command in the background; returns its output once that contains a text. */
@@ -105,8 +110,25 @@ final class Shell implements AutoCloseable {
       while (!jobs.isEmpty() && bash.isAlive()) {
         stop();
       }
-      bash.awaitEnd();
+    } finally {
+      killDetached();
     }
+  }
+
+  /** A cluster's processes outlive the shell. Their arguments name this shell's own folder. */
+  private void killDetached() {
+    List<ProcessHandle> left =
+        ProcessHandle.allProcesses()
+            .filter(one -> one.info().commandLine().orElse("").contains(work + "/"))
+            .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
+            .toList();
+    left.forEach(ProcessHandle::destroyForcibly);
+    await().atMost(START_MAX).until(() -> left.stream().noneMatch(Shell::isRunning));
+  }
+
+  /** Where init reaps no orphans, as in some containers, a dead one counts as alive. */
+  private static boolean isRunning(ProcessHandle process) {
+    return process.isAlive() && process.info().command().isPresent();
   }
 
   private boolean contains(String output, String text) {
