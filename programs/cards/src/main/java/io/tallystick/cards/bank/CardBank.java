@@ -3,6 +3,7 @@ package io.tallystick.cards.bank;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.DuePayOuts;
 import io.tallystick.cards.flow.TableLoading;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Row;
@@ -109,6 +110,7 @@ public final class CardBank implements BankProgram {
       @Override
       public void refuseUnfunded() {
         payments.requireFunds(payment);
+        new DuePayOuts(ledger).refuseShortfall(payment);
       }
 
       @Override

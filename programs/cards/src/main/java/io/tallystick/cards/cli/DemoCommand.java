@@ -17,9 +17,10 @@ import io.tallystick.program.remote.RemoteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -28,12 +29,15 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "demo",
     description = {
-      "Clear a fictitious day: four members, their files, two windows, one of them held.",
+      "Clear a fictitious day: four members, their files and disputes, and three windows that"
+          + " close and settle by a clock that skips ahead.",
       "Starts its own server. With --url it uses an existing one, which must not hold real money."
           + " A second run adds another day."
     })
 final class DemoCommand extends ServerDemo {
   private static final int PRESENTMENTS_MAX = 100_000_000;
+  private static final int DISPUTES_MAX = 1_000_000;
+  private static final int SALES_PER_DISPUTE = 200;
 
   @Option(
       names = "--presentments",
@@ -41,6 +45,12 @@ final class DemoCommand extends ServerDemo {
       defaultValue = "1000000",
       description = "Number of records in the files (default: ${DEFAULT-VALUE}).")
   int presentments;
+
+  @Option(
+      names = "--disputes",
+      paramLabel = "N",
+      description = "Number of sales that are charged back (default: one in 200).")
+  Integer disputes;
 
   @Option(
       names = "--data",
@@ -66,11 +76,16 @@ final class DemoCommand extends ServerDemo {
       throw new ParameterException(
           spec.commandLine(), "--presentments takes 1 to " + PRESENTMENTS_MAX);
     }
-    return runOn(
-        data,
-        new Kind(
-            "cards demo",
-            Map.of("presentments", Integer.toString(presentments), "seed", Long.toString(seed))));
+    Map<String, String> parameters =
+        new TreeMap<>(
+            Map.of("presentments", Integer.toString(presentments), "seed", Long.toString(seed)));
+    if (disputes != null) {
+      if (disputes < 1 || disputes > DISPUTES_MAX) {
+        throw new ParameterException(spec.commandLine(), "--disputes takes 1 to " + DISPUTES_MAX);
+      }
+      parameters.put("disputes", disputes.toString());
+    }
+    return runOn(data, new Kind("cards demo", parameters));
   }
 
   @Override
@@ -88,14 +103,13 @@ final class DemoCommand extends ServerDemo {
       run.open();
       ControlPolicy.askNobody(client);
       run.write(presentments, new Random(seed));
-      List<Integer> windows = run.clear();
+      run.clear();
       figures.put(Metric.rate("presentments_per_s", true), run.presentmentsPerSecond());
-      run.settle(windows.get(0));
-      run.hold(windows.get(1));
-      run.reconcile();
-      for (int window : windows) {
-        run.report(window);
-      }
+      double disputesPerSecond =
+          run.dispute(Objects.requireNonNullElse(disputes, 1 + presentments / SALES_PER_DISPUTE));
+      // The default is too few for a steady rate.
+      figures.put(Metric.rate("disputes_per_s", disputes != null), disputesPerSecond);
+      run.settle();
     }
   }
 

@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "load",
     description = {
-      "Put tables in force: members, bins, interchange, scheme-fees, caps, days, reasons (.csv or .xlsx).",
+      "Put tables in force: members, bins, interchange, scheme-fees, caps, days, reasons, closes,"
+          + " funding (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. Creates the members' accounts.",
       "If control has approvers, a change of nostros needs them; load again once it is approved."
     })
@@ -82,8 +83,7 @@ final class LoadCommand extends LedgerCommand {
         .forEach(context.err()::println);
     if (changed.isPresent()) {
       new Catalogue(ledger)
-          .latest(Set.of(TableName.REASONS))
-          .reasons()
+          .latest(Set.of(TableName.REASONS, TableName.FUNDING))
           .warnings()
           .forEach(this::warn);
     }

@@ -2,13 +2,16 @@ package io.tallystick.cards.cli;
 
 import static java.util.stream.Collectors.joining;
 
+import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.exchange.ClearedFile;
 import io.tallystick.cards.exchange.Exchange;
 import io.tallystick.cards.exchange.MemberTurns;
+import io.tallystick.cards.exchange.WindowReports;
 import io.tallystick.cards.flow.CapAlarms;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.FileClearing;
+import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowDesk.Step;
 import io.tallystick.cards.flow.WindowReads;
@@ -36,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +48,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "serve",
     description = {
-      "Clear files from in/MEMBER, and settle windows after their funding deadline.",
+      "Clear files from in/MEMBER, close windows by the table closes, write statements and funding"
+          + " notices, settle windows after their funding deadline, and pay creditors out.",
       "Runs until it is stopped. It can be killed at any time, and several can run at once. With"
           + " --json each event is one line."
     })
@@ -53,6 +58,7 @@ final class ServeCommand extends LedgerCommand {
   static final Path ORDERS = BankFolder.orders(Path.of("data/cards/bank"));
 
   private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(2);
 
   /** Limits searches for open windows, which would otherwise slow down payments. */
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(5);
@@ -67,7 +73,7 @@ final class ServeCommand extends LedgerCommand {
   @Option(
       names = "--close-every",
       paramLabel = "SECONDS",
-      description = "Interval for closing windows (default: only cards window close closes them).")
+      description = "Interval for closing windows (default: only by the table closes).")
   Integer closeEverySeconds;
 
   @Mixin final CardKeyOptions cardKeys = new CardKeyOptions();
@@ -100,29 +106,47 @@ final class ServeCommand extends LedgerCommand {
     // Windows advance while a large file is cleared.
     try (ConsoleServer browsers = console.start(CardsPages.TITLE, pages.all(), connection, log);
         FolderLock lock = new FolderLock(in);
-        ServerTasks tasks = new ServerTasks(3, log::failure)) {
+        ServerTasks tasks = new ServerTasks(4, log::failure)) {
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
-      tasks.every(
-          PAUSE,
-          new Attempts(
-              () -> {
-                if (lock.tryHold()) {
-                  members.run();
-                }
-              },
-              log::failure));
+      tasks.every(PAUSE, whileHeld(lock, members));
       tasks.every(PAUSE, windows(ledger, exchange));
-      BankDesk banks =
-          new BankDesk(
-              ledger,
-              new CardBank(),
-              folder.resolve("bank"),
-              ShippedCalendars.read(),
-              context.clock(),
-              new BankLog(log));
-      tasks.every(BETWEEN_ROUNDS, new Attempts(() -> banks.run(who()), log::failure));
+      WindowReports reports = new WindowReports(ledger, out, context.clock(), new DayLog(log));
+      tasks.every(BETWEEN_REPORTS, whileHeld(lock, reports::run));
+      tasks.every(BETWEEN_ROUNDS, banks(ledger));
       return tasks.await();
     }
+  }
+
+  /** Work in members' folders, which a standby leaves to the first server. */
+  private Runnable whileHeld(FolderLock lock, Attempts.Work work) {
+    return new Attempts(
+        () -> {
+          if (lock.tryHold()) {
+            work.run();
+          }
+        },
+        log::failure);
+  }
+
+  /** On one thread, so that an approved pay-out is not ordered by both at once. */
+  private Runnable banks(Ledger ledger) {
+    BankDesk banks =
+        new BankDesk(
+            ledger,
+            new CardBank(),
+            folder.resolve("bank"),
+            ShippedCalendars.read(),
+            context.clock(),
+            new BankLog(log));
+    AutomaticPayOuts payOuts =
+        new AutomaticPayOuts(ledger, folder, context.clock(), new DayLog(log));
+    Attempts files = Attempts.part(() -> banks.run(who()), log::failure);
+    return new Attempts(
+        () -> {
+          files.run();
+          payOuts.run(who());
+        },
+        log::failure);
   }
 
   private Runnable windows(Ledger ledger, Exchange exchange) {
@@ -135,7 +159,8 @@ final class ServeCommand extends LedgerCommand {
     WindowReads reads = new WindowReads(ledger);
     latestClose =
         reads.mark(reads.latestClosed()).map(Settled::time).orElse(context.clock().instant());
-    Attempts closes = new Attempts(() -> closeWindow(ledger, closing), log::failure);
+    ScheduledCloses schedule = new ScheduledCloses(ledger, closing);
+    Attempts closes = new Attempts(() -> closeWindow(ledger, closing, schedule), log::failure);
     Attempts rounds =
         new Attempts(
             () -> {
@@ -156,16 +181,26 @@ final class ServeCommand extends LedgerCommand {
     };
   }
 
-  private void closeWindow(Ledger ledger, WindowClosing closing) {
+  private void closeWindow(Ledger ledger, WindowClosing closing, ScheduledCloses schedule) {
     Instant now = context.clock().instant();
-    if (closeEverySeconds == null
-        || now.isBefore(latestClose.plus(Duration.ofSeconds(closeEverySeconds)))) {
-      return;
+    Optional<Integer> scheduled = schedule.run(now, who());
+    if (scheduled.isPresent()) {
+      closed(scheduled.get(), now);
+      warnOfForeignMoney(ledger);
+    } else if (closeEverySeconds != null
+        && !now.isBefore(latestClose.plus(Duration.ofSeconds(closeEverySeconds)))) {
+      warnOfForeignMoney(ledger);
+      closed(closing.close(who()), now);
     }
+  }
+
+  private void warnOfForeignMoney(Ledger ledger) {
     for (String warning : ForeignView.warnings(ledger, Program.CARDS)) {
       log.log(warning, log.event("foreign").put("message", warning));
     }
-    int window = closing.close(who());
+  }
+
+  private void closed(int window, Instant now) {
     latestClose = now;
     nextRound = now;
     log.log("window " + window + " closed", log.event("close").put("window", window));

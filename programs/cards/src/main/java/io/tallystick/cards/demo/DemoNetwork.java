@@ -54,6 +54,26 @@ final class DemoNetwork {
           rule,kind,currency,region,payer,valid_from,ppm
           acquiring,sale,EUR,,acquirer,,130
           issuing,sale,EUR,,issuer,,90
+          """,
+          TableName.REASONS,
+          """
+          reason,stage,days,fee,currency
+          fraud,chargeback,120,0,EUR
+          fraud,representment,45,0,EUR
+          fraud,pre-arbitration,30,1500,EUR
+          fraud,arbitration,30,25000,EUR
+          """,
+          TableName.CLOSES,
+          """
+          weekdays,at,zone
+          ,08:00,Europe/Brussels
+          ,13:00,Europe/Brussels
+          ,18:00,Europe/Brussels
+          """,
+          TableName.FUNDING,
+          """
+          currency,days,at,pay_out
+          EUR,1,14:00,yes
           """);
 
   /** Index of the BIC in a row of members. */

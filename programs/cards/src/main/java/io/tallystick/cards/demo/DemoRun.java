@@ -4,37 +4,28 @@ import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.demo.DemoNetwork.Bank;
 import io.tallystick.cards.exchange.ClearedFile;
 import io.tallystick.cards.exchange.Exchange;
-import io.tallystick.cards.exchange.ReportPage;
-import io.tallystick.cards.exchange.Statements;
-import io.tallystick.cards.exchange.Statements.Written;
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.FileHeader;
+import io.tallystick.cards.file.FileWriter;
+import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.FileClearing;
 import io.tallystick.cards.flow.TableLoading;
-import io.tallystick.cards.flow.WindowClosing;
-import io.tallystick.cards.flow.WindowDesk;
-import io.tallystick.cards.flow.WindowDesk.Step;
-import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardKeys;
-import io.tallystick.cards.window.Funds;
-import io.tallystick.cards.window.Nets;
-import io.tallystick.cards.window.Shortfall;
-import io.tallystick.cards.window.StateChange;
-import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankDay;
-import io.tallystick.program.cli.Money;
 import io.tallystick.program.currency.SettlementZones;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -47,10 +38,7 @@ import java.util.random.RandomGenerator;
 
 /** A day of clearing, step by step. Another run on the same ledger adds another day. */
 public final class DemoRun {
-  /** Shortfall of the member in the second window, in minor units. */
-  static final long SHORT_BY = 5_000;
-
-  private static final String WHO = "demo";
+  static final String WHO = "demo";
 
   /** Files of each member; a window is closed after the second and the third. */
   private static final int FILES = 4;
@@ -63,11 +51,10 @@ public final class DemoRun {
   private final Place place;
   private final InstantSource clock;
   private final Consumer<String> screen;
-  private final WindowDesk desk;
-  private final WindowReads reads;
+  private final Exchange exchange;
   private final Map<String, Integer> firstSequences = new TreeMap<>();
   private final SortedMap<String, Long> rejects = new TreeMap<>();
-  private BankDay bank;
+  private DemoDay day;
   private long accepted;
   private double presentmentsPerSecond;
 
@@ -95,8 +82,8 @@ public final class DemoRun {
     this.place = place;
     this.clock = clock;
     this.screen = screen;
-    this.desk = new WindowDesk(ledger);
-    this.reads = new WindowReads(ledger);
+    FileClearing clearing = new FileClearing(ledger, place.keys(), place.bodiesInFlight());
+    this.exchange = new Exchange(place.folder().resolve("in"), place.out(), clearing, clock);
   }
 
   /** Opens the members. */
@@ -117,7 +104,13 @@ public final class DemoRun {
       }
     }
     new TableLoading(ledger).load(rows, WHO);
-    bank = new BankDay(ledger, program, place.folder().resolve("bank"), today, clock);
+    day =
+        new DemoDay(
+            ledger,
+            place,
+            clock,
+            new BankDay(ledger, program, place.folder().resolve("bank"), today, clock),
+            screen);
     for (Bank bank : DemoNetwork.BANKS) {
       String files = "file " + bank.code() + '/';
       long before =
@@ -152,23 +145,19 @@ public final class DemoRun {
     return place.folder().resolve("in").resolve(bank.code()).resolve(sequence + ".tcf");
   }
 
-  /** Clears the files and closes two windows meanwhile. Returns the windows' numbers. */
-  public List<Integer> clear() throws IOException {
-    FileClearing clearing = new FileClearing(ledger, place.keys(), place.bodiesInFlight());
-    Exchange exchange = new Exchange(place.folder().resolve("in"), place.out(), clearing, clock);
-    List<Integer> windows = new ArrayList<>();
+  /** Clears the files and closes two windows meanwhile. */
+  public void clear() throws IOException {
     long begunMs = clock.millis();
     for (int round = 0; round < FILES; round++) {
-      CompletableFuture<Integer> closed =
+      CompletableFuture<String> closed =
           round < FILES - CLOSES
-              ? CompletableFuture.completedFuture(0)
-              : CompletableFuture.supplyAsync(() -> new WindowClosing(ledger).close(WHO));
+              ? CompletableFuture.completedFuture("")
+              : CompletableFuture.supplyAsync(day::close);
       for (Bank bank : DemoNetwork.BANKS) {
-        clear(exchange, bank, sequence(bank, round));
+        clear(bank, sequence(bank, round));
       }
-      if (closed.join() > 0) {
-        windows.add(closed.join());
-        screen.accept("window " + closed.join() + " was closed meanwhile");
+      if (!closed.join().isEmpty()) {
+        screen.accept(closed.join());
       }
     }
     long tookMs = Math.max(1, clock.millis() - begunMs);
@@ -181,8 +170,6 @@ public final class DemoRun {
             tookMs / MS_PER_SECOND,
             (long) presentmentsPerSecond));
     rejects.forEach((code, count) -> screen.accept("  rejected: " + count + ' ' + code));
-    windows.forEach(this::showNets);
-    return windows;
   }
 
   /** Clearing rate in accepted presentments per second. */
@@ -190,21 +177,7 @@ public final class DemoRun {
     return presentmentsPerSecond;
   }
 
-  private void showNets(int window) {
-    tell(reads.states(window).get(DemoNetwork.CURRENCY));
-    nets(window)
-        .byMember()
-        .forEach(
-            (member, net) ->
-                screen.accept(
-                    String.format(
-                        Locale.ROOT,
-                        "  %-8s%16s",
-                        member,
-                        Money.format(net, DemoNetwork.CURRENCY))));
-  }
-
-  private void clear(Exchange exchange, Bank bank, int sequence) throws IOException {
+  private void clear(Bank bank, int sequence) throws IOException {
     Path file = file(bank, sequence);
     ClearedFile cleared = exchange.clear(file);
     Files.delete(file);
@@ -220,84 +193,94 @@ public final class DemoRun {
             cleared.rejected()));
   }
 
-  /** Settles a fully funded window, then pays out the members' balances. */
-  public void settle(int window) throws IOException {
-    payIn(window, 0);
-    tell(desk.settle(window, DemoNetwork.CURRENCY, WHO).state());
-    for (Map.Entry<String, Funds> member : funds(window).entrySet()) {
-      if (member.getValue().paidIn() > 0) {
-        bank.pay(
-            new PayOut(
-                member.getKey(),
-                DemoNetwork.CURRENCY,
-                member.getValue().paidIn(),
-                reference(window, "out")),
-            WHO);
+  /**
+   * Issuers charge sales back, acquirers answer, and the network decides one arbitration.
+   *
+   * @return accepted records of disputes per second
+   */
+  public double dispute(int count) throws IOException {
+    DemoDisputes disputes = choose(count);
+    long records = 0;
+    long tookMs = 0;
+    for (Stage stage : DemoDisputes.STAGES) {
+      long before = records;
+      for (Bank sender : DemoNetwork.BANKS) {
+        Path file =
+            write(
+                sender,
+                FILES + DemoDisputes.STAGES.indexOf(stage),
+                disputes.records(sender, stage));
+        long begunMs = clock.millis();
+        ClearedFile cleared = exchange.clear(file);
+        tookMs += clock.millis() - begunMs;
+        Files.delete(file);
+        records += cleared.accepted();
+        cleared
+            .rejects()
+            .forEach((code, number) -> screen.accept("  rejected: " + number + ' ' + code));
+      }
+      screen.accept(
+          String.format(Locale.ROOT, "%s: %,d accepted", stage.wireName(), records - before));
+    }
+    double perSecond = records * MS_PER_SECOND / Math.max(1, tookMs);
+    screen.accept(
+        String.format(
+            Locale.ROOT,
+            "%,d steps of disputes against %,d presentments in %.1f s: %,d a second",
+            records,
+            accepted,
+            tookMs / MS_PER_SECOND,
+            (long) perSecond));
+    disputes
+        .arbitrated()
+        .ifPresent(
+            sale -> {
+              new Arbitrations(ledger)
+                  .decide(sale.arn(), DemoDisputes.CASE, sale.issuer().code(), WHO);
+              screen.accept(
+                  "case "
+                      + sale.arn()
+                      + '/'
+                      + DemoDisputes.CASE
+                      + " is decided for "
+                      + sale.issuer().code());
+            });
+    return perSecond;
+  }
+
+  private DemoDisputes choose(int count) throws IOException {
+    DemoDisputes disputes = new DemoDisputes(count, accepted);
+    for (int round = 0; round < FILES; round++) {
+      for (Bank acquirer : DemoNetwork.BANKS) {
+        for (Bank issuer : DemoNetwork.BANKS) {
+          String name = acquirer.code() + '-' + sequence(acquirer, round) + ".tcf";
+          Path file = place.out().resolve(issuer.code()).resolve(name);
+          if (Files.exists(file)) {
+            disputes.read(file, issuer, acquirer);
+          }
+        }
       }
     }
-    screen.accept("  members that were paid have taken their money out");
+    return disputes;
   }
 
-  /** Holds a window for a member that is short, and settles it after the rest is paid in. */
-  public void hold(int window) throws IOException {
-    payIn(window, SHORT_BY);
-    Step held = desk.settle(window, DemoNetwork.CURRENCY, WHO);
-    tell(held.state());
-    for (Shortfall shortfall : held.shortfalls()) {
-      receive(shortfall.member(), shortfall.missing(), window, "rest");
-      bank.report();
-      screen.accept("  " + shortfall.member() + " pays in the rest");
-    }
-    tell(desk.settle(window, DemoNetwork.CURRENCY, WHO).state());
-  }
-
-  /** Writes the statements of a window and the page with its charts. */
-  public void report(int window) throws IOException {
-    List<Written> statements = new Statements(ledger, place.out()).write(window);
-    Path page =
-        new ReportPage(ledger, place.out())
-            .write(window, statements, place.folder().resolve("reports"));
-    screen.accept("statements are in " + place.out() + ", charts in " + page);
-  }
-
-  /** Pays in what debtors owe; the first of them pays less. */
-  private void payIn(int window, long less) throws IOException {
-    long missing = less;
-    Map<String, Funds> funds = funds(window);
-    for (Map.Entry<String, Long> net : nets(window).byMember().entrySet()) {
-      long owed = -net.getValue() - funds.get(net.getKey()).paidIn();
-      if (owed > missing) {
-        receive(net.getKey(), owed - missing, window, "in");
-        missing = 0;
+  private Path write(Bank sender, int round, List<DisputeRecord> records) throws IOException {
+    FileHeader header = new FileHeader(sender.code(), sequence(sender, round), clock.instant());
+    Path file = file(sender, header.sequence());
+    try (FileWriter writer =
+        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+      for (DisputeRecord record : records) {
+        writer.add(record);
       }
     }
-    bank.report();
+    return file;
   }
 
-  private void receive(String member, long amount, int window, String what) {
-    bank.receive(member, DemoNetwork.CURRENCY, amount, reference(window, what));
-  }
-
-  private static String reference(int window, String what) {
-    return "demo-" + window + '-' + what;
-  }
-
-  /** Loads the bank's statement and compares it with members' money. */
-  public void reconcile() throws IOException {
-    for (Reconciliation account : bank.close()) {
-      screen.accept(bank.summary(account));
-    }
-  }
-
-  private Nets nets(int window) {
-    return reads.nets(window, DemoNetwork.CURRENCY);
-  }
-
-  private Map<String, Funds> funds(int window) {
-    return reads.funds(nets(window).byMember().keySet(), DemoNetwork.CURRENCY);
-  }
-
-  private void tell(StateChange state) {
-    screen.accept("window " + state.window() + ' ' + state.state() + ": " + state.reason());
+  /**
+   * Closes the last window. Then members pay in, the windows settle, and creditors are paid out.
+   */
+  public void settle() throws IOException {
+    screen.accept(day.close());
+    day.settle();
   }
 }

@@ -39,6 +39,10 @@ final class OpenStatements implements AutoCloseable {
     }
   }
 
+  boolean isEmpty() {
+    return byAccount.isEmpty();
+  }
+
   void add(Settled settled) {
     attempt(settled.movement().debit(), files -> files.add(settled));
     attempt(settled.movement().credit(), files -> files.add(settled));

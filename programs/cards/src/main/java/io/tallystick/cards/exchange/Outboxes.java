@@ -49,7 +49,12 @@ final class Outboxes {
     }
   }
 
+  /** Contains a folder for each member, with the files that were kept for it. */
+  Path kept() {
+    return out.resolve(UNDELIVERED);
+  }
+
   private Path kept(String member) {
-    return out.resolve(UNDELIVERED).resolve(member);
+    return kept().resolve(member);
   }
 }

@@ -33,15 +33,20 @@ final class StatementFiles implements AutoCloseable {
    */
   StatementFiles(Path folder, StatementHead head, boolean spreadsheet) throws IOException {
     this.head = head;
-    String name = head.member() + '-' + head.currency() + '-' + head.window();
-    this.table = folder.resolve(name + ".csv");
-    this.message = folder.resolve(name + ".camt053.xml");
+    this.table = folder.resolve(names(head).get(0));
+    this.message = folder.resolve(names(head).get(1));
     this.tableFile = new WholeFile(table);
     this.rows =
         TableWriter.of(
             new OutputStreamWriter(tableFile.open(), StandardCharsets.UTF_8), spreadsheet);
     this.records = new RecordTable(rows, head);
     this.sums = new EntrySums(head);
+  }
+
+  /** The names of the table and of the message. */
+  static List<String> names(StatementHead head) {
+    String name = head.member() + '-' + head.currency() + '-' + head.window();
+    return List.of(name + ".csv", name + ".camt053.xml");
   }
 
   /** Adds a transfer that debited or credited the position. */

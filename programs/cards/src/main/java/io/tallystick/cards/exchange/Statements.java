@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Writes members' statements of a window: camt.053 and a CSV with every record. */
 public final class Statements {
@@ -72,6 +73,11 @@ public final class Statements {
    * @throws IOException the first failure in a member's folder, after all others were written
    */
   public List<Written> write(int window) throws IOException {
+    return write(window, any -> true);
+  }
+
+  /** The same for some statements. */
+  List<Written> write(int window, Predicate<StatementHead> isWanted) throws IOException {
     Settled mark =
         reads
             .mark(window)
@@ -83,13 +89,20 @@ public final class Statements {
                         "window " + window + " was not closed yet"));
     long beganNs = reads.beganNs(window);
     try (OpenStatements open = new OpenStatements(out, spreadsheet)) {
-      begin(window, beganNs, mark.timestampNs(), open);
-      ledger.transfers(beganNs + 1, mark.timestampNs(), open::add);
+      begin(window, beganNs, mark.timestampNs(), isWanted, open);
+      if (!open.isEmpty()) {
+        ledger.transfers(beganNs + 1, mark.timestampNs(), open::add);
+      }
       return open.finish();
     }
   }
 
-  private void begin(int window, long beganNs, long closedNs, OpenStatements open) {
+  private void begin(
+      int window,
+      long beganNs,
+      long closedNs,
+      Predicate<StatementHead> isWanted,
+      OpenStatements open) {
     Tables tables = catalogue.asOf(closedNs);
     List<String> accounts = new ArrayList<>();
     for (Member member : tables.members().values()) {
@@ -114,7 +127,9 @@ public final class Statements {
                 day(tables, currency, closed),
                 opening.get(account).net(),
                 closing.get(account).net());
-        open.begin(account, head);
+        if (isWanted.test(head)) {
+          open.begin(account, head);
+        }
       }
     }
   }

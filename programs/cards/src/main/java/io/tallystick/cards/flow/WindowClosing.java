@@ -14,13 +14,18 @@ import io.tallystick.client.UserData;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Query;
 import io.tallystick.protocol.Id;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -73,17 +78,52 @@ public final class WindowClosing {
       // Without members there are no accounts, and a refusal would use up the mark's id.
       catalogue.membersAsOf(Long.MAX_VALUE);
     }
-    Posting mark =
-        Posting.of(ids.mark(window), Code.MARK, Accounts.none())
-            .with(new UserData(Id.ZERO, window, 0))
-            .with("window " + window + " closed by " + who);
+
     unfinished = window;
     // If two programs close at the same time, the second gets "exists" for the same window.
-    Answers.allSettled(ledger.submit(List.of(mark)).join());
+    Answers.allSettled(ledger.submit(List.of(mark(window, who))).join());
     net(window);
     netted = window;
     unfinished = 0;
     return window;
+  }
+
+  /**
+   * Closes the open window for a moment of the schedule, unless any program has done so since that
+   * moment.
+   *
+   * @return its number, if this call closed it
+   */
+  public Optional<Integer> closeAt(Instant moment, String who) {
+    Posting once =
+        Posting.of(ids.of("close/" + moment), Code.SCHEDULED_CLOSE, Accounts.none())
+            .with("close of " + moment);
+    Query since =
+        Query.of(Code.SCHEDULED_CLOSE)
+            .between(Instant.EPOCH.until(moment, ChronoUnit.NANOS), Long.MAX_VALUE);
+    catalogue.membersAsOf(Long.MAX_VALUE);
+    while (true) {
+      // Before the search, so that a close which it misses has taken this window's mark.
+      netEarlier();
+      int window = netted + 1;
+      if (ledger.latest(since).isPresent()) {
+        return Optional.empty();
+      }
+      List<RowResult> results = ledger.submit(Ops.chain(List.of(once, mark(window, who)))).join();
+      if (results.get(0).isSettled()) {
+        netEarlier();
+        return Optional.of(window).filter(any -> results.get(0).isCreated());
+      }
+      if (reads.mark(window).isEmpty()) {
+        throw Answers.refused(results);
+      }
+    }
+  }
+
+  private Posting mark(int window, String who) {
+    return Posting.of(ids.mark(window), Code.MARK, Accounts.none())
+        .with(new UserData(Id.ZERO, window, 0))
+        .with("window " + window + " closed by " + who);
   }
 
   /** Nets the latest windows if the program that closed them crashed before. */
@@ -99,8 +139,11 @@ public final class WindowClosing {
     netted = window;
   }
 
-  /** Currencies are netted in order, so checking the last one is enough. */
-  private boolean isNetted(int window) {
+  /**
+   * Whether a closed window has all its nets. Currencies are netted in order, so checking the last
+   * one is enough.
+   */
+  public boolean isNetted(int window) {
     long closedNs = reads.mark(window).orElseThrow().timestampNs();
     return reads.isNetted(window, currencies(catalogue.membersAsOf(closedNs)).last());
   }

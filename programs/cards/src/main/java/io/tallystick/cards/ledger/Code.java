@@ -59,8 +59,11 @@ public final class Code {
   /** Fixes the amount of an automatic pay-out. */
   public static final int PAY_OUT_DUE = Codes.CARD_PAY_OUT_DUE;
 
-  /** A settlement's pay-outs are fixed, or one of them has ended. */
-  public static final int PAY_OUT_PROGRESS = Codes.CARD_PAY_OUT_PROGRESS;
+  /** The automatic pay-outs of a settlement are fixed. */
+  public static final int PAY_OUTS_FIXED = Codes.CARD_PAY_OUTS_FIXED;
+
+  /** An automatic pay-out was ordered, or never will be. */
+  public static final int PAY_OUT_ENDED = Codes.CARD_PAY_OUT_ENDED;
 
   private static final Map<Integer, String> NAMES =
       Map.ofEntries(
@@ -91,7 +94,8 @@ public final class Code {
           Map.entry(DISPUTE_STEP, "DISPUTE_STEP"),
           Map.entry(DISPUTE_MARK, "DISPUTE_MARK"),
           Map.entry(PAY_OUT_DUE, "PAY_OUT_DUE"),
-          Map.entry(PAY_OUT_PROGRESS, "PAY_OUT_PROGRESS"));
+          Map.entry(PAY_OUTS_FIXED, "PAY_OUTS_FIXED"),
+          Map.entry(PAY_OUT_ENDED, "PAY_OUT_ENDED"));
 
   private Code() {}
 

@@ -44,7 +44,7 @@ public final class Reasons {
   }
 
   /** Names the reasons whose chargebacks no acquirer could contest. */
-  public List<String> warnings() {
+  List<String> warnings() {
     return all()
         .filter(row -> row.stage() == Stage.CHARGEBACK && !row.reason().isEmpty())
         .filter(row -> find(row.reason(), Stage.REPRESENTMENT, row.currency()).isEmpty())

@@ -4,8 +4,10 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.file.WireNames;
+import io.tallystick.program.calendar.TimeText;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
@@ -126,6 +128,11 @@ public record Row(String file, int line, Map<String, String> texts) {
     return text(column).isEmpty()
         ? otherwise
         : parsed(column, LocalDate::parse, "a day as YYYY-MM-DD");
+  }
+
+  /** A required time of day. */
+  LocalTime time(String column) {
+    return parsed(column, TimeText::time, "a time from 00:00 to 23:59, such as 18:00");
   }
 
   /** A required text in a format of the JDK. */

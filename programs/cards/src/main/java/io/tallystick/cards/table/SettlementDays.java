@@ -37,6 +37,11 @@ final class SettlementDays {
         .findFirst();
   }
 
+  /** The row of one day. */
+  Optional<SettlementDay> on(String currency, LocalDate day) {
+    return Optional.ofNullable(days.get(currency)).map(known -> known.get(day));
+  }
+
   Stream<SettlementDay> all() {
     return days.values().stream().map(NavigableMap::values).flatMap(Collection::stream);
   }

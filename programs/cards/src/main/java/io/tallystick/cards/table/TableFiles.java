@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /** Reads tables from CSV files and spreadsheets. */
 public final class TableFiles {
   private static final Set<String> NUMBERS = Set.of("ppm", "fixed", "min", "max", "cap", "fee");
-  private static final Set<String> CODES = Set.of("from", "to", "mcc", "reason", "days");
+  private static final Set<String> CODES = Set.of("from", "to", "mcc", "reason", "days", "pay_out");
   private static final Set<String> DAYS = Set.of("valid_from", "settlement_day");
 
   private static final Set<TableName> NEEDED =
@@ -29,7 +29,7 @@ public final class TableFiles {
 
   /** Tables of fees: an empty field means any, so a row with only a rate is the default. */
   private static final Set<TableName> CONDITIONAL =
-      Set.of(TableName.INTERCHANGE, TableName.SCHEME_FEES, TableName.REASONS);
+      Set.of(TableName.INTERCHANGE, TableName.SCHEME_FEES, TableName.REASONS, TableName.CLOSES);
 
   /** Columns that a file may lack: an empty field means any, or nothing. */
   private static final Set<String> OPTIONAL =

@@ -26,7 +26,9 @@ public enum TableName {
   DAYS(6, "days", "currency", "settlement_day", "funding_until"),
   SETTLEMENT_INSTRUCTIONS(7, "settlement-instructions", BankRow.INSTRUCTION_COLUMNS),
   NOSTROS(8, "nostros", BankRow.NOSTRO_COLUMNS),
-  REASONS(9, "reasons", "reason", "stage", "days", "fee", "currency");
+  REASONS(9, "reasons", "reason", "stage", "days", "fee", "currency"),
+  CLOSES(10, "closes", "weekdays", "at", "zone"),
+  FUNDING(11, "funding", "currency", "days", "at", "pay_out");
 
   private final int number;
   private final String wireName;

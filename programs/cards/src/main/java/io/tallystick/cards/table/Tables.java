@@ -9,16 +9,20 @@ import io.tallystick.program.cli.Money;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All tables as of one time, validated individually and together. */
@@ -33,6 +37,8 @@ public final class Tables {
   private final Map<String, Cap> caps = new TreeMap<>();
   private final SettlementDays days = new SettlementDays();
   private final Reasons reasons = new Reasons();
+  private final Set<CloseRow> closes = new HashSet<>();
+  private final Map<String, FundingRow> funding = new TreeMap<>();
   private final List<Nostro> nostros;
   private final List<Instruction> instructions;
 
@@ -69,6 +75,13 @@ public final class Tables {
     }
     distinct(rows(rows, TableName.DAYS), SettlementDay::of, days::add);
     distinct(rows(rows, TableName.REASONS), ReasonRow::of, reasons::add);
+    rows(rows, TableName.CLOSES).forEach(row -> closes.add(CloseRow.of(row)));
+    for (Row row : rows(rows, TableName.FUNDING)) {
+      FundingRow rule = FundingRow.of(row);
+      if (funding.put(rule.currency(), rule) != null) {
+        throw row.malformed("currency", "each currency has one row");
+      }
+    }
     nostros = BankRows.nostros(rows(rows, TableName.NOSTROS));
     instructions = BankRows.instructions(known(rows, TableName.SETTLEMENT_INSTRUCTIONS));
   }
@@ -210,9 +223,42 @@ public final class Tables {
     return Optional.ofNullable(caps.get(member + '/' + currency));
   }
 
-  /** The first settlement day with a funding deadline after the close of a window. */
+  /** The latest moment of the table {@code closes} up to a time; empty without rows. */
+  public Optional<Instant> latestClose(Instant now) {
+    return closes.stream().map(row -> row.latest(now)).max(Comparator.naturalOrder());
+  }
+
+  /** The currencies whose creditors are paid out after each settlement. */
+  public Set<String> paidOut() {
+    return funding.values().stream()
+        .filter(FundingRow::paysOut)
+        .map(FundingRow::currency)
+        .collect(Collectors.toSet());
+  }
+
+  /** What is valid in {@code reasons} and {@code funding}, but may not be intended. */
+  public List<String> warnings() {
+    return Stream.concat(
+            reasons.warnings().stream(),
+            funding.values().stream()
+                .filter(row -> row.calendar().isEmpty())
+                .map(
+                    row ->
+                        "there is no calendar of "
+                            + row.currency()
+                            + ", so its windows settle on every weekday"))
+        .toList();
+  }
+
+  /**
+   * The settlement day of a window by {@code funding}. Without a row there, it is the first of
+   * {@code days} with a funding deadline after the close.
+   */
   public Optional<SettlementDay> settlementDay(String currency, Instant closed) {
-    return days.after(currency, closed);
+    FundingRow rule = funding.get(currency);
+    return rule == null
+        ? days.after(currency, closed)
+        : Optional.of(rule.settlementDay(closed, days));
   }
 
   /** The network's accounts at settlement banks; empty if operators enter payments. */
@@ -254,6 +300,11 @@ public final class Tables {
                 .map(one -> one.texts(Money.scale(one.currency())).toArray(new String[0]))));
     texts.put(
         TableName.REASONS, Plain.table(TableName.REASONS, reasons.all().map(ReasonRow::texts)));
+    texts.put(
+        TableName.CLOSES, Plain.table(TableName.CLOSES, closes.stream().map(CloseRow::texts)));
+    texts.put(
+        TableName.FUNDING,
+        Plain.table(TableName.FUNDING, funding.values().stream().map(FundingRow::texts)));
     return texts;
   }
 

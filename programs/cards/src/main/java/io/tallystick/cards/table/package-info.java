@@ -1,5 +1,6 @@
 /**
- * The operator's tables: members, BINs, interchange, scheme fees, caps, settlement days.
+ * The operator's tables: members, BINs, interchange, scheme fees, caps, settlement days, closes,
+ * funding, reasons of disputes.
  *
  * <p>Uses {@code file} for kinds, entries and names of members, {@code ledger} for the transfers in
  * which tables are kept, and the table reader of module {@code tables}. Invariants: at most one row

@@ -22,7 +22,7 @@ public final class FolderLock implements Closeable {
   }
 
   /** Acquires the lock if it is free. Returns whether this process holds it. */
-  public boolean tryHold() throws IOException {
+  public synchronized boolean tryHold() throws IOException {
     isHeld = isHeld || file.tryLock() != null;
     return isHeld;
   }

@@ -52,7 +52,8 @@ public final class Codes {
   public static final int CARD_DISPUTE_STEP = 748;
   public static final int CARD_DISPUTE_MARK = 749;
   public static final int CARD_PAY_OUT_DUE = 750;
-  public static final int CARD_PAY_OUT_PROGRESS = 751;
+  public static final int CARD_PAY_OUTS_FIXED = 751;
+  public static final int CARD_PAY_OUT_ENDED = 752;
 
   // --- currency desk ---
 

@@ -9,6 +9,7 @@ import io.tallystick.fx.net.Instalments;
 import io.tallystick.fx.risk.Limits;
 import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.risk.Valuation;
+import io.tallystick.program.calendar.TimeText;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
 import java.io.IOException;

@@ -133,8 +133,13 @@ public final class BankDay {
 
   /** Orders a payment to a member, which the bank executes. */
   public void pay(PayOut payOut, String who) throws IOException {
+    payOuts.pay(payOut, nostro(payOut.currency()), who);
+    execute(payOut);
+  }
+
+  /** The bank executes a payment that the program has ordered. */
+  public void execute(PayOut payOut) {
     Nostro nostro = nostro(payOut.currency());
-    payOuts.pay(payOut, nostro, who);
     Placed placed =
         new OrderBook(ledger, program.money(ledger))
             .find(OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference()))

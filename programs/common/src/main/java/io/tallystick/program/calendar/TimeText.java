@@ -1,4 +1,4 @@
-package io.tallystick.fx.load;
+package io.tallystick.program.calendar;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.util.regex.Pattern;
 
 /** Parses times as people and spreadsheets write them. Fails with a {@link DateTimeException}. */
-final class TimeText {
+public final class TimeText {
   /** Spreadsheets store 14:00 as 0.583333333333333. */
   private static final Pattern PART_OF_DAY = Pattern.compile("0?\\.[0-9]+");
 
@@ -21,7 +21,7 @@ final class TimeText {
   private TimeText() {}
 
   /** A time of the day, such as {@code 9:00}. */
-  static LocalTime time(String text) {
+  public static LocalTime time(String text) {
     if (PART_OF_DAY.matcher(text).matches()) {
       BigDecimal minutes = new BigDecimal(text).multiply(MINUTES_OF_DAY);
       return LocalTime.MIDNIGHT.plusMinutes(
@@ -31,7 +31,7 @@ final class TimeText {
   }
 
   /** A moment with its zone, such as {@code 2026-11-12 06:00Z}, or the start of a date in UTC. */
-  static Instant moment(String text) {
+  public static Instant moment(String text) {
     return text.indexOf(':') >= 0
         ? Instant.parse(NO_SECONDS.matcher(text.replace(' ', 'T')).replaceFirst("$1:00$2"))
         : LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();

@@ -1,0 +1,68 @@
+package io.tallystick.cards.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.bank.AutomaticPayOuts;
+import io.tallystick.cards.exchange.Statements.Written;
+import io.tallystick.cards.exchange.WindowReports;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.ServerLog;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Logs statements and automatic pay-outs. */
+final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
+  private final ServerLog log;
+
+  DayLog(ServerLog log) {
+    this.log = log;
+  }
+
+  @Override
+  public void written(int window, List<Written> statements) {
+    log.log(
+        "window " + window + ": statements written: " + statements.size(),
+        log.event("statements").put("window", window).put("written", statements.size()));
+  }
+
+  @Override
+  public void failed(int window, String reason) {
+    log.failure("statements of window " + window + ": " + reason);
+  }
+
+  @Override
+  public void ordered(Payment payment, Path file) {
+    log.log(text(payment) + " is ordered: " + file, event(payment).put("order", file.toString()));
+  }
+
+  @Override
+  public void waits(Payment payment) {
+    log.log(
+        text(payment) + " waits for a second person: ./tallystick account approvals control",
+        event(payment).put("waiting", true));
+  }
+
+  @Override
+  public void refused(Payment payment, TallystickException reason) {
+    log.log(
+        text(payment) + " is not made: " + reason.getMessage(),
+        event(payment).put("refused", reason.code()));
+  }
+
+  private static String text(Payment payment) {
+    return "pay-out %s of %s %s"
+        .formatted(
+            payment.reference(),
+            Money.format(payment.amount(), payment.currency()),
+            payment.currency());
+  }
+
+  private ObjectNode event(Payment payment) {
+    return log.event("pay_out")
+        .put("member", payment.member())
+        .put("currency", payment.currency())
+        .put("amount", Long.toString(payment.amount()))
+        .put("reference", payment.reference());
+  }
+}

@@ -1,0 +1,200 @@
+package io.tallystick.cards.demo;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.bank.AutomaticPayOuts;
+import io.tallystick.cards.exchange.ReportPage;
+import io.tallystick.cards.exchange.Statements.Written;
+import io.tallystick.cards.exchange.WindowReports;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.ScheduledCloses;
+import io.tallystick.cards.flow.WindowClosing;
+import io.tallystick.cards.flow.WindowDesk;
+import io.tallystick.cards.flow.WindowReads;
+import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.window.Nets;
+import io.tallystick.cards.window.Shortfall;
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.nostro.desk.PayOut;
+import io.tallystick.nostro.simulator.BankDay;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * What {@code serve} does by the tables {@code closes} and {@code funding}, with a clock that skips
+ * ahead, and with members that pay in at a simulated bank.
+ */
+final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
+  /** Shortfall of a member in the last window, in minor units. */
+  private static final long SHORT_BY = 5_000;
+
+  private static final String CURRENCY = DemoNetwork.CURRENCY;
+
+  private final Ledger ledger;
+  private final DemoRun.Place place;
+  private final InstantSource clock;
+  private final Consumer<String> screen;
+  private final BankDay bank;
+  private final WindowReads reads;
+  private final ScheduledCloses schedule;
+  private final WindowRound round;
+  private final AutomaticPayOuts payOuts;
+  private final List<Integer> windows = new ArrayList<>();
+  private Instant now;
+
+  DemoDay(
+      Ledger ledger,
+      DemoRun.Place place,
+      InstantSource clock,
+      BankDay bank,
+      Consumer<String> screen) {
+    this.ledger = ledger;
+    this.place = place;
+    this.clock = clock;
+    this.screen = screen;
+    this.bank = bank;
+    this.reads = new WindowReads(ledger);
+    WindowClosing closing = new WindowClosing(ledger);
+    this.schedule = new ScheduledCloses(ledger, closing);
+    this.round = new WindowRound(ledger, closing);
+    this.payOuts = new AutomaticPayOuts(ledger, place.folder(), clock, this);
+    this.now = clock.instant().truncatedTo(ChronoUnit.HOURS);
+  }
+
+  /** Advances the clock to the next close. Returns a line about it. */
+  String close() {
+    Optional<Integer> window = Optional.empty();
+    while (window.isEmpty()) {
+      now = now.plus(Duration.ofHours(1));
+      window = schedule.run(now, DemoRun.WHO);
+    }
+    windows.add(window.get());
+    return now + ": window " + window.get() + " is closed";
+  }
+
+  /** Funds and settles the windows. The last one is held until a member pays in the rest. */
+  void settle() throws IOException {
+    windows.forEach(this::showNets);
+    round.advance(clock.instant());
+    new WindowReports(ledger, place.out(), clock, this).run();
+    payIn();
+    int last = windows.get(windows.size() - 1);
+    Instant closed = reads.mark(last).orElseThrow().time();
+    now =
+        new Catalogue(ledger)
+            .asOf(Long.MAX_VALUE)
+            .settlementDay(CURRENCY, closed)
+            .orElseThrow()
+            .fundingUntil();
+    screen.accept(now + ": funding ends");
+    for (Shortfall shortfall : advance()) {
+      bank.receive(
+          shortfall.member(), CURRENCY, shortfall.missing(), shortfall.member() + "/rest-" + last);
+      bank.report();
+      screen.accept("  " + shortfall.member() + " pays in the rest");
+    }
+    advance();
+    bank.close().forEach(account -> screen.accept(bank.summary(account)));
+  }
+
+  /** Returns the members that are short. */
+  private List<Shortfall> advance() throws IOException {
+    List<Shortfall> shortfalls = new ArrayList<>();
+    for (WindowDesk.Step step : round.advance(now)) {
+      tell(step.state());
+      shortfalls.addAll(step.shortfalls());
+    }
+    payOuts.run(DemoRun.WHO);
+    return shortfalls;
+  }
+
+  /** Debtors pay what their earlier windows do not cover. */
+  private void payIn() throws IOException {
+    Map<String, Long> funds = new HashMap<>();
+    for (int window : windows) {
+      long less = window == windows.get(windows.size() - 1) ? SHORT_BY : 0;
+      Nets nets = reads.nets(window, CURRENCY);
+      reads
+          .funds(nets, CURRENCY)
+          .forEach((member, own) -> funds.putIfAbsent(member, own.available()));
+      for (String member : nets.byMember().keySet()) {
+        long lacks = -funds.merge(member, nets.of(member), Long::sum);
+        if (lacks > 0) {
+          long withheld = lacks > less ? less : 0;
+          bank.receive(member, CURRENCY, lacks - withheld, member + "/window-" + window);
+          funds.put(member, 0L);
+          less -= withheld;
+        }
+      }
+    }
+    bank.report();
+  }
+
+  private void showNets(int window) {
+    tell(reads.netted(window, CURRENCY));
+    reads
+        .nets(window, CURRENCY)
+        .byMember()
+        .forEach(
+            (member, net) ->
+                screen.accept(
+                    String.format(Locale.ROOT, "  %-8s%16s", member, Money.format(net, CURRENCY))));
+  }
+
+  private void tell(StateChange state) {
+    screen.accept("window " + state.window() + ' ' + state.state() + ": " + state.reason());
+  }
+
+  @Override
+  public void written(int window, List<Written> statements) throws IOException {
+    Path page =
+        new ReportPage(ledger, place.out())
+            .write(window, statements, place.folder().resolve("reports"));
+    screen.accept(
+        "statements of window " + window + " are in " + place.out() + ", charts in " + page);
+  }
+
+  @Override
+  public void failed(int window, String reason) {
+    throw TallystickException.of(
+        ErrorKind.UNAVAILABLE,
+        "files_not_written",
+        "statements of window " + window + ": " + reason);
+  }
+
+  @Override
+  public void ordered(Payment payment, Path file) {
+    bank.execute(new PayOut(payment.member(), CURRENCY, payment.amount(), payment.reference()));
+    screen.accept(
+        "  "
+            + payment.member()
+            + " is paid "
+            + Money.format(payment.amount(), CURRENCY)
+            + " as "
+            + payment.reference());
+  }
+
+  @Override
+  public void waits(Payment payment) {
+    screen.accept("  pay-out " + payment.reference() + " waits for a second person");
+  }
+
+  @Override
+  public void refused(Payment payment, TallystickException reason) {
+    throw reason;
+  }
+}

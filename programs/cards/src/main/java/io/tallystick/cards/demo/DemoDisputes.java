@@ -1,0 +1,99 @@
+package io.tallystick.cards.demo;
+
+import io.tallystick.cards.demo.DemoNetwork.Bank;
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.file.Stage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Disputes of sales that issuers have found in their files. Fewer reach each later stage. */
+final class DemoDisputes {
+  /** The stages of members, in the order in which their files are sent. */
+  static final List<Stage> STAGES =
+      List.of(
+          Stage.CHARGEBACK,
+          Stage.REPRESENTMENT,
+          Stage.ACCEPTANCE,
+          Stage.PRE_ARBITRATION,
+          Stage.ARBITRATION);
+
+  static final String CASE = "C-1";
+
+  private final List<Disputed> sales = new ArrayList<>();
+  private final int wanted;
+  private final long stride;
+  private long seen;
+
+  /** A sale with its two members. */
+  record Disputed(String arn, long amount, Bank issuer, Bank acquirer) {}
+
+  /** Spreads a number of disputes evenly over all cleared presentments. */
+  DemoDisputes(int wanted, long cleared) {
+    this.wanted = wanted;
+    // A tenth closer, since refunds are skipped.
+    this.stride = Math.max(1, cleared * 9 / 10 / Math.max(1, wanted));
+  }
+
+  /** Chooses sales from a file that an issuer has received. */
+  void read(Path file, Bank issuer, Bank acquirer) throws IOException {
+    try (Stream<String> lines = Files.lines(file)) {
+      lines
+          .filter(RecordNote::isRecord)
+          .filter(line -> !RecordNote.field(line, Field.KIND).equals("refund"))
+          .forEach(
+              line -> {
+                if (seen++ % stride == 0 && sales.size() < wanted) {
+                  long amount = Long.parseLong(RecordNote.field(line, Field.AMOUNT));
+                  sales.add(
+                      new Disputed(RecordNote.field(line, Field.ARN), amount, issuer, acquirer));
+                }
+              });
+    }
+  }
+
+  /** A member's records of a stage. */
+  List<DisputeRecord> records(Bank sender, Stage stage) {
+    boolean isAcquirers = stage == Stage.REPRESENTMENT || stage == Stage.ACCEPTANCE;
+    return IntStream.range(0, sales.size())
+        .filter(number -> reaches(number, stage))
+        .mapToObj(sales::get)
+        .filter(sale -> sender.equals(isAcquirers ? sale.acquirer() : sale.issuer()))
+        .map(
+            sale ->
+                new DisputeRecord(
+                    0,
+                    sale.arn(),
+                    CASE,
+                    stage,
+                    sale.amount(),
+                    DemoNetwork.CURRENCY,
+                    "fraud",
+                    "",
+                    ""))
+        .toList();
+  }
+
+  private static boolean reaches(int number, Stage stage) {
+    return switch (stage) {
+      case CHARGEBACK -> true;
+      case REPRESENTMENT -> number % 4 == 0;
+      case ACCEPTANCE -> number % 4 == 1;
+      case PRE_ARBITRATION -> number % 20 == 0;
+      case ARBITRATION -> number % 100 == 0;
+      case DECISION -> false;
+    };
+  }
+
+  /** A sale whose case reaches arbitration. */
+  Optional<Disputed> arbitrated() {
+    return sales.stream().findFirst();
+  }
+}

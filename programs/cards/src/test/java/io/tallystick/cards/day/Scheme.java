@@ -1,0 +1,178 @@
+package io.tallystick.cards.day;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.bank.AutomaticPayOuts;
+import io.tallystick.cards.dispute.Disputes;
+import io.tallystick.cards.exchange.Statements.Written;
+import io.tallystick.cards.exchange.WindowReports;
+import io.tallystick.cards.file.Arn;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Luhn;
+import io.tallystick.cards.file.RecordDraft;
+import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.flow.CardPayments;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.flow.ScheduledCloses;
+import io.tallystick.cards.flow.WindowClosing;
+import io.tallystick.cards.flow.WindowReads;
+import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.table.TableSamples;
+import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.ledger.PlainLedger;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A scheme in EUR on a plain ledger, and the parts of {@code serve} that run its day. */
+final class Scheme implements WindowReports.Results, AutomaticPayOuts.Results {
+  static final Map<String, String> BINS = Map.of("A", "541333", "B", "411111", "C", "520000");
+
+  final PlainLedger ledger = new PlainLedger(0x54);
+  final InstantSource clock = () -> Instant.ofEpochSecond(0, ledger.newestNs());
+  final List<String> events = new ArrayList<>();
+  final Path folder;
+  private final Map<String, Integer> sequences = new HashMap<>();
+  private long sales;
+  private ScheduledCloses closes;
+  private WindowRound round;
+  private WindowReports reports;
+  private AutomaticPayOuts payOuts;
+
+  /** Interchange is 0.25 %. */
+  Scheme(Path folder, String closes, String funding) {
+    this.folder = folder;
+    Clearer.load(
+        ledger,
+        Map.of(
+            TableName.MEMBERS,
+            "A,,AAAAATWW,EUR\nB,,BBBBATWW,EUR\nC,,CCCCDEFF,EUR",
+            TableName.BINS,
+            TableSamples.BINS,
+            TableName.INTERCHANGE,
+            "sale,,,,,,,2500,0,,",
+            TableName.REASONS,
+            Disputes.REASONS,
+            TableName.CLOSES,
+            closes,
+            TableName.FUNDING,
+            funding));
+    restart();
+  }
+
+  void restart() {
+    WindowClosing closing = new WindowClosing(ledger);
+    closes = new ScheduledCloses(ledger, closing);
+    round = new WindowRound(ledger, closing);
+    reports = new WindowReports(ledger, folder.resolve("out"), clock, this);
+    payOuts = new AutomaticPayOuts(ledger, folder, clock, this);
+  }
+
+  void serve() throws IOException {
+    serve(clock.instant());
+  }
+
+  /** One round, by a clock that may differ from the ledger's. */
+  void serve(Instant now) throws IOException {
+    closes.run(now, "serve");
+    round.advance(now);
+    reports.run();
+    payOuts.run("serve");
+  }
+
+  void serveAt(String time) throws IOException {
+    passTo(Instant.parse(time));
+    serve();
+  }
+
+  void passTo(Instant time) {
+    ledger.pass(Duration.between(clock.instant(), time));
+  }
+
+  int next(String member) {
+    return sequences.merge(member, 1, Integer::sum);
+  }
+
+  RecordDraft sale(String acquirer, String issuer, long amount) {
+    LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+    String digits = BINS.get(issuer) + "000000000";
+    return Samples.sale(0, Long.toString(amount))
+        .set(Field.ARN, Arn.of(BINS.get(acquirer), today, ++sales))
+        .set(Field.DATE, today.toString())
+        .set(
+            Field.CARD,
+            digits + Luhn.checkDigit(digits.getBytes(StandardCharsets.US_ASCII), 0, 15));
+  }
+
+  void sell(String acquirer, String issuer, long amount) {
+    byte[] file = Samples.file(acquirer, next(acquirer), List.of(sale(acquirer, issuer, amount)));
+    assertThat(Clearer.clear(ledger, file)).contains("T|1|0|");
+  }
+
+  void payIn(String member, long amount, String reference) {
+    new CardPayments(ledger)
+        .payIn(
+            new Payment(member, "EUR", amount, reference), CardPayments.Purpose.SETTLEMENT, "anna");
+    ledger.approveAll();
+  }
+
+  Path file(String member, int window, String ending) {
+    return folder.resolve("out").resolve(member).resolve(member + "-EUR-" + window + ending);
+  }
+
+  /** The cells of a member's funding notice; empty if it has none. */
+  List<String> notice(String member, int window) throws IOException {
+    Path file = file(member, window, ".funding.csv");
+    return Files.exists(file) ? List.of(Files.readAllLines(file).get(1).split(",", -1)) : List.of();
+  }
+
+  static long minorUnits(String amount) {
+    return new BigDecimal(amount).movePointRight(2).longValueExact();
+  }
+
+  int closed() {
+    return new WindowReads(ledger).latestClosed();
+  }
+
+  WindowState state(int window) {
+    return new WindowReads(ledger).states(window).get("EUR").state();
+  }
+
+  @Override
+  public void written(int window, List<Written> statements) {}
+
+  @Override
+  public void failed(int window, String reason) {
+    throw new AssertionError(reason);
+  }
+
+  @Override
+  public void ordered(Payment payment, Path file) {
+    assertThat(file).exists();
+    events.add(payment.reference() + ' ' + payment.amount());
+  }
+
+  @Override
+  public void waits(Payment payment) {
+    events.add(payment.reference() + " waits");
+  }
+
+  @Override
+  public void refused(Payment payment, TallystickException reason) {
+    events.add(payment.reference() + ' ' + reason.code());
+  }
+}
