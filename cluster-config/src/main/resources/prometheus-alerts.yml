@@ -80,6 +80,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The backlog for Cassandra is half full; at its limit transfers are refused.
+      - alert: TallystickArchiveBehind
+        expr: tallystick_archive_age_seconds > 120 or tallystick_archive_copy_age_seconds > 600
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Settled transfers are missing from the archive or its copy.
+      - alert: TallystickArchiveFailing
+        expr: tallystick_archive_failing == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The archive cannot be written; status gives the reason.
       - alert: TallystickCertificateExpires
         expr: tallystick_certificate_expiry_time_seconds - time() < 14 * 86400
         labels: {severity: warning}

@@ -236,6 +236,40 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_archive_age_seconds{job="t",instance="a"}', values: 8x40}
+      - {series: 'tallystick_archive_copy_age_seconds{job="t",instance="a"}', values: 0+60x40}
+    alert_rule_test:
+      - alertname: TallystickArchiveBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: Settled transfers are missing from the archive or its copy.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_archive_age_seconds{job="t",instance="a"}', values: 8x40}
+      - {series: 'tallystick_archive_copy_age_seconds{job="t",instance="a"}', values: 20x40}
+    alert_rule_test:
+      - {alertname: TallystickArchiveBehind, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_archive_failing{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickArchiveFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The archive cannot be written; status gives the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_archive_failing{job="t",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickArchiveFailing, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_certificate_expiry_time_seconds{job="t",instance="a",use="http"}', values: 1123200x40}
     alert_rule_test:
       - alertname: TallystickCertificateExpires

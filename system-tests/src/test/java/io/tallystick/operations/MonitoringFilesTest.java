@@ -72,7 +72,8 @@ class MonitoringFilesTest {
                 node.config(config)
                     .http(https)
                     .set("log.witnesses", witnesses)
-                    .set(STEADY_LEADER))) {
+                    .set(STEADY_LEADER)
+                    .set("archive.folder", folder.resolve("archive-" + number)))) {
       int leads = group.awaitLeader();
       TestNode node = group.node(leads);
       Payments.openAccounts(node);

@@ -37,6 +37,7 @@ record SurvivorNotes(
             + Instant.ofEpochSecond(0, head.stampNs())
             + " is missing, and its ids are free: callers must resend their transfers, and operators repeat"
             + " revocations of keys. If a lost node had an archive, check with verify --archive whether it reaches further.");
+    lines.add("Programs pay nothing out until you confirm: docs/recovery.md, Resume pay-outs.");
     if (anyGuarded && journalHeight.isEmpty()) {
       lines.add(
           "Policies of guarded accounts that were kept in Cassandra were not checked. If it is lost, those"
