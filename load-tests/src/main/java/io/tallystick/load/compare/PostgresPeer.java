@@ -39,6 +39,16 @@ final class PostgresPeer implements PeerBench.Measurement {
 
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {
+    return measure(
+        workload,
+        repetition,
+        "--time=" + options.runs.warmUpSeconds,
+        "--time=" + options.runs.seconds);
+  }
+
+  /** The lengths of the warm-up and of the run are options of pgbench. */
+  PeerRun measure(Workload workload, int repetition, String warmUp, String length)
+      throws IOException {
     PgBenchOutput measured;
     PgBenchLog latencies;
     try (PostgresServer server = PostgresServer.start(programs, folder)) {
@@ -47,12 +57,7 @@ final class PostgresPeer implements PeerBench.Measurement {
       Files.writeString(
           script, PostgresServer.resource(workload.batched() ? "batched.sql" : "single.sql"));
       PgBenchOutput warm =
-          load(
-              server,
-              workload,
-              script,
-              options.runs.warmUpSeconds,
-              List.of("--random-seed=" + seed(0)));
+          load(server, workload, script, warmUp, List.of("--random-seed=" + seed(0)));
       // Avoid a checkpoint during the run: after one, every changed page is first written to the
       // log completely.
       measured =
@@ -60,7 +65,7 @@ final class PostgresPeer implements PeerBench.Measurement {
               server,
               workload,
               script,
-              options.runs.seconds,
+              length,
               List.of(
                   "--random-seed=" + seed(repetition),
                   "--log",
@@ -97,7 +102,7 @@ final class PostgresPeer implements PeerBench.Measurement {
   }
 
   private PgBenchOutput load(
-      PostgresServer server, Workload workload, Path script, int seconds, List<String> more)
+      PostgresServer server, Workload workload, Path script, String length, List<String> more)
       throws IOException {
     int connections = connections(workload);
     int threads = Math.min(connections, Runtime.getRuntime().availableProcessors());
@@ -110,7 +115,7 @@ final class PostgresPeer implements PeerBench.Measurement {
             "--define=accounts=" + workload.accounts(),
             "--client=" + connections,
             "--jobs=" + threads,
-            "--time=" + seconds,
+            length,
             "--host=" + server.host(),
             "--username=postgres",
             "postgres"));

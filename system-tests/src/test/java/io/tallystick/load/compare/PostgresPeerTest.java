@@ -32,10 +32,11 @@ final class PostgresPeerTest {
   @ParameterizedTest
   @EnumSource
   void everyWorkloadSettlesAndItsSumsAgree(Workload workload) throws Exception {
-    CompareOptions options = new CompareOptions();
-    options.runs.seconds = 1;
-    options.runs.warmUpSeconds = 1;
-    PeerRun run = new PostgresPeer(options, 7, programs, folder.resolve("pg")).measure(workload, 1);
+    // On a busy machine no transaction may fit into a fixed time.
+    String length = "--transactions=1";
+    PeerRun run =
+        new PostgresPeer(new CompareOptions(), 7, programs, folder.resolve("pg"))
+            .measure(workload, 1, length, length);
     assertThat(run.settledPerSecond()).isPositive();
     assertThat(run.p50Ms()).isPositive().isLessThanOrEqualTo(run.p99Ms());
     assertThat(folder.resolve("pg")).as("removed").doesNotExist();
