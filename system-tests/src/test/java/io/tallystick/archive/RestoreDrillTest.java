@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -110,19 +109,11 @@ class RestoreDrillTest {
                     .set(s3.settings());
               }
             });
-    group.nodes().values().forEach(RestoreDrillTest::supervise);
     group.awaitLeader();
     operatorKey = group.node(2).operator().writeKey(folder.resolve(life + "-operator.pem"));
     await()
         .atMost(PATIENCE)
         .until(() -> group.node(2).operator().get("/v1/ledgers").statusCode() == 200);
-  }
-
-  /** As in a process, a node that the others have given up on restarts only while it is awaited. */
-  private static void supervise(TestNode node) {
-    Thread thread = new Thread(new FutureTask<>(node::awaitStop), "supervisor");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   private interface Work {

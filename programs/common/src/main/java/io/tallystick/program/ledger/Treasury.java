@@ -104,6 +104,7 @@ public final class Treasury {
    *     since it counts foreign money, and its refusal uses up an id
    */
   public PaymentOutcome payOut(Booking booking, List<Posting> order, Runnable requireFunds) {
+    ledger.requirePayOutsAllowed();
     if (isBooked(booking)) {
       return PaymentOutcome.DONE_BEFORE;
     }

@@ -79,7 +79,6 @@ public final class QueueFunding {
 
   /** Pays out an available balance to the bank's external account. */
   public PaymentOutcome payOut(Money money, String who) {
-    ledger.requirePayOutsAllowed();
     ledger.open(QueueAccounts.of(List.of(money.name().payer()), money.currency()));
     IntFunction<Posting> row =
         attempt ->

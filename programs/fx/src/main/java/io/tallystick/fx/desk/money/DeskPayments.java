@@ -95,6 +95,7 @@ public final class DeskPayments {
    */
   public PaymentResult payOut(Payment payment, List<Posting> order) {
     check(payment);
+    ledger.requirePayOutsAllowed();
     Retries retries = new Retries("pay-out");
     Booking booking = booking(payment, rows.reservation(payment), "pay-out");
     while (!treasury.isBooked(booking)) {
