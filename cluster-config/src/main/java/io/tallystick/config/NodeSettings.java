@@ -293,6 +293,7 @@ public record NodeSettings(
    * @throws TallystickException {@code configuration_invalid}, listing every wrong value
    */
   public static NodeSettings of(Config root) {
-    return NodeSettingsReader.read(root);
+    // The defaults refer to the environment.
+    return NodeSettingsReader.read(root.resolve());
   }
 }
