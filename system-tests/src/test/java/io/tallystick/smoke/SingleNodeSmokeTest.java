@@ -8,8 +8,6 @@ import io.tallystick.system.Ran;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestNode;
 import java.nio.file.Path;
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,15 +28,11 @@ class SingleNodeSmokeTest {
       assertThat(tallystick.line("fx demo --trades 100").ok().text())
           .containsPattern("value date \\S+ is closed");
 
-      long height = node.status().path("sealed_height").asLong();
-      assertThat(height).isPositive();
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(2))
-          .until(() -> node.status().path("journalled_height").asLong() >= height);
+      node.awaitJournalled();
 
       Path config = journal.writeConfig(folder.resolve("journal.conf"));
       Ran verified = tallystick.run("verify", "--data", node.data(), "--config", config).ok();
-      assertThat(verified.out()).contains("Cassandra");
+      assertThat(verified.out()).containsPattern("Cassandra +height [1-9]").contains("Intact");
 
       assertThat(node.process().stop().err()).doesNotContain("ERROR");
     }
