@@ -6,6 +6,7 @@
 "$(dirname "${BASH_SOURCE[0]}")/../tallystick" --version >/dev/null
 module=system-tests/campaigns
 sources="src/main ../../load-tests/src/main"
+# shellcheck source=load-tests/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
 # The checks keep every transfer in memory. One collector thread and two compiler threads: the clients must not take
