@@ -1,0 +1,78 @@
+package io.tallystick.cards.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The demonstration on a plain ledger whose policy requires no approvals. */
+class DemoRunTest {
+  private final PlainLedger plain = new PlainLedger();
+  private final Ledger ledger =
+      new ForwardingLedger(plain) {
+        @Override
+        public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+          List<RowResult> results = super.submit(rows).join();
+          if (results.get(0).isWaiting()) {
+            results = Collections.nCopies(rows.size(), RowResult.of(plain.approveAll().get(0)));
+          }
+          return CompletableFuture.completedFuture(results);
+        }
+      };
+
+  /** Windows close beside the files, and the plain ledger is not thread-safe. */
+  private Ledger synchronised() {
+    return (Ledger)
+        java.lang.reflect.Proxy.newProxyInstance(
+            Ledger.class.getClassLoader(),
+            new Class<?>[] {Ledger.class},
+            (proxy, method, arguments) -> {
+              synchronized (plain) {
+                return method.invoke(ledger, arguments);
+              }
+            });
+  }
+
+  @Test
+  void eachRunAddsADayWhoseWindowsSettle(@TempDir Path folder) throws IOException {
+    DemoRun.Place place = new DemoRun.Place(folder, CardKeys.create(new Random(1)), 1);
+    for (int last : List.of(3, 6)) {
+      plain.pass(Duration.ofMinutes(1));
+      List<String> screen = new ArrayList<>();
+      DemoRun run =
+          new DemoRun(
+              synchronised(), place, () -> Instant.ofEpochSecond(0, plain.newestNs()), screen::add);
+      run.open();
+      run.write(800, new Random(last));
+      run.clear();
+      run.dispute(20);
+      run.settle();
+      assertThat(String.join("\n", screen))
+          .containsSubsequence(
+              "chargeback: 20 accepted",
+              "arbitration: 1 accepted",
+              "is decided for",
+              "window " + (last - 1) + " SETTLED",
+              "window " + last + " HELD",
+              "pays in the rest",
+              "window " + last + " SETTLED",
+              "as out-" + last + "-NETWORK",
+              "everything matches");
+    }
+  }
+}
