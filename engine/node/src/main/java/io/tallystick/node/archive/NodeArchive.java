@@ -139,7 +139,8 @@ public final class NodeArchive {
               + archivedHeight()
               + ", the data folder only "
               + store.lastHeight()
-              + "; restore --archive recovers the later batches");
+              + ". If the folder is an unused old copy, restore --archive recovers the later batches."
+              + " Otherwise the archive continues a history that this node has left");
     }
     families.resumeWith(folder.root());
     // Stopped in reverse order, so the copy also gets the last pack.
