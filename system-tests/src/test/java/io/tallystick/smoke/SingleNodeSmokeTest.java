@@ -23,9 +23,9 @@ class SingleNodeSmokeTest {
     try (TestNode node = TestNode.in(folder.resolve("ledger")).journal(journal).launch()) {
       Launcher tallystick = Launcher.in(folder).at(node.url());
 
-      assertThat(tallystick.line("cards demo --presentments 200").ok().text())
+      assertThat(tallystick.line("cards demo --presentments 200 --url " + node.url()).ok().text())
           .contains("window 1 SETTLED", "window 2 SETTLED", "everything matches");
-      assertThat(tallystick.line("fx demo --trades 100").ok().text())
+      assertThat(tallystick.line("fx demo --trades 100 --url " + node.url()).ok().text())
           .containsPattern("value date \\S+ is closed");
 
       node.awaitJournalled();
