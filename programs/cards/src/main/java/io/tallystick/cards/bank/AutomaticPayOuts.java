@@ -6,6 +6,7 @@ import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.cards.flow.DuePayOuts.Withheld;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
@@ -40,6 +41,9 @@ public final class AutomaticPayOuts {
   /** A request for approval expires, so it is renewed. */
   private static final Duration BETWEEN_REQUESTS = Duration.ofHours(1);
 
+  /** After this time without a file, the copy that booked a pay-out is taken to have ended. */
+  private static final Duration TO_WRITE = Duration.ofMinutes(1);
+
   private final Ledger ledger;
   private final Path folder;
   private final InstantSource clock;
@@ -60,6 +64,8 @@ public final class AutomaticPayOuts {
     void ordered(Payment payment, Path file);
 
     void waits(Payment payment);
+
+    void withheld(Withheld part);
 
     void refused(Payment payment, TallystickException reason);
   }
@@ -85,7 +91,7 @@ public final class AutomaticPayOuts {
     if (sinceNs.isEmpty()) {
       return;
     }
-    payOuts.fix(sinceNs);
+    payOuts.fix(sinceNs, results::withheld);
     List<Payment> due = payOuts.due();
     requested.keySet().retainAll(new HashSet<>(due));
     List<Payment> now = due.stream().filter(this::isDue).toList();
@@ -94,7 +100,7 @@ public final class AutomaticPayOuts {
     }
     CardBank bank = new CardBank();
     OrderFolder out =
-        new OrderFolder(BankFolder.orders(folder.resolve("bank")), ShippedCalendars.read());
+        OrderFolder.ofServer(BankFolder.orders(folder.resolve("bank")), ShippedCalendars.read());
     BankTables tables = bank.tables(ledger);
     PayOuts orders = new PayOuts(ledger, bank, tables, out);
     for (Payment payment : now) {
@@ -146,32 +152,38 @@ public final class AutomaticPayOuts {
     PayOut payOut =
         new PayOut(payment.member(), payment.currency(), payment.amount(), payment.reference());
     Optional<Paid> paid = orders.payByOrder(payOut, Use.SETTLEMENT, who);
-    if (paid.isPresent() && paid.get().outcome() == PaymentOutcome.WAITING) {
-      if (requested.put(payment, clock.instant()) == null) {
-        results.waits(payment);
-      }
-      return;
+    if (paid.isEmpty()) {
+      payAtOnce(payment, who);
+    } else if (paid.get().outcome() != PaymentOutcome.WAITING) {
+      paid.get().file().ifPresent(path -> results.ordered(payment, path));
+      payOuts.end(payment);
+    } else if (requested.put(payment, clock.instant()) == null) {
+      results.waits(payment);
     }
-    Optional<Path> file =
-        paid.isPresent() ? paid.get().file() : Optional.of(payAtOnce(payment, who));
-    file.ifPresent(path -> results.ordered(payment, path));
-    payOuts.end(payment);
   }
 
-  private Path payAtOnce(Payment payment, String who) throws IOException {
+  private void payAtOnce(Payment payment, String who) throws IOException {
     if (!payments.isPaidOut(payment)) {
       payOuts.refuseShortfall(payment);
     }
-    payments.payOut(payment, who);
-    return new PaymentFile(folder.resolve("payments"), catalogue.latest(Set.of(TableName.MEMBERS)))
-        .write(payment, payments.paidOut(payment));
+    boolean isOwn = payments.payOut(payment, who) == PaymentOutcome.DONE;
+    Settled paid = payments.paidOut(payment);
+    if (isOwn || clock.instant().isAfter(paid.time().plus(TO_WRITE))) {
+      PaymentFile file =
+          new PaymentFile(folder.resolve("payments"), catalogue.latest(Set.of(TableName.MEMBERS)));
+      results.ordered(payment, file.write(payment, paid));
+      payOuts.end(payment);
+    }
   }
 
   private void refused(Payment payment, TallystickException reason) {
     if (Failures.isOutage(reason)) {
       throw reason;
     }
-    if (retries.failed(payment, reason.code())) {
+    boolean isOvertaken =
+        Set.of("funds_missing", "window_unfunded").contains(reason.code())
+            && payments.isPaidOut(payment);
+    if (!isOvertaken && retries.failed(payment, reason.code())) {
       results.refused(payment, reason);
     }
     if (Set.of("order_withdrawn", "reference_used").contains(reason.code())) {

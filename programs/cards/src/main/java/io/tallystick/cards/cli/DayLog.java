@@ -6,6 +6,7 @@ import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.exchange.Statements.Written;
 import io.tallystick.cards.exchange.WindowReports;
 import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.DuePayOuts.Withheld;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;
@@ -41,6 +42,23 @@ final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
     log.log(
         text(payment) + " waits for a second person: ./tallystick account approvals control",
         event(payment).put("waiting", true));
+  }
+
+  @Override
+  public void withheld(Withheld part) {
+    Payment rest = part.payment();
+    String currency = rest.currency();
+    log.log(
+        ("pay-out %s: %s %s is withheld, since %s has %s and owes %s in unsettled windows. It stays"
+                + " on the settlement account: ./tallystick cards pay-out orders it")
+            .formatted(
+                rest.reference(),
+                Money.format(rest.amount(), currency),
+                currency,
+                rest.member(),
+                Money.format(part.has(), currency),
+                Money.format(part.owes(), currency)),
+        event(rest).put("withheld", true).put("owes", Long.toString(part.owes())));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.tallystick.cards.exchange.Statements.Written;
 import io.tallystick.cards.exchange.WindowReports;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.DuePayOuts.Withheld;
 import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowDesk;
@@ -187,6 +188,9 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
             + " as "
             + payment.reference());
   }
+
+  @Override
+  public void withheld(Withheld part) {}
 
   @Override
   public void waits(Payment payment) {

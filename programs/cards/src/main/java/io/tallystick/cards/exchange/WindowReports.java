@@ -1,7 +1,13 @@
 package io.tallystick.cards.exchange;
 
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.exchange.Statements.Written;
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.FileHeader;
+import io.tallystick.cards.file.FileWriter;
+import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.DisputeReads;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.statement.StatementHead;
@@ -16,23 +22,28 @@ import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends members their funding notices and statements after each close. Members may delete what they
- * have fetched, so progress is kept in a file of the program's own. Not thread-safe.
+ * Sends members their funding notices, decisions and statements after each close. Members may
+ * delete what they have fetched, so progress is kept in a file of the program's own. Not
+ * thread-safe.
  */
 public final class WindowReports {
   /** The last window up to which all were reported, and the time of its close. */
@@ -87,6 +98,7 @@ public final class WindowReports {
     }
     for (; next <= latest && closing.isNetted(next); next++) {
       notifyDebtors(next);
+      notifyParties(next);
       pending.add(next);
     }
     for (int window : List.copyOf(pending)) {
@@ -144,6 +156,37 @@ public final class WindowReports {
     if (notice.window() > checkedTo || isMissing(notice.member(), notice.fileName())) {
       outboxes.deliverOrKeep(notice.member(), notice.fileName(), notice::writeTo);
     }
+  }
+
+  /** Sends both parties the arbitrations that were decided in a window. */
+  private void notifyParties(int window) throws IOException {
+    Settled mark = reads.mark(window).orElseThrow();
+    Map<String, List<DisputeRecord>> parties = new TreeMap<>();
+    for (DisputeStep step :
+        new DisputeReads(ledger).decisions(reads.beganNs(window), mark.timestampNs())) {
+      for (String party : List.of(step.issuer(), step.acquirer())) {
+        parties.computeIfAbsent(party, any -> new ArrayList<>()).add(step.record());
+      }
+    }
+    FileHeader header =
+        new FileHeader(MemberName.NETWORK, window, mark.time().truncatedTo(ChronoUnit.SECONDS));
+    String name = MemberName.NETWORK + "-window-" + window + ".disputes";
+    for (Map.Entry<String, List<DisputeRecord>> party : parties.entrySet()) {
+      if (window > checkedTo || isMissing(party.getKey(), name)) {
+        outboxes.deliverOrKeep(
+            party.getKey(), name, stream -> stream.write(file(header, party.getValue())));
+      }
+    }
+  }
+
+  private static byte[] file(FileHeader header, List<DisputeRecord> records) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (FileWriter writer = new FileWriter(bytes, header)) {
+      for (DisputeRecord record : records) {
+        writer.add(record);
+      }
+    }
+    return bytes.toByteArray();
   }
 
   private boolean report(int window) {

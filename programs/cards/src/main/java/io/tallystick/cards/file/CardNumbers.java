@@ -1,6 +1,8 @@
 package io.tallystick.cards.file;
 
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /** Finds card numbers outside their field. */
 final class CardNumbers {
@@ -24,7 +26,8 @@ final class CardNumbers {
 
   /**
    * Masks the middle of possible card numbers: 13 to 19 digits that pass Luhn, also in groups
-   * separated by spaces or hyphens. This also affects one in ten other long numbers.
+   * separated by spaces or hyphens. This also affects one in ten other long numbers. The notes of
+   * presentments depend on exactly this rule, and a repeated file must give the same ones.
    */
   static void mask(byte[] bytes, int from, int to) {
     for (int at = from; at < to; at++) {
@@ -33,6 +36,53 @@ final class CardNumbers {
         maskFrom(bytes, at, to);
       }
     }
+  }
+
+  /**
+   * Masks the middle of every possible card number, whatever signs and spaces separate its groups.
+   * Candidates may overlap, so all are found before any is masked.
+   */
+  static String maskAll(String text) {
+    int[] places =
+        IntStream.range(0, text.length())
+            .filter(at -> Character.isDigit(text.charAt(at)))
+            .toArray();
+    byte[] digits = new byte[places.length];
+    for (int at = 0; at < places.length; at++) {
+      digits[at] = (byte) ('0' + Character.digit(text.charAt(places[at]), 10));
+    }
+    BitSet edges = edges(places);
+    char[] masked = text.toCharArray();
+    for (int from = 0; from < places.length; from = edges.nextSetBit(from + 1)) {
+      for (int to = from + DIGITS_MIN; to <= Math.min(from + DIGITS_MAX, places.length); to++) {
+        if (edges.get(to)
+            && Luhn.holds(digits, from, to)
+            && text.substring(places[from], places[to - 1])
+                .chars()
+                .noneMatch(Character::isLetter)) {
+          for (int at = from + SHOWN_FIRST; at < to - SHOWN_LAST; at++) {
+            masked[places[at]] = '*';
+          }
+        }
+      }
+    }
+    return new String(masked);
+  }
+
+  /**
+   * Where among the digits a number may begin or end: between groups, and anywhere in a group that
+   * is long enough for two. An ARN is shorter, and stays readable.
+   */
+  private static BitSet edges(int[] places) {
+    BitSet edges = new BitSet();
+    int begin = 0;
+    for (int at = 1; at <= places.length; at++) {
+      if (at == places.length || places[at] != places[at - 1] + 1) {
+        edges.set(at - begin >= 2 * DIGITS_MIN ? begin : at, at + 1);
+        begin = at;
+      }
+    }
+    return edges;
   }
 
   /** Masks the longest number that starts here and ends at the end of a group. */

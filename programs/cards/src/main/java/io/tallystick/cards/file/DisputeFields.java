@@ -1,7 +1,6 @@
 package io.tallystick.cards.file;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -16,6 +15,10 @@ final class DisputeFields {
   private static final int EVIDENCE = 7;
   private static final int TEXT = 8;
   private static final Pattern SHA_256 = Pattern.compile("([0-9a-fA-F]{64})?");
+
+  /** Unicode's property Bidi_Control: these reorder the text around them. */
+  private static final Pattern BIDI_CONTROL =
+      Pattern.compile("[\\x{61C}\\x{200E}\\x{200F}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
   private final Line line;
   private final String arn;
@@ -73,7 +76,7 @@ final class DisputeFields {
             currency,
             line.text(REASON),
             line.text(EVIDENCE),
-            maskedText());
+            CardNumbers.maskAll(text()));
   }
 
   private long amount() {
@@ -88,13 +91,14 @@ final class DisputeFields {
   private void checkText() {
     int charactersMax = Field.TEXT.charactersMax();
     Texts.Fault fault = Texts.fault(line.bytes(), line.start(TEXT), line.end(TEXT), charactersMax);
+    if (fault == Texts.Fault.NONE && BIDI_CONTROL.matcher(text()).find()) {
+      fault = Texts.Fault.CONTROL_CHARACTER;
+    }
     check(fault == Texts.Fault.NONE, "text", fault.code(), fault.rule(charactersMax));
   }
 
-  private String maskedText() {
-    byte[] text = Arrays.copyOfRange(line.bytes(), line.start(TEXT), line.end(TEXT));
-    CardNumbers.mask(text, 0, text.length);
-    return new String(text, StandardCharsets.UTF_8);
+  private String text() {
+    return new String(line.bytes(), line.start(TEXT), line.length(TEXT), StandardCharsets.UTF_8);
   }
 
   private boolean matches(int field, Pattern form) {

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeChains;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.ledger.Accounts;
@@ -105,6 +106,16 @@ public final class DisputeReads {
               : catalogue.inForce(TableName.REASONS, sinceNs - 1);
     }
     return longest;
+  }
+
+  /** The decisions of a period, oldest first. */
+  public List<DisputeStep> decisions(long fromNs, long toNs) {
+    return ledger
+        .find(Query.of(Code.DISPUTE_STEP).with(DisputeChains.OF_ARBITRATION).between(fromNs, toNs))
+        .stream()
+        .map(step -> CaseState.of(step).step())
+        .filter(step -> step.stage() == Stage.DECISION)
+        .toList();
   }
 
   /** The cases that wait for a decision, oldest first. */

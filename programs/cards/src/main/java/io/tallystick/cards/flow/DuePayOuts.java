@@ -10,6 +10,7 @@ import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
+import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,6 +51,14 @@ public final class DuePayOuts {
   /** Settlements up to this time have their pay-outs; 0 before the first read. */
   private long fixedToNs;
 
+  /**
+   * The part of a creditor's net that is not paid out.
+   *
+   * @param owes minor units in closed windows that are not settled
+   * @param has minor units on its settlement account that no other pay-out claims
+   */
+  public record Withheld(Payment payment, long owes, long has) {}
+
   public DuePayOuts(Ledger ledger) {
     this.ledger = ledger;
     this.reads = new WindowReads(ledger);
@@ -60,8 +70,9 @@ public final class DuePayOuts {
    * Fixes the pay-outs of new settlements.
    *
    * @param sinceNs by currency, the time from which settlements are paid out; not empty
+   * @param withheld is told by the one program that fixes the amounts
    */
-  public void fix(Map<String, Long> sinceNs) {
+  public void fix(Map<String, Long> sinceNs, Consumer<Withheld> withheld) {
     long newestNs = ledger.newestNs();
     long firstNs = Collections.min(sinceNs.values());
     if (fixedToNs == 0) {
@@ -76,13 +87,13 @@ public final class DuePayOuts {
       StateChange state = StateChange.of(change);
       if (state.state() == WindowState.SETTLED
           && change.timestampNs() > sinceNs.getOrDefault(state.currency(), Long.MAX_VALUE)) {
-        fix(state, change.timestampNs());
+        fix(state, change.timestampNs(), withheld);
       }
     }
     fixedToNs = newestNs;
   }
 
-  private void fix(StateChange settled, long settledNs) {
+  private void fix(StateChange settled, long settledNs, Consumer<Withheld> withheld) {
     String currency = settled.currency();
     Nets nets = reads.nets(settled.window(), currency);
     if (nets.byMember().isEmpty()) {
@@ -96,19 +107,32 @@ public final class DuePayOuts {
     rows.add(
         Posting.of(id, Code.PAY_OUTS_FIXED, Accounts.none())
             .with(new UserData(Id.ZERO, settledNs, 0)));
+    List<Withheld> parts = new ArrayList<>();
     nets.byMember()
         .forEach(
             (member, net) -> {
               // A later settlement or an operator may have used the money already.
-              long free = funds.get(member).available() - promised.getOrDefault(member, 0L);
-              long amount = Math.min(net, free) - debts.getOrDefault(member, 0L);
+              long free =
+                  Math.max(0, funds.get(member).available() - promised.getOrDefault(member, 0L));
+              long owes = debts.getOrDefault(member, 0L);
+              long amount = Math.max(0, Math.min(net, free - owes));
+              String reference = "out-" + settled.window() + '-' + member;
               if (amount > 0) {
-                Payment payment =
-                    new Payment(member, currency, amount, "out-" + settled.window() + '-' + member);
-                rows.add(row(Code.PAY_OUT_DUE, payment));
+                rows.add(row(Code.PAY_OUT_DUE, new Payment(member, currency, amount, reference)));
+              }
+              if (amount < net) {
+                Payment rest = new Payment(member, currency, net - amount, reference);
+                parts.add(new Withheld(rest, owes, free));
               }
             });
-    Answers.allSettled(ledger.submit(Ops.chain(rows)).join());
+    List<RowResult> results = ledger.submit(Ops.chain(rows)).join();
+    if (results.get(0).isCreated()) {
+      parts.forEach(withheld);
+    } else if (ledger.find(id).isEmpty()) {
+      // Otherwise another program was first. Its chain stands, although this one, made from later
+      // balances, may have other rows.
+      throw Answers.refused(results);
+    }
   }
 
   private Map<String, Long> promised(String currency) {

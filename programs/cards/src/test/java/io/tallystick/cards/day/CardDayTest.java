@@ -1,13 +1,21 @@
 package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.flow.Arbitrations;
+import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.flow.DuePayOuts.Withheld;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;
+import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.client.RowResult;
@@ -20,12 +28,15 @@ import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.calendar.HolidayCalendar;
 import io.tallystick.program.calendar.ShippedCalendars;
+import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -34,10 +45,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Closes, notices, statements and pay-outs. The ledger begins on Monday, 21 December 2026. */
 class CardDayTest {
@@ -62,8 +78,12 @@ class CardDayTest {
     Clearer.load(
         scheme.ledger,
         Map.of(TableName.NOSTROS, NOSTRO, TableName.SETTLEMENT_INSTRUCTIONS, instructions));
+    return desk(scheme.ledger);
+  }
+
+  private BankDesk desk(Ledger ledger) {
     return new BankDesk(
-        scheme.ledger,
+        ledger,
         new CardBank(),
         folder.resolve("bank"),
         ShippedCalendars.read(),
@@ -153,6 +173,164 @@ class CardDayTest {
     scheme.restart();
     scheme.serveAt("2026-12-23T13:00:00Z");
     assertThat(scheme.events).containsExactly("out-1-A 5985", "out-2-C 3990");
+    assertThat(scheme.withheld)
+        .containsExactly(new Withheld(new Payment("A", "EUR", 3_990, "out-1-A"), 3_990, 9_975));
+  }
+
+  @Test
+  void bothPartiesReceiveADecisionWithItsWindow() throws IOException {
+    scheme.sell("A", "B", 10_000);
+    for (String step :
+        List.of("B chargeback", "A representment", "B pre-arbitration", "B arbitration")) {
+      String member = step.substring(0, 1);
+      List<String> record = List.of(Disputes.record("1 c" + step.substring(1) + " 700"));
+      Clearer.clear(scheme.ledger, Disputes.file(member, scheme.next(member), "", record));
+    }
+    new Arbitrations(scheme.ledger).decide(Disputes.arn(1), "c", "A", "anna");
+    scheme.serveAt("2026-12-21T19:00:00Z");
+    scheme.ledger.approveAll();
+    scheme.serveAt("2026-12-22T19:00:00Z");
+    scheme.serveAt("2026-12-23T19:00:00Z");
+    for (String party : List.of("A", "B")) {
+      Path out = folder.resolve("out").resolve(party);
+      assertThat(out).isDirectoryNotContaining("glob:**/NETWORK-window-[13].disputes");
+      assertThat(Files.readAllLines(out.resolve("NETWORK-window-2.disputes")))
+          .hasSize(3)
+          .startsWith(
+              "H|TCF1|NETWORK|2|2026-12-22T19:00:00Z",
+              "D|" + Disputes.arn(1) + "|c|decision|700|EUR|4837||for A by anna");
+    }
+    assertThat(folder.resolve("out/C")).isDirectoryNotContaining("glob:**.disputes");
+  }
+
+  @Test
+  void aDebtThatIsPaidInIsNotDeducted() throws IOException {
+    scheme.sell("A", "B", 10_000);
+    scheme.serveAt("2026-12-21T19:00:00Z");
+    scheme.sell("C", "A", 20_000);
+    scheme.serveAt("2026-12-22T19:00:00Z");
+    scheme.payIn("A", 19_950, "A/window-2");
+    scheme.payIn("B", 9_975, "B/window-1");
+    scheme.serve();
+    scheme.serveAt("2026-12-23T13:00:00Z");
+    assertThat(scheme.events).containsExactly("out-1-A 9975", "out-2-C 19950");
+    assertThat(scheme.withheld).isEmpty();
+  }
+
+  /** Settles a window in which A gets 99.75, and stops before its pay-outs are fixed. */
+  private void settle() throws IOException {
+    scheme.sell("A", "B", 10_000);
+    scheme.payIn("B", 9_975, "B/window-1");
+    scheme.serveAt("2026-12-21T19:00:00Z");
+    scheme.passTo(Instant.parse("2026-12-22T13:00:00Z"));
+    new WindowRound(scheme.ledger, new WindowClosing(scheme.ledger))
+        .advance(scheme.clock.instant());
+  }
+
+  /** A ledger on which something happens just before or after the first chain with a code. */
+  private Ledger interrupted(int code, boolean isAfter, Attempts.Work other) {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    return new ForwardingLedger(scheme.ledger) {
+      @Override
+      public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+        if (rows.stream().noneMatch(row -> row.code() == code) || !isFirst.getAndSet(false)) {
+          return super.submit(rows);
+        }
+        CompletableFuture<List<RowResult>> results = isAfter ? super.submit(rows) : null;
+        try {
+          other.run();
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+        return isAfter ? results : super.submit(rows);
+      }
+    };
+  }
+
+  private AutomaticPayOuts copy(Ledger ledger) {
+    return new AutomaticPayOuts(ledger, folder, scheme.clock, scheme);
+  }
+
+  private static void crash() throws IOException {
+    throw new IOException("killed");
+  }
+
+  private String onlyOrder() throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("bank/out"))) {
+      List<Path> all = files.toList();
+      assertThat(all).hasSize(1);
+      return Files.readString(all.get(0));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ofTwoCopiesOnlyTheOneThatBooksAnOrderWritesIt(boolean isAfter) throws IOException {
+    settle();
+    BankDesk other = withBank("A");
+    scheme.serve();
+    scheme.ledger.approveAll();
+    Attempts.Work round =
+        () -> {
+          other.run("other");
+          if (isAfter) {
+            assertThat(folder.resolve("bank/out")).isDirectoryNotContaining("glob:**.xml");
+          }
+        };
+    desk(interrupted(Code.PAY_OUT, isAfter, round)).run("serve");
+    other.run("other");
+    assertThat(orders).hasSize(1);
+    assertThat(onlyOrder()).doesNotContain("PssblDplct");
+  }
+
+  @Test
+  void anotherCopyWritesTheOrderOfOneThatEndedAfterBookingIt() throws IOException {
+    settle();
+    BankDesk other = withBank("A");
+    scheme.serve();
+    scheme.ledger.approveAll();
+    BankDesk killed = desk(interrupted(Code.PAY_OUT, true, CardDayTest::crash));
+    assertThatThrownBy(() -> killed.run("serve")).hasMessageContaining("killed");
+    other.run("other");
+    assertThat(onlyOrder()).contains("PssblDplct");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    Code.PAY_OUTS_FIXED + ",false",
+    Code.PAY_OUT + ",false",
+    Code.PAY_OUT + ",true",
+  })
+  void twoCopiesWithoutANostroWriteOneFile(int code, boolean isAfter) throws IOException {
+    settle();
+    copy(interrupted(code, isAfter, scheme::serve)).run("serve");
+    scheme.ledger.pass(Duration.ofMinutes(2));
+    scheme.serve();
+    assertThat(scheme.events).containsExactly("out-1-A 9975");
+  }
+
+  @Test
+  void aCopyThatComesLateAcceptsTheAmountsOfTheFirst() throws IOException {
+    AutomaticPayOuts late = copy(scheme.ledger);
+    scheme.sell("A", "C", 400);
+    late.run("late");
+    scheme.payIn("C", 399, "C/window-1");
+    settle();
+    scheme.serve();
+    late.run("late");
+    assertThat(scheme.events).containsExactly("out-1-A 10374");
+    assertThat(scheme.withheld).isEmpty();
+  }
+
+  @Test
+  void aFileWithoutANostroIsWrittenAMinuteAfterItsCopyEnded() throws IOException {
+    settle();
+    AutomaticPayOuts killed = copy(interrupted(Code.PAY_OUT, true, CardDayTest::crash));
+    assertThatThrownBy(() -> killed.run("serve")).hasMessageContaining("killed");
+    scheme.serve();
+    assertThat(scheme.events).isEmpty();
+    scheme.serveAt("2026-12-22T13:02:00Z");
+    assertThat(scheme.events).containsExactly("out-1-A 9975");
   }
 
   @Test

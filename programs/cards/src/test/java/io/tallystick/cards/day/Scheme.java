@@ -15,6 +15,7 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.flow.DuePayOuts.Withheld;
 import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;
@@ -45,6 +46,7 @@ final class Scheme implements WindowReports.Results, AutomaticPayOuts.Results {
   final PlainLedger ledger = new PlainLedger(0x54);
   final InstantSource clock = () -> Instant.ofEpochSecond(0, ledger.newestNs());
   final List<String> events = new ArrayList<>();
+  final List<Withheld> withheld = new ArrayList<>();
   final Path folder;
   private final Map<String, Integer> sequences = new HashMap<>();
   private long sales;
@@ -164,6 +166,11 @@ final class Scheme implements WindowReports.Results, AutomaticPayOuts.Results {
   public void ordered(Payment payment, Path file) {
     assertThat(file).exists();
     events.add(payment.reference() + ' ' + payment.amount());
+  }
+
+  @Override
+  public void withheld(Withheld part) {
+    withheld.add(part);
   }
 
   @Override

@@ -87,7 +87,7 @@ public final class BankDesk {
       // An earlier release may have loaded the tables.
       new AccountClaims(ledger, money).update(List.of(), tables.nostros());
     }
-    OrderFolder out = new OrderFolder(BankFolder.orders(folder), calendars);
+    OrderFolder out = OrderFolder.ofServer(BankFolder.orders(folder), calendars);
     // Statements still load meanwhile: they show what the bank has paid.
     if (!ledger.holdsPayOuts()) {
       out.finish(orders::find, requests::isWithdrawn);
@@ -115,7 +115,7 @@ public final class BankDesk {
       PayOut payOut = PayOut.of(order);
       try {
         if (order.isToPayer()) {
-          results.paid(order, new Returns(ledger, program, tables, out).pay(order, who));
+          report(order, new Returns(ledger, program, tables, out).pay(order, who));
           continue;
         }
         // An order that was approved under other tables requests a new approval.
@@ -123,8 +123,7 @@ public final class BankDesk {
             tables
                 .payingFrom(payOut.currency(), order.nostro().use())
                 .orElseThrow(() -> nostroMissing(order));
-        results.paid(
-            order, new PayOuts(ledger, program, tables, out, orders).pay(payOut, nostro, who));
+        report(order, new PayOuts(ledger, program, tables, out, orders).pay(payOut, nostro, who));
       } catch (TallystickException e) {
         isLasting &= e.kind() == ErrorKind.UNPROCESSABLE;
         if (!e.code().equals(refusals.put(payOut, e.code()))) {
@@ -133,6 +132,13 @@ public final class BankDesk {
       }
     }
     return isLasting;
+  }
+
+  /** An order without a file is another process's, which reports it. */
+  private void report(PaymentOrder order, PayOuts.Paid paid) {
+    if (paid.file().isPresent() || paid.state().isEmpty()) {
+      results.paid(order, paid);
+    }
   }
 
   private static TallystickException nostroMissing(PaymentOrder order) {

@@ -5,11 +5,16 @@ import io.tallystick.nostro.order.OrderFile;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.file.WholeFile;
 import io.tallystick.program.ledger.KeyedIds;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,28 +25,72 @@ import java.util.stream.Stream;
 /**
  * Folder of payment orders for the bank, or for the program that sends files to it. A hidden file
  * announces each pay-out before its money moves, so that no order is lost if the process ends in
- * between.
+ * between. Its writer locks it meanwhile, so that no other process writes the order as well.
  */
 public final class OrderFolder {
   private static final String ANNOUNCED = ".announced";
 
   private final Path folder;
   private final Calendars calendars;
+  private final boolean writesRepeats;
 
+  /** For a command, whose repeat asks for the order's file again. */
   public OrderFolder(Path folder, Calendars calendars) {
+    this(folder, calendars, /* writesRepeats= */ true);
+  }
+
+  private OrderFolder(Path folder, Calendars calendars, boolean writesRepeats) {
     this.folder = folder;
     this.calendars = calendars;
+    this.writesRepeats = writesRepeats;
   }
 
-  void announce(String payOut) throws IOException {
+  /** For a server, which leaves an order that another process has booked to that process. */
+  public static OrderFolder ofServer(Path folder, Calendars calendars) {
+    return new OrderFolder(folder, calendars, /* writesRepeats= */ false);
+  }
+
+  /** Returns the lock on the announcement, which the operating system releases with the process. */
+  Closeable announce(String payOut, long writer) throws IOException {
     byte[] name = payOut.getBytes(StandardCharsets.UTF_8);
-    WholeFile.write(announcement(payOut), out -> out.write(name));
+    Path file = announcement(payOut, writer);
+    WholeFile.write(file, out -> out.write(name));
+    FileChannel channel;
+    try {
+      channel = FileChannel.open(file, StandardOpenOption.WRITE);
+    } catch (NoSuchFileException writtenByAnother) {
+      return () -> {};
+    }
+    try {
+      channel.lock();
+      return channel;
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
   }
 
-  /** Named by a digest, since references may contain characters that file names cannot. */
-  private Path announcement(String payOut) {
-    String name = KeyedIds.hex(new KeyedIds("").digest(payOut));
-    return folder.resolve('.' + name + ANNOUNCED);
+  /** Removes the announcement of a writer whose request has booked nothing. */
+  void retract(String payOut, long writer) throws IOException {
+    Files.deleteIfExists(announcement(payOut, writer));
+  }
+
+  private Path announcement(String payOut, long writer) {
+    return folder.resolve(prefix(payOut) + '-' + writer + ANNOUNCED);
+  }
+
+  /** A digest, since references may contain characters that file names cannot. */
+  private static String prefix(String payOut) {
+    return '.' + KeyedIds.hex(new KeyedIds("").digest(payOut));
+  }
+
+  private List<Path> announcements(String prefix) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> file.toString().endsWith(ANNOUNCED))
+          .filter(file -> file.getFileName().toString().startsWith(prefix))
+          .toList();
+    }
   }
 
   /**
@@ -65,13 +114,15 @@ public final class OrderFolder {
                 ordered,
                 SettlementDate.of(placed.order().nostro(), ordered, calendars),
                 isRepeated));
-    Files.deleteIfExists(announcement(placed.payOut()));
+    for (Path announced : announcements(prefix(placed.payOut()))) {
+      Files.deleteIfExists(announced);
+    }
     return file;
   }
 
   /** Writes an order as a possible duplicate, unless the bank is known to have it. */
   Optional<Path> writeAgain(Placed placed) throws IOException {
-    return placed.progress().mayBeUnsent()
+    return writesRepeats && placed.progress().mayBeUnsent()
         ? Optional.of(write(placed, /* isRepeated= */ true))
         : Optional.empty();
   }
@@ -86,26 +137,24 @@ public final class OrderFolder {
     if (!Files.isDirectory(folder)) {
       return;
     }
-    List<Path> announced;
-    try (Stream<Path> files = Files.list(folder)) {
-      announced = files.filter(file -> file.toString().endsWith(ANNOUNCED)).toList();
-    }
-    for (Path file : announced) {
-      String payOut;
-      try {
-        payOut = Files.readString(file);
-      } catch (NoSuchFileException e) {
-        // The process that announced it has written the order.
-        continue;
-      }
-      // Another process may do the same. Both then write the same order, marked as a possible
-      // duplicate.
-      Optional<Placed> placed = find.apply(payOut);
-      if (placed.isPresent()) {
-        writeAgain(placed.get());
-      }
-      if (placed.isPresent() || isWithdrawn.test(payOut)) {
-        Files.deleteIfExists(file);
+    for (Path file : announcements("")) {
+      try (FileChannel channel =
+          FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        if (channel.tryLock() == null || !Files.exists(file)) {
+          continue;
+        }
+        // Through the same channel, since closing another would release the lock.
+        String payOut =
+            new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
+        Optional<Placed> placed = find.apply(payOut);
+        if (placed.isPresent() && placed.get().progress().mayBeUnsent()) {
+          write(placed.get(), /* isRepeated= */ true);
+        }
+        if (placed.isPresent() || isWithdrawn.test(payOut)) {
+          Files.deleteIfExists(file);
+        }
+      } catch (NoSuchFileException | OverlappingFileLockException e) {
+        // Its writer has written the order, or is about to.
       }
     }
   }

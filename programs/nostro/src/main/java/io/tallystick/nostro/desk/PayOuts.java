@@ -18,6 +18,7 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.Treasury;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -140,28 +141,54 @@ public final class PayOuts {
         if (!requests.isApproved(order)) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }
-        folder.announce(order.payOut());
-        payment.move(rows);
       } catch (TallystickException e) {
-        if (ledger.find(rows.get(0).id()).isEmpty() && !requests.isWithdrawn(order.payOut())) {
-          throw e;
+        requireOvertaken(order, rows, e);
+        Optional<Paid> repeated = repeat(payOut);
+        if (repeated.isPresent()) {
+          return repeated.get();
         }
+        continue;
       }
-      Optional<Settled> turn = ledger.find(rows.get(0).id());
-      if (turn.isPresent() && turn.get().data().equals(rows.get(0).data())) {
-        Placed placed = orders.find(order.payOut()).orElseThrow();
-        Path file = folder.write(placed, /* isRepeated= */ false);
-        return new Paid(PaymentOutcome.DONE, Optional.of(file), Optional.of(placed.state()));
-      }
-      Optional<Paid> repeated = repeat(payOut);
-      if (repeated.isPresent()) {
-        return repeated.get();
+      Optional<Paid> paid = book(order, payment, rows, writer);
+      if (paid.isPresent()) {
+        return paid.get();
       }
     }
     throw TallystickException.of(
         ErrorKind.UNAVAILABLE,
         "order_changing",
         "other orders from " + order.nostro().name() + " were first: run the command again");
+  }
+
+  /** Moves the money and writes the order. Empty if another pay-out took its turn. */
+  private Optional<Paid> book(
+      PaymentOrder order, MemberPayment payment, List<Posting> rows, long writer)
+      throws IOException {
+    Closeable announced = folder.announce(order.payOut(), writer);
+    try (announced) {
+      try {
+        payment.move(rows);
+      } catch (TallystickException e) {
+        requireOvertaken(order, rows, e);
+      }
+      Optional<Settled> turn = ledger.find(rows.get(0).id());
+      if (turn.isPresent() && turn.get().data().equals(rows.get(0).data())) {
+        Placed placed = orders.find(order.payOut()).orElseThrow();
+        Path file = folder.write(placed, /* isRepeated= */ false);
+        return Optional.of(
+            new Paid(PaymentOutcome.DONE, Optional.of(file), Optional.of(placed.state())));
+      }
+      folder.retract(order.payOut(), writer);
+    }
+    return repeat(PayOut.of(order));
+  }
+
+  /** Throws the failure unless the turn was taken or the pay-out withdrawn meanwhile. */
+  private void requireOvertaken(
+      PaymentOrder order, List<Posting> rows, TallystickException failure) {
+    if (ledger.find(rows.get(0).id()).isEmpty() && !requests.isWithdrawn(order.payOut())) {
+      throw failure;
+    }
   }
 
   /** The result of a pay-out that was ordered before; empty if it was not. */
