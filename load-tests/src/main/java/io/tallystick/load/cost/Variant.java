@@ -2,6 +2,7 @@ package io.tallystick.load.cost;
 
 import io.tallystick.ordering.log.DiskLogFiles;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.index.IdChecks;
 import io.tallystick.persistence.index.IdIndex;
 import io.tallystick.protocol.hash.Sha256;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ enum Variant {
   /** The node syncs no file or folder; its Cassandra still does. */
   FSYNC_OFF("fsync", "fsync off", DiskLogFiles.class, FileAccess.Standard.class),
   /** Ids are neither stored nor found. */
-  INDEX_OFF("index", "index off", IdIndex.class);
+  INDEX_OFF("index", "index off", IdIndex.class, IdChecks.class);
 
   /** The folder of the stand-ins, with a subfolder for each part. */
   static final String FOLDER = "parts-off";
