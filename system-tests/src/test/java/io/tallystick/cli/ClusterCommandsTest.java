@@ -136,12 +136,13 @@ final class ClusterCommandsTest extends ClusterCase {
 
   @Test
   void aClusterWhoseNodesAreAllLostIsBuiltAnewFromItsCassandra() throws IOException {
+    int cassandra = FreePorts.next();
     CliRun started =
         cluster(
             "start",
             "--detach",
             "--cassandra",
-            "127.0.0.1:" + FreePorts.next(),
+            "127.0.0.1:" + cassandra,
             "--port",
             Integer.toString(port));
     assertThat(started.exitCode()).as(started.err()).isZero();
@@ -161,7 +162,8 @@ final class ClusterCommandsTest extends ClusterCase {
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.err()).contains("Next: ./tallystick cluster start --data " + data);
     assertThat(launcher.rebuilt.data()).isEqualTo(data.resolve("node-1"));
-    assertThat(launcher.rebuilt.cassandra()).isEqualTo(CassandraChoice.external("127.0.0.1", 9));
+    assertThat(launcher.rebuilt.cassandra())
+        .isEqualTo(CassandraChoice.external("127.0.0.1", cassandra));
     assertThat(status().path("nodes").findValuesAsText("pid")).containsOnly("null");
   }
 

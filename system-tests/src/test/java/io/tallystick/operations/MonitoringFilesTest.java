@@ -73,6 +73,7 @@ class MonitoringFilesTest {
                     .http(https)
                     .set("log.witnesses", witnesses)
                     .set(STEADY_LEADER)
+                    .set(unreachableCopy())
                     .set("archive.folder", folder.resolve("archive-" + number)))) {
       int leads = group.awaitLeader();
       TestNode node = group.node(leads);
@@ -83,6 +84,19 @@ class MonitoringFilesTest {
       leader = node.get("/metrics").body();
       follower = group.node(3 - leads).get("/metrics").body();
     }
+  }
+
+  /** The copy's metric exists even while no store answers. */
+  private static Map<String, String> unreachableCopy() {
+    return Map.of(
+        "archive.copy",
+        "s3://bucket/ledger",
+        "archive.s3.endpoint",
+        "http://127.0.0.1:" + FreePorts.next(),
+        "archive.s3.access-key-id",
+        "test",
+        "archive.s3.secret-access-key",
+        "test");
   }
 
   @ParameterizedTest

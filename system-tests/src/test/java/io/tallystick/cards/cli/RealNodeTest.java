@@ -63,8 +63,8 @@ class RealNodeTest {
           .isZero();
       assertThat(text)
           .containsPattern("window 1 SETTLED")
-          .containsPattern("window 2 HELD: held by demo: [A-Z]+ owes")
-          .containsPattern("window 2 SETTLED")
+          .containsPattern("chargeback: [1-9][0-9]* accepted")
+          .containsPattern("window 2 SETTLED: settled by schedule")
           .containsPattern("nostro account EUR-1: [0-9]+ payments match, .*; everything matches");
       assertThat(data.resolve("cards/reports/index.html")).content().contains("Net by member");
 
@@ -95,16 +95,20 @@ class RealNodeTest {
   private void aWindowInWhichNobodyOwesAnythingSettles() {
     assertThat(run("window", "close")).isZero();
     assertThat(run("window", "close")).isZero();
-    assertThat(run("window", "settle", "4")).as(text).isZero();
-    assertThat(text).contains("window 4 EUR SETTLED");
+    assertThat(run("window", "settle", "5")).as(text).isZero();
+    assertThat(text).contains("window 5 EUR SETTLED");
   }
 
   private void theSameFileAgainGivesTheSameResult() throws IOException {
+    int sequence = 1;
+    while (run("file", "show", "ALPHA/" + sequence) == 0) {
+      sequence++;
+    }
     Path file = folder.resolve("more.tcf");
     Instant now = Instant.now();
     LocalDate day = now.atZone(ZoneOffset.UTC).toLocalDate();
     try (FileWriter writer =
-        new FileWriter(Files.newOutputStream(file), new FileHeader("ALPHA", 5, now))) {
+        new FileWriter(Files.newOutputStream(file), new FileHeader("ALPHA", sequence, now))) {
       for (int number = 0; number < 3; number++) {
         // The last one repeats the ARN of the second.
         writer.add(sale(day, Math.min(number, 1)).set(Field.AMOUNT, "10" + number));
@@ -117,7 +121,7 @@ class RealNodeTest {
     };
     assertThat(run(submit)).as(text).isEqualTo(1);
     assertThat(text).contains("2 accepted, 1 rejected").contains("1 arn_duplicate");
-    Path result = folder.resolve("out/ALPHA/ALPHA-5.result");
+    Path result = folder.resolve("out/ALPHA/ALPHA-" + sequence + ".result");
     String first = Files.readString(result);
     assertThat(run(submit)).isEqualTo(1);
     assertThat(result).content().isEqualTo(first);

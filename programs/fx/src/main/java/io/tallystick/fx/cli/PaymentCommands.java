@@ -1,5 +1,7 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
@@ -63,6 +65,21 @@ final class PaymentCommands {
     }
   }
 
+  /**
+   * A waiting transfer is not on the ledger, so its id is known only if the client can derive it.
+   */
+  private static PaymentReport payInReport(Ledger ledger, PaymentResult result) {
+    PaymentReport report = PaymentReport.of(result.outcome());
+    try {
+      return report.withTransfer(transferId(ledger, result));
+    } catch (TallystickException e) {
+      if (result.outcome() == PaymentOutcome.WAITING && e.kind() == ErrorKind.NOT_FOUND) {
+        return report;
+      }
+      throw e;
+    }
+  }
+
   private static String transferId(Ledger ledger, PaymentResult result) {
     return ledger.publicId(result.transfer()).toReference();
   }
@@ -83,7 +100,7 @@ final class PaymentCommands {
             ledger, bank, payment.currency(), payment.amount(), reference, nostro -> true);
       }
       PaymentResult result = open.desk().payIn(payment, program.repayment(ledger, payment));
-      return PaymentReport.of(result.outcome()).withTransfer(transferId(ledger, result));
+      return payInReport(ledger, result);
     }
   }
 
