@@ -151,7 +151,7 @@ class RestoreDrillTest {
   private void morning() throws Exception {
     SignedClient bank = group.node(2).banks().participant("bank-a", "submit", "read", "approve");
     bank.writeKey(folder.resolve("approver.pem"));
-    approver = bank.key.id().toHex();
+    approver = bank.key.id().toHex().substring(2);
     run("account create vault --flags guarded" + EUR).ok();
     setPolicy(0, "500000");
     pay("large", "vault", "main", "2000");
@@ -172,7 +172,7 @@ class RestoreDrillTest {
     cards("pay-out A EUR 400 --reference out-1").ok();
     setPolicy(1, "300000");
     SignedClient leaked = group.node(2).banks().key("bank-a", "submit");
-    run("participant key revoke bank-a " + leaked.key.id().toHex()).ok();
+    run("participant key revoke bank-a " + leaked.key.id().toHex().substring(2)).ok();
     pay("late", "main", "load", "2").ok();
   }
 

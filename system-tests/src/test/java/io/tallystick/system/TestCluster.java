@@ -5,6 +5,7 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodePeers;
 import io.tallystick.node.NodeRole;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedMap;
@@ -205,7 +206,9 @@ public final class TestCluster implements AutoCloseable {
   /** The number of the node that reports itself as a ready leader; 0 if none does. */
   public int leader() throws IOException, InterruptedException {
     for (Map.Entry<Integer, TestNode> each : nodes.entrySet()) {
-      String status = each.getValue().get("/v1/status").body();
+      HttpResponse<String> unsigned = each.getValue().get("/v1/status");
+      String status =
+          unsigned.statusCode() == 401 ? each.getValue().status().toString() : unsigned.body();
       if (status.contains("\"role\":\"leader\"") && status.contains("\"ready\":true")) {
         return each.getKey();
       }

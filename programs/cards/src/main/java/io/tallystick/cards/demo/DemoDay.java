@@ -87,7 +87,9 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
     return now + ": window " + window.get() + " is closed";
   }
 
-  /** Funds and settles the windows. The last one is held until a member pays in the rest. */
+  /**
+   * Funds and settles the windows. A member that pays in for the last one pays too little at first.
+   */
   void settle() throws IOException {
     windows.forEach(this::showNets);
     round.advance(clock.instant());
