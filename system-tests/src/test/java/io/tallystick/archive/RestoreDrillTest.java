@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.persistence.file.FileTree;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Ran;
@@ -15,10 +17,12 @@ import io.tallystick.system.SignedClient;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -68,9 +72,9 @@ class RestoreDrillTest {
     underLoad(this::morning);
     pay("noon", "main", "load", "1").ok();
     String noon = get("/v1/transfers/noon").path("time").asText();
-    JsonNode booksAtNoon = get("/v1/accounts?limit=1000").path("accounts");
+    JsonNode booksAtNoon = books();
     underLoad(this::afternoon);
-    JsonNode booksAtTheEnd = get("/v1/accounts?limit=1000").path("accounts");
+    JsonNode booksAtTheEnd = books();
     loseEverything();
 
     restore("end").ok();
@@ -151,7 +155,7 @@ class RestoreDrillTest {
   private void morning() throws Exception {
     SignedClient bank = group.node(2).banks().participant("bank-a", "submit", "read", "approve");
     bank.writeKey(folder.resolve("approver.pem"));
-    approver = bank.key.id().toHex().substring(2);
+    approver = KeyIds.text(bank.key.id());
     run("account create vault --flags guarded" + EUR).ok();
     setPolicy(0, "500000");
     pay("large", "vault", "main", "2000");
@@ -172,7 +176,7 @@ class RestoreDrillTest {
     cards("pay-out A EUR 400 --reference out-1").ok();
     setPolicy(1, "300000");
     SignedClient leaked = group.node(2).banks().key("bank-a", "submit");
-    run("participant key revoke bank-a " + leaked.key.id().toHex().substring(2)).ok();
+    run("participant key revoke bank-a " + KeyIds.text(leaked.key.id())).ok();
     pay("late", "main", "load", "2").ok();
   }
 
@@ -209,7 +213,7 @@ class RestoreDrillTest {
   }
 
   private void assertRestored(JsonNode books, int policyVersion) throws Exception {
-    assertThat(get("/v1/accounts?limit=1000").path("accounts")).isNotEmpty().isEqualTo(books);
+    assertThat(books()).isNotEmpty().isEqualTo(books);
     assertThat(get("/v1/accounts/vault/policy").path("version").asInt()).isEqualTo(policyVersion);
     assertThat(pay("too-large", "vault", "main", "6000").text()).contains("transfer_max");
     Path key = folder.resolve("approver.pem");
@@ -224,10 +228,26 @@ class RestoreDrillTest {
     assertThat(group.node(1).status().path("public_log").asText()).contains("before as drill/lost");
   }
 
+  /** All accounts, without the height at which they were read. */
+  private JsonNode books() throws IOException, InterruptedException {
+    JsonNode accounts = get("/v1/accounts?limit=1000").path("accounts");
+    accounts.forEach(account -> ((ObjectNode) account).remove("height"));
+    return accounts;
+  }
+
   private static List<String> recordAndIndex(Path receipt) throws IOException {
     return Files.readAllLines(receipt).stream()
         .filter(line -> line.startsWith("extra ") || line.startsWith("index "))
+        .map(
+            line ->
+                line.startsWith("extra ") ? withoutPath(line.substring("extra ".length())) : line)
         .toList();
+  }
+
+  /** The path to the ledger's own record grows with the tree. */
+  private static String withoutPath(String extra) {
+    return new String(Base64.getDecoder().decode(extra), StandardCharsets.UTF_8)
+        .replaceAll("\"path\":\\[[^]]*]", "");
   }
 
   /** The bank has executed the forgotten order, so member A has 600 left, not 1,000. */
