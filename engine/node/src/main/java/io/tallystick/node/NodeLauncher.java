@@ -25,7 +25,7 @@ public interface NodeLauncher {
   VerifyReport verify(VerifyOptions options, VerifyProgress progress);
 
   /**
-   * Verifies an archive in the same way; its results stand in place of the local store's.
+   * Verifies an archive in the same way; its results replace the local store's.
    *
    * @param archive a folder, or {@code s3://bucket/prefix}
    * @param expected a head that must be in the archive, or null

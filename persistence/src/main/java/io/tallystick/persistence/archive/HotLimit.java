@@ -41,7 +41,7 @@ public final class HotLimit {
     if (store.hotBytes() <= bytesMax) {
       return false;
     }
-    // A new reader, so that no cached block stands in for the archive's files.
+    // A new reader, so that no cached block hides the archive's files.
     ArchivedEntries archive = new ArchivedEntries(folder, store.settings());
     long[] durable = store.endAt(store.forcedHeight()).counts();
     Optional<Integer> oldest =

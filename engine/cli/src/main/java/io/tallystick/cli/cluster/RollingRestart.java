@@ -76,7 +76,7 @@ public final class RollingRestart {
         Waiting.until(
             () -> {
               last[0] = probe.look(file);
-              // A follower that is not ready cannot stand in for the node that stops next.
+              // A follower that is not ready cannot replace the node that stops next.
               return last[0].healthy()
                   && last[0].nodes().stream().allMatch(node -> node.isLeader() || node.ready());
             },

@@ -104,7 +104,7 @@ public final class RestoredFolder {
     }
   }
 
-  /** What the lost history left in Cassandra would override the restored policies. */
+  /** The lost history's rows in Cassandra would override the restored policies. */
   private void requireEmpty(NodeCassandra cassandra, EntityJournal shared, Set<String> accounts) {
     if (!cassandra.histories(identity.name()).isEmpty()) {
       throw notEmpty("a journal");

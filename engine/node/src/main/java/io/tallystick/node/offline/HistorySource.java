@@ -22,7 +22,7 @@ interface HistorySource {
 
   UUID groupId();
 
-  /** What the source knows about the history, such as its group. */
+  /** Known facts about the history, such as its group. */
   VerifyPlan plan();
 
   SealedBatchSource batches();

@@ -51,7 +51,7 @@ public final class RestoredLog {
     return origin;
   }
 
-  /** What a single node appends to the origin that it names itself; empty if never restored. */
+  /** Suffix of a single node's default origin; empty if never restored. */
   static String originSuffix(Path folder) {
     return suffixFile(folder)
         .read()

@@ -70,7 +70,7 @@ public record NodeFolder(Path root) {
     return root.resolve("public-log");
   }
 
-  /** What a restore has left for the first start; see {@code RestoredFolder}. */
+  /** A restore's files for the first start; see {@code RestoredFolder}. */
   public NodeFolder restored() {
     return new NodeFolder(root.resolve("restored"));
   }

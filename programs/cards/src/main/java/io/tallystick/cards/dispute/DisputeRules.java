@@ -197,7 +197,7 @@ public final class DisputeRules {
         0);
   }
 
-  /** What moves to the issuer when a case ends; negative if it moves to the acquirer. */
+  /** Amount moved to the issuer when a case ends; negative if it moves to the acquirer. */
   private static long award(DisputeStep latest, boolean issuerWins) {
     long contested = latest.record().amount();
     if (latest.stage() == Stage.CHARGEBACK) {
