@@ -208,9 +208,12 @@ final class Faults {
     }
   }
 
-  /** Schedules the restart of a stopped node. */
+  /**
+   * Schedules the restart of a stopped node. A long outage is a fault, since it may cost the leader
+   * its majority: after the faults, a node that restarts itself to copy history is back promptly.
+   */
   void down(int at) {
-    schedule.in(random.nextLong(5 * MS, 1_500 * MS), () -> restart(at));
+    schedule.in(random.nextLong(5 * MS, ended ? 50 * MS : 1_500 * MS), () -> restart(at));
   }
 
   private void restart(int at) {

@@ -90,7 +90,7 @@ class SimulatedGroupsTest {
   @Test
   void seedsThatFoundSomethingHold() {
     SimulationMemory memory = new SimulationMemory();
-    for (long seed : new long[] {911_554, 7_701_043, 21_003_348}) {
+    for (long seed : new long[] {911_554, 7_701_043, 21_003_348, 7_120_029_077L}) {
       assertThat(run(seed, memory).what()).as("seed %d", seed).isNull();
     }
   }
