@@ -7,14 +7,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntPredicate;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 
 /**
- * A proxy between client and server that can refuse or cut connections, or discard the server's
- * responses.
+ * A proxy between client and server that can refuse or cut connections, hold a request back, or
+ * discard the server's responses.
  */
 public final class TcpProxy implements AutoCloseable {
   private final InetSocketAddress target;
@@ -22,6 +28,7 @@ public final class TcpProxy implements AutoCloseable {
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private volatile ServerSocket listening;
   private volatile int swallowOver = Integer.MAX_VALUE;
+  private volatile Consumer<String> beforeRequest = request -> {};
 
   public TcpProxy(InetSocketAddress target) {
     this.target = target;
@@ -45,8 +52,8 @@ public final class TcpProxy implements AutoCloseable {
             sockets.add(client);
             sockets.add(upstream);
             AtomicBoolean mute = new AtomicBoolean();
-            daemon(() -> pump(client, upstream, n -> heard(mute, n)));
-            daemon(() -> pump(upstream, client, n -> mute.get()));
+            daemon(() -> pump(client, upstream, part -> heard(mute, part)));
+            daemon(() -> pump(upstream, client, part -> mute.get()));
           }
         });
   }
@@ -54,6 +61,26 @@ public final class TcpProxy implements AutoCloseable {
   /** Discards all responses on a connection once it has sent this many bytes at once. */
   public void swallowAnswersToRequestsOver(int bytes) {
     swallowOver = bytes;
+  }
+
+  /**
+   * Holds back the connection of the n-th request that contains these bytes, as a paused client
+   * would, until {@code resume} opens.
+   *
+   * @return completes when that request has arrived
+   */
+  public CompletableFuture<Void> holdRequestWith(byte[] content, int nth, CountDownLatch resume) {
+    String wanted = new String(content, StandardCharsets.ISO_8859_1);
+    AtomicInteger seen = new AtomicInteger();
+    CompletableFuture<Void> held = new CompletableFuture<>();
+    beforeRequest =
+        request -> {
+          if (request.contains(wanted) && seen.incrementAndGet() == nth) {
+            held.complete(null);
+            Awaitility.await().until(() -> resume.getCount() == 0);
+          }
+        };
+    return held;
   }
 
   public void cut() throws IOException {
@@ -64,19 +91,20 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /** Requests always reach the server; whether the responses reach the client is decided first. */
-  private boolean heard(AtomicBoolean mute, int bytes) {
-    if (bytes > swallowOver) {
+  private boolean heard(AtomicBoolean mute, String part) {
+    beforeRequest.accept(part);
+    if (part.length() > swallowOver) {
       mute.set(true);
     }
     return false;
   }
 
-  private static void pump(Socket from, Socket to, IntPredicate swallow) throws IOException {
+  private static void pump(Socket from, Socket to, Predicate<String> swallow) throws IOException {
     byte[] buffer = new byte[64 * 1024];
     try (InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream()) {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-        if (!swallow.test(n)) {
+        if (!swallow.test(new String(buffer, 0, n, StandardCharsets.ISO_8859_1))) {
           out.write(buffer, 0, n);
         }
       }

@@ -31,6 +31,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -67,7 +68,7 @@ public final class EntityHost implements AutoCloseable {
     this.where = where;
   }
 
-  private record Open(String id, Handle handle) {}
+  private record Open(String id, Optional<EntityPersister.Lease> lease, Handle handle) {}
 
   public static final class Handle {
     private final CompletableFuture<EntityState> recovered = new CompletableFuture<>();
@@ -113,7 +114,7 @@ public final class EntityHost implements AutoCloseable {
       }
       return done.whenComplete(
               (kept, problem) -> {
-                if (problem != null) {
+                if (problem != null && !(ended instanceof EntityPersister.Superseded)) {
                   host.replace(home);
                 }
               })
@@ -131,14 +132,27 @@ public final class EntityHost implements AutoCloseable {
     }
   }
 
-  /** Reads an entity; fails with {@code policy_unavailable} (UNAVAILABLE). */
+  /**
+   * Reads an entity and becomes its only writer: appends of earlier handles fail from now on. Fails
+   * with {@code policy_unavailable} (UNAVAILABLE).
+   */
   public CompletionStage<Handle> open(String id) {
+    return start(handle -> takeOver(id, handle));
+  }
+
+  /** The same beside the writer; the handle cannot append. */
+  public CompletionStage<Handle> read(String id) {
+    return start(handle -> handle.home.tell(new Open(id, Optional.empty(), handle)));
+  }
+
+  private CompletionStage<Handle> start(Consumer<Handle> opening) {
     Handle handle = new Handle(this);
-    try {
-      thread.execute(() -> open(id, handle));
-    } catch (RejectedExecutionException full) {
-      handle.end(full);
-    }
+    onThread(
+        handle,
+        () -> {
+          handle.home = running();
+          opening.accept(handle);
+        });
     return handle.recovered.handle(
         (state, problem) -> {
           if (problem != null) {
@@ -150,13 +164,47 @@ public final class EntityHost implements AutoCloseable {
         });
   }
 
-  private void open(String id, Handle handle) {
-    try {
-      handle.home = running();
-      handle.home.tell(new Open(id, handle));
-    } catch (RuntimeException | Error problem) {
-      handle.end(problem);
+  private void takeOver(String id, Handle handle) {
+    EntityWriter writer = new EntityWriter(session(handle.home), where.get().entityKeyspace(), id);
+    writer
+        .takeOver()
+        .thenApply(
+            earlier ->
+                new Open(id, Optional.of(new EntityPersister.Lease(writer, earlier)), handle))
+        .thenAccept(command -> onThread(handle, () -> recover(command)))
+        .exceptionally(
+            problem -> {
+              handle.end(causeOf(problem));
+              return null;
+            });
+  }
+
+  private void recover(Open command) {
+    if (command.handle.home == system) {
+      system.tell(command);
+    } else {
+      command.handle.end(new IllegalStateException("its connection was replaced"));
     }
+  }
+
+  /** Runs a step of opening an entity; any failure ends the handle. */
+  private void onThread(Handle handle, Runnable step) {
+    try {
+      thread.execute(
+          () -> {
+            try {
+              step.run();
+            } catch (RuntimeException | Error problem) {
+              handle.end(problem);
+            }
+          });
+    } catch (RejectedExecutionException full) {
+      handle.end(full);
+    }
+  }
+
+  private static CassandraSession session(ActorSystem<Open> system) {
+    return CassandraSessionRegistry.get(system).sessionFor(JournalConfig.ENTITY_JOURNAL);
   }
 
   private ActorSystem<Open> running() {
@@ -200,11 +248,9 @@ public final class EntityHost implements AutoCloseable {
           () -> {
             try {
               asked.set(running());
-              CassandraSession session =
-                  CassandraSessionRegistry.get(asked.get())
-                      .sessionFor(JournalConfig.ENTITY_JOURNAL);
               begun.complete(
-                  work.apply(new WaitingEntities(session, where.get().entityKeyspace())));
+                  work.apply(
+                      new WaitingEntities(session(asked.get()), where.get().entityKeyspace())));
             } catch (RuntimeException | Error problem) {
               begun.completeExceptionally(problem);
             }
@@ -269,7 +315,10 @@ public final class EntityHost implements AutoCloseable {
                                     EntityPersister.class,
                                     () ->
                                         new EntityPersister(
-                                            command.id, handle.recovered, handle::end))));
+                                            command.id,
+                                            command.lease,
+                                            handle.recovered,
+                                            handle::end))));
                     context.watch(actor);
                     open.put(actor.unsafeUpcast(), handle);
                     command.handle.actor.complete(actor);

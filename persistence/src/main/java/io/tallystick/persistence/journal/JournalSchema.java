@@ -48,6 +48,9 @@ public final class JournalSchema {
   private static final String WAITING =
       "group_name text, day bigint, entity text, PRIMARY KEY ((group_name, day), entity)";
 
+  private static final String ENTITY_WRITER =
+      "persistence_id text PRIMARY KEY, writer uuid, sequence_nr bigint, event blob";
+
   private static final String HINTED_HOURS = " WITH gc_grace_seconds = 10800";
 
   /**
@@ -90,6 +93,7 @@ public final class JournalSchema {
     tables.put("all_persistence_ids", "(" + ALL_PERSISTENCE_IDS + ")");
     tables.put("snapshots", "(" + SNAPSHOTS + ")" + NEWEST_FIRST);
     tables.put("waiting", "(" + WAITING + ")" + HINTED_HOURS);
+    tables.put("entity_writer", "(" + ENTITY_WRITER + ")");
     new JournalSchema(session, settings.replication()).create(settings.entityKeyspace(), tables);
   }
 

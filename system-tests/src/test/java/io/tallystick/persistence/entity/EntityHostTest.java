@@ -8,10 +8,14 @@ import io.tallystick.persistence.cassandra.CassandraChild;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.SharedCassandra;
+import io.tallystick.system.TcpProxy;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -93,23 +97,55 @@ class EntityHostTest {
   }
 
   @Test
-  void aLateWriteOfAFormerOwnerHidesNothingThatTheNextWrote() throws Exception {
+  void aFormerOwnerCannotWriteButAReaderReplacesNobody() throws Exception {
     String id = "main|" + UUID.randomUUID() + "|account-0x09";
     try (EntityHost first = new EntityHost(() -> settings());
         EntityHost second = new EntityHost(() -> settings())) {
-      EntityHost.Handle begun = get(first.open(id));
-      get(begun.append(new byte[] {1}, Optional.empty()));
-      begun.close();
+      EntityHost.Handle bystander = get(first.open(id + "b"));
       EntityHost.Handle former = get(first.open(id));
+      get(former.append(new byte[] {1}, Optional.empty()));
       EntityHost.Handle next = get(second.open(id));
+      assertThatThrownBy(() -> get(former.append(new byte[] {9}, Optional.of(new byte[] {0, 1}))))
+          .hasMessageContaining("another node has taken over");
+      assertThat(get(first.read(id)).events()).containsExactly(new byte[] {1});
       get(next.append(new byte[] {2}, Optional.empty()));
-      get(next.append(new byte[] {3}, Optional.empty()));
-      get(former.append(new byte[] {9}, Optional.of(new byte[] {0, 1})));
-      get(next.append(new byte[] {4}, Optional.empty()));
-      former.close();
+      get(bystander.append(new byte[] {7}, Optional.empty()));
+
       EntityHost.Handle after = get(first.open(id));
-      assertThat(after.snapshot()).contains(new byte[] {0, 1});
-      assertThat(after.events()).contains(new byte[] {2}, new byte[] {3}, new byte[] {4});
+      assertThat(after.snapshot()).isEmpty();
+      assertThat(after.events()).containsExactly(new byte[] {1}, new byte[] {2});
+    }
+  }
+
+  @Test
+  void anOwnerPausedWithinAWriteAddsOnlyWhatItsSuccessorKnows() throws Exception {
+    String id = "main|" + UUID.randomUUID() + "|account-0x0a";
+    try (TcpProxy link = new TcpProxy(SharedCassandra.contactPoint());
+        EntityHost first =
+            new EntityHost(() -> JournalSettings.at(link.address(), CassandraChild.DATACENTER));
+        EntityHost second = new EntityHost(() -> settings())) {
+      link.listen();
+      // Connected in advance, so that the held write does not time out.
+      get(second.read(id));
+      EntityHost.Handle paused = get(first.open(id));
+      get(paused.append(new byte[] {1}, Optional.empty()));
+      // The announcement passes; the next request with the event is the write itself.
+      byte[] policy = "the second policy".getBytes(StandardCharsets.US_ASCII);
+      CountDownLatch resume = new CountDownLatch(1);
+      CompletableFuture<Void> held = link.holdRequestWith(policy, 2, resume);
+      CompletionStage<Void> late = paused.append(policy, Optional.empty());
+      get(held);
+
+      EntityHost.Handle next = get(second.open(id));
+      assertThat(next.events()).containsExactly(new byte[] {1}, policy);
+      get(next.append(new byte[] {3}, Optional.empty()));
+      resume.countDown();
+      get(late);
+
+      assertThat(get(second.read(id)).events())
+          .containsExactly(new byte[] {1}, policy, new byte[] {3});
+      assertThatThrownBy(() -> get(paused.append(new byte[] {9}, Optional.empty())))
+          .hasMessageContaining("another node has taken over");
     }
   }
 

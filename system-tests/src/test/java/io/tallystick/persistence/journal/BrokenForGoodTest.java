@@ -134,7 +134,7 @@ class BrokenForGoodTest {
           tables.add(table);
         }
       }
-      assertThat(tables).hasSize(12);
+      assertThat(tables).hasSize(13);
     }
   }
 

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 
 /**
  * Checks, after a read barrier, that no other actor has claimed the account since this one read the
- * journal, and that all earlier revocations of keys are known here. This is necessary because an
- * actor without contact to the ledger, or one that has been replaced, can still write to the
- * journal.
+ * journal, and that all earlier revocations of keys are known here. An actor that is replaced
+ * between this check and its write is stopped by the journal itself ({@link
+ * io.tallystick.account.journal.EntityJournal#open}).
  */
 final class ClaimFence {
   /** The newest claim is unknown; no claim has this number. */

@@ -8,7 +8,8 @@ import java.util.concurrent.CompletionStage;
 /** Stores the events of many entities, each in order. Events are opaque bytes. */
 public interface EntityJournal {
   /**
-   * Reads an entity's newest snapshot and the events after it, and prepares for new events.
+   * Reads an entity's newest snapshot and the events after it, and prepares for new events. In a
+   * shared journal, appends of its earlier owners fail from then on.
    *
    * @param id 1 … 200 printable ASCII characters
    * @return fails with {@code policy_unavailable} (UNAVAILABLE) if the journal cannot be read

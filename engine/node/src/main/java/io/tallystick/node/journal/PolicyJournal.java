@@ -58,6 +58,11 @@ public final class PolicyJournal {
     }
 
     @Override
+    public CompletionStage<Opened> read(String id) {
+      return host.read(group + "|" + id).thenApply(InCassandra::new);
+    }
+
+    @Override
     public CompletionStage<Long> noteWaiting(String id, long untilMs) {
       return host.noteWaiting(group, id, untilMs);
     }
