@@ -7,16 +7,15 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Sends requests with separate deadlines for the response's headers and its body.
  *
  * <p>{@link HttpRequest.Builder#timeout} is not used: before JDK 26 it covers only the headers, so
- * a body could take forever. From JDK 26 on it includes the body, which would end streams.
+ * a body could take forever. From JDK 26 on it includes the body, which would end streams. Nor is
+ * {@link HttpClient#sendAsync}: with up to two processors, it starts a thread for every response. A
+ * deadline therefore interrupts {@link HttpClient#send}, which cancels the request.
  */
 final class TimedExchange {
   private final HttpClient http;
@@ -37,43 +36,62 @@ final class TimedExchange {
    */
   <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body)
       throws IOException, InterruptedException {
-    CompletableFuture<Void> headers = new CompletableFuture<>();
-    CompletableFuture<HttpResponse<T>> answer =
-        http.sendAsync(
-            request,
-            head -> {
-              headers.complete(null);
-              return body.apply(head);
-            });
-    boolean answered = false;
+    Deadline deadline = new Deadline();
+    deadline.begin("headers");
     try {
-      await(CompletableFuture.anyOf(headers, answer), "headers");
-      HttpResponse<T> response = await(answer, "body");
-      answered = true;
-      return response;
+      return http.send(
+          request,
+          head -> {
+            deadline.begin("body");
+            return body.apply(head);
+          });
+    } catch (InterruptedException interrupted) {
+      String late = deadline.latePart();
+      if (late == null) {
+        throw interrupted;
+      }
+      throw new HttpTimeoutException(
+          "the answer's " + late + " took longer than " + timeout.toMillis() + " ms");
     } finally {
-      if (!answered) {
-        answer.cancel(true);
+      deadline.end();
+    }
+  }
+
+  /** Interrupts the sending thread at most once, and never after {@link #end}. */
+  private final class Deadline {
+    private final Thread sender = Thread.currentThread();
+    private CompletableFuture<Void> timer = CompletableFuture.completedFuture(null);
+    private String latePart;
+    private boolean ended;
+
+    synchronized void begin(String part) {
+      timer.complete(null);
+      if (!ended) {
+        timer = new CompletableFuture<Void>().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        timer.exceptionally(late -> expire(part));
       }
     }
-  }
 
-  private <T> T await(CompletableFuture<T> part, String what)
-      throws IOException, InterruptedException {
-    try {
-      return part.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException late) {
-      throw new HttpTimeoutException(
-          "the answer's " + what + " took longer than " + timeout.toMillis() + " ms");
-    } catch (ExecutionException e) {
-      throw failure(e.getCause());
+    private synchronized Void expire(String part) {
+      if (!ended && latePart == null && !sender.isInterrupted()) {
+        latePart = part;
+        sender.interrupt();
+      }
+      return null;
     }
-  }
 
-  private static IOException failure(Throwable cause) {
-    if (cause instanceof CompletionException && cause.getCause() != null) {
-      return failure(cause.getCause());
+    /** Null unless a deadline has passed. */
+    synchronized String latePart() {
+      return latePart;
     }
-    return cause instanceof IOException broken ? broken : new IOException(cause);
+
+    /** Called by the sending thread. Clears an interrupt that raced with the response. */
+    synchronized void end() {
+      ended = true;
+      timer.complete(null);
+      if (latePart != null) {
+        Thread.interrupted();
+      }
+    }
   }
 }

@@ -34,6 +34,17 @@ class DeadlineTest {
           .isInstanceOfSatisfying(
               TallystickException.class,
               e -> assertThat(e.kind()).isEqualTo(ErrorKind.OUTCOME_UNKNOWN));
+      assertThat(Thread.interrupted()).as("a deadline leaves no interrupt behind").isFalse();
+    }
+  }
+
+  @Test
+  void aCallersInterruptEndsTheWaitAndStaysSet() throws IOException {
+    try (ScriptedServer server = new ScriptedServer("")) {
+      ApiClient api = new ApiClient(server.url());
+      Thread.currentThread().interrupt();
+      assertThatThrownBy(() -> api.get("/v1/ledgers")).hasMessageContaining("InterruptedException");
+      assertThat(Thread.interrupted()).isTrue();
     }
   }
 
