@@ -10,31 +10,34 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.settlement.Views.TransferRow;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Adds names, notes and submitting keys to records. The side section of each batch is read once for
- * adjacent records. For a single call on a read thread.
+ * Adds names, notes and submitting keys to records. Thread-safe.
+ *
+ * <p>They are in a batch's side section, which can only be checked and parsed as a whole: up to 1
+ * MiB for one note. Lookups of neighbouring transfers therefore share the recently read sections.
  */
 final class AnnotatedRows {
-  private final SealedBatchStore store;
-  private final SideNames side = new SideNames();
-  private final SubmittingKeys keys = new SubmittingKeys();
-  private long height;
-  private BatchHeader header;
+  /** A parsed section takes at most 3 MiB. */
+  private static final int SECTIONS_KEPT = 8;
 
-  private AnnotatedRows(SealedBatchStore store) {
+  private final SealedBatchStore store;
+
+  /** By height, least recently used first. Guarded by itself. */
+  private final Map<Long, Section> recent = new LinkedHashMap<>(2 * SECTIONS_KEPT, 1, true);
+
+  /** Never changed once it has been read; both parts are empty if the batch is not annotated. */
+  private record Section(BatchHeader header, SideNames side, SubmittingKeys keys) {}
+
+  AnnotatedRows(SealedBatchStore store) {
     this.store = store;
   }
 
-  static List<TransferRow> of(SealedBatchStore store, List<TransferRow> rows) {
-    AnnotatedRows page = new AnnotatedRows(store);
-    List<TransferRow> all = new ArrayList<>(rows.size());
-    for (TransferRow row : rows) {
-      all.add(page.annotated(row));
-    }
-    return all;
+  List<TransferRow> of(List<TransferRow> rows) {
+    return rows.stream().map(this::annotated).toList();
   }
 
   private TransferRow annotated(TransferRow row) {
@@ -42,33 +45,49 @@ final class AnnotatedRows {
     if (type == RecordType.PARTICIPANT_CHANGED || type == RecordType.KEY_CHANGED) {
       return row.with(null, null, (int) StoredRecord.incarnation(row.record(), 0));
     }
-    if (row.height() != height) {
-      read(row.height());
-    }
-    if (!header.isAnnotated()) {
+    Section section = section(row.height());
+    if (!section.header.isAnnotated()) {
       return row;
     }
-    int position = (int) (row.number() - header.firstRecord());
-    byte[] note = side.value(position, SideKind.NOTE);
+    int position = (int) (row.number() - section.header.firstRecord());
+    byte[] note = section.side.value(position, SideKind.NOTE);
     boolean transfer = type == RecordType.TRANSFER_CREATED || type == RecordType.TRANSFER_REFUSED;
     boolean signed = transfer && StoredRecord.submitter(row.record(), 0) != 0;
     return row.with(
-        transfer ? name(position) : null,
+        transfer ? name(section.side, position) : null,
         note == null ? null : new String(note, StandardCharsets.UTF_8),
-        signed ? keys.at(position) : 0);
+        signed ? section.keys.at(position) : 0);
   }
 
-  private void read(long newHeight) {
-    height = newHeight;
-    header = BatchHeader.decode(store.readHeader(height), 0);
-    if (header.isAnnotated()) {
-      byte[] section = store.readSide(height);
-      side.take(SideReader.ofChecked(section), 0, header.recordCount());
-      keys.read(SideReader.ofChecked(section));
+  private Section section(long height) {
+    synchronized (recent) {
+      Section known = recent.get(height);
+      if (known != null) {
+        return known;
+      }
     }
+    Section section = read(height);
+    synchronized (recent) {
+      recent.put(height, section);
+      if (recent.size() > SECTIONS_KEPT) {
+        recent.remove(recent.keySet().iterator().next());
+      }
+    }
+    return section;
   }
 
-  private String name(int position) {
+  private Section read(long height) {
+    BatchHeader header = BatchHeader.decode(store.readHeader(height), 0);
+    Section section = new Section(header, new SideNames(), new SubmittingKeys());
+    if (header.isAnnotated()) {
+      byte[] bytes = store.readSide(height);
+      section.side.take(SideReader.ofChecked(bytes), 0, header.recordCount());
+      section.keys.read(SideReader.ofChecked(bytes));
+    }
+    return section;
+  }
+
+  private static String name(SideNames side, int position) {
     byte[] name = new byte[side.length(position)];
     if (name.length == 0) {
       return null;

@@ -10,11 +10,13 @@ final class ShownRecords {
   private final ReadDesk desk;
   private final AccountPages accounts;
   private final SealedBatchStore store;
+  private final AnnotatedRows annotations;
 
   ShownRecords(ReadDesk desk, AccountPages accounts, SealedBatchStore store) {
     this.desk = desk;
     this.accounts = accounts;
     this.store = store;
+    this.annotations = new AnnotatedRows(store);
   }
 
   /** Complete rows. */
@@ -33,6 +35,6 @@ final class ShownRecords {
 
   /** Adds names and notes, which are only in the files. */
   CompletionStage<List<TransferRow>> annotated(List<TransferRow> rows) {
-    return desk.local(() -> AnnotatedRows.of(store, rows));
+    return desk.local(() -> annotations.of(rows));
   }
 }
