@@ -40,11 +40,14 @@ public final class Listener {
     this.threads = threads;
   }
 
-  /** Creates the threads that serve connections: as few as keep the processors busy. */
+  /**
+   * Creates the threads that serve connections, one for every two processors. With more, they take
+   * processors from the stages that each request waits for, and wake up for fewer responses each.
+   */
   public static EventLoopGroup newThreads() {
-    int processors = Runtime.getRuntime().availableProcessors();
+    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     return new NioEventLoopGroup(
-        Math.min(processors, THREADS_MAX), new DefaultThreadFactory("http", true));
+        Math.min(threads, THREADS_MAX), new DefaultThreadFactory("http", true));
   }
 
   /** Creates a single thread, for a port with few connections. */
