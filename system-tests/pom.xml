@@ -50,6 +50,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <groups>${system.tags}</groups>
+          <!-- The longest classes, in campaign and commands, then start early instead of running alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables><package>${project.basedir}/../dist/target/tallystick-${project.version}.tar.gz</package></systemPropertyVariables>
         </configuration>
       </plugin>

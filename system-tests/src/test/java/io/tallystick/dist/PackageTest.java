@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.TestNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,7 @@ final class PackageTest {
   }
 
   @Test
-  void gatlingHasAnArchiveOfItsOwn() throws Exception {
+  void gatlingRunsFromAnArchiveOfItsOwn() throws Exception {
     assertThat(run("gatling", "SteadyState").output()).contains("tallystick-gatling");
     String archive =
         System.getProperty("package").replaceFirst("tallystick-([^/]*)$", "tallystick-gatling-$1");
@@ -142,13 +143,14 @@ final class PackageTest {
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();
-    Process help =
-        new ProcessBuilder(folder.resolve("bin/tallystick-gatling").toString(), "CardDay", "--help")
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(help.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(help.waitFor()).as(output).isZero();
-    assertThat(output).contains("-DclearingSeconds", "-Drate");
+    Launcher gatling = Launcher.in(folder).of(folder.resolve("bin/tallystick-gatling"));
+    assertThat(gatling.line("CardDay --help").ok().out()).contains("-DclearingSeconds", "-Drate");
+    try (TestNode node = TestNode.in(folder.resolve("data")).embed()) {
+      gatling
+          .line("CardDay --quiet -Dseconds=4 -DwarmUpSeconds=0 -Dp99Ms=60000 --url " + node.url())
+          .ok();
+      assertThat(node.get("/v1/transfers").body()).contains("post_pending_transfer");
+    }
   }
 
   @Test

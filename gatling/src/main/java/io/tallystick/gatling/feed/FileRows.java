@@ -1,5 +1,6 @@
 package io.tallystick.gatling.feed;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.gatling.ledger.Ledgers;
 import io.tallystick.gatling.ledger.NoServerException;
@@ -119,7 +120,7 @@ public final class FileRows implements Supplier<List<Transfer>> {
    */
   public static FileRows open(Path file, IdSequence ids, int rows, boolean notes, Ledgers ledgers) {
     List<Column> columns = new ArrayList<>(COLUMNS);
-    columns.add(Column.amount(AMOUNT, CURRENCY, code -> ledger(file, ledgers, code).scale()));
+    columns.add(Column.amount(AMOUNT, CURRENCY, code -> ledger(ledgers, code).scale()));
     if (notes) {
       columns.add(Column.text(NOTE).optional());
     }
@@ -213,7 +214,7 @@ public final class FileRows implements Supplier<List<Transfer>> {
       return groups.add(row.text(ID), resolves ? resolution(row, flags) : transfer(row, flags));
     } catch (TallystickException | ArithmeticException | IllegalArgumentException e) {
       String line = "line " + row.line();
-      String problem = String.valueOf(e.getMessage()).replace(refused(file, "").getMessage(), "");
+      String problem = String.valueOf(e.getMessage());
       throw refused(file, problem.startsWith(line) ? problem : line + ": " + problem);
     }
   }
@@ -229,7 +230,7 @@ public final class FileRows implements Supplier<List<Transfer>> {
             0,
             0,
             amount(row),
-            ledger(file, ledgers, row.required(CURRENCY)).number(),
+            ledger(ledgers, row.required(CURRENCY)).number(),
             (int) whole(row, CODE, CODE_MAX),
             flags,
             TransferId.NONE,
@@ -260,26 +261,28 @@ public final class FileRows implements Supplier<List<Transfer>> {
   }
 
   private long amount(Row row) {
-    int scale = ledger(file, ledgers, row.required(CURRENCY)).scale();
+    int scale = ledger(ledgers, row.required(CURRENCY)).scale();
     row.required(AMOUNT);
     return row.amount(AMOUNT).movePointRight(scale).longValueExact();
   }
 
-  private static Ledgers.Ledger ledger(Path file, Ledgers ledgers, String code) {
+  private static Ledgers.Ledger ledger(Ledgers ledgers, String code) {
     String problem = code + " is no currency of ISO 4217";
     try {
       return ledgers
           .find(code)
           .orElseThrow(
               () ->
-                  refused(
-                      file,
+                  invalid(
                       problem
                           + " and no ledger of the server: create it with ./tallystick ledger create"));
     } catch (NoServerException e) {
-      throw refused(
-          file, problem + "; --url must name a server with that ledger: " + e.getMessage());
+      throw invalid(problem + "; --url must name a server with that ledger: " + e.getMessage());
     }
+  }
+
+  private static TallystickException invalid(String problem) {
+    return TallystickException.of(ErrorKind.INVALID, "feed_invalid", problem);
   }
 
   private long whole(Row row, String column, long max) {
@@ -289,7 +292,7 @@ public final class FileRows implements Supplier<List<Transfer>> {
     }
     BigDecimal value = text.matches("[0-9]{1,19}") ? new BigDecimal(text) : BigDecimal.ONE.negate();
     if (value.signum() < 0 || value.compareTo(BigDecimal.valueOf(max)) > 0) {
-      throw refused(file, "line " + row.line() + ", " + column + ": a whole number up to " + max);
+      throw invalid("line " + row.line() + ", " + column + ": a whole number up to " + max);
     }
     return value.longValueExact();
   }

@@ -1,9 +1,7 @@
 package io.tallystick.gatling.run;
 
 import static io.gatling.javaapi.core.CoreDsl.ByteArrayBody;
-import static io.gatling.javaapi.core.CoreDsl.bodyBytes;
 import static io.gatling.javaapi.http.HttpDsl.http;
-import static io.gatling.javaapi.http.HttpDsl.status;
 
 import io.gatling.javaapi.core.CheckBuilder;
 import io.gatling.javaapi.core.Session;
@@ -33,8 +31,6 @@ import java.util.Optional;
 public record LedgerProtocol(URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
   static final String TRANSFERS = "/v1/transfers";
 
-  private static final String STATUS = "tallystick.status";
-
   /** Reads the parameters {@code url}, {@code key}, {@code keyId} and {@code tls}. */
   public static LedgerProtocol ofSystem() {
     Settings settings = Settings.ofSystem();
@@ -63,12 +59,16 @@ public record LedgerProtocol(URI url, Optional<RequestSigner> signer, Optional<C
    * checks that every row is {@code created}.
    */
   public HttpRequestActionBuilder submit(String name, BodyFormat format) {
-    return signed(
-            http(name)
-                .post(address(TRANSFERS))
-                .header("Content-Type", format.contentType())
-                .body(ByteArrayBody(session -> format.encode(rows(session)))))
+    return signed(post(name, address(TRANSFERS), format, TransferRows.KEY))
         .check(allCreated(format));
+  }
+
+  /** An unsigned request with the {@code List<Transfer>} in the session attribute {@code key}. */
+  static HttpRequestActionBuilder post(String name, String url, BodyFormat format, String key) {
+    return http(name)
+        .post(url)
+        .header("Content-Type", format.contentType())
+        .body(ByteArrayBody(session -> format.encode(session.<List<Transfer>>get(key))));
   }
 
   /** A GET request for a path, which may contain Gatling expressions. */
@@ -86,16 +86,10 @@ public record LedgerProtocol(URI url, Optional<RequestSigner> signer, Optional<C
    * report with the ledger's code, such as {@code exceeds_credits}.
    */
   public static List<CheckBuilder> allCreated(BodyFormat format) {
-    return List.of(
-        status().saveAs(STATUS),
-        bodyBytes()
-            .withDefault(new byte[0])
-            .transformWithSession(
-                (body, session) ->
-                    Answer.toTransfers(session.getInt(STATUS), body, format, rows(session).size()))
-            .is(Answer.DONE)
-            .name("answer")
-            .logActualValueInError(true));
+    return MeasuredRequests.checks(
+        (session, body) ->
+            Answer.toTransfers(
+                MeasuredRequests.statusOf(session), body, format, rows(session).size()));
   }
 
   private static List<Transfer> rows(Session session) {

@@ -7,10 +7,12 @@ import static io.gatling.javaapi.http.HttpDsl.http;
 import static io.gatling.javaapi.http.HttpDsl.status;
 
 import io.gatling.javaapi.core.ChainBuilder;
+import io.gatling.javaapi.core.CheckBuilder;
 import io.gatling.javaapi.core.Session;
 import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import io.tallystick.gatling.measure.Measurements;
 import io.tallystick.gatling.transfer.Answer;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
@@ -55,21 +57,25 @@ final class MeasuredRequests {
       BiFunction<Session, byte[], String> code) {
     return exec(session ->
             session.removeAll(ANSWER, RESPONSE_MS).set(SENT_MS, System.currentTimeMillis()))
-        .exec(
-            request.check(
-                status().saveAs(STATUS),
-                responseTimeInMillis().saveAs(RESPONSE_MS),
-                bodyBytes()
-                    .withDefault(EMPTY)
-                    .transformWithSession((body, session) -> code.apply(session, body))
-                    .saveAs(ANSWER),
-                bodyBytes()
-                    .withDefault(EMPTY)
-                    .transformWithSession((body, session) -> session.getString(ANSWER))
-                    .is(Answer.DONE)
-                    .name("answer")
-                    .logActualValueInError(true)))
+        .exec(request.check(checks(code)))
         .exec(session -> count(session, name, settles.applyAsInt(session)));
+  }
+
+  /** Checks that fail with the result code of a response, and keep it in the session. */
+  static List<CheckBuilder> checks(BiFunction<Session, byte[], String> code) {
+    return List.of(
+        status().saveAs(STATUS),
+        responseTimeInMillis().saveAs(RESPONSE_MS),
+        bodyBytes()
+            .withDefault(EMPTY)
+            .transformWithSession((body, session) -> code.apply(session, body))
+            .saveAs(ANSWER),
+        bodyBytes()
+            .withDefault(EMPTY)
+            .transformWithSession((body, session) -> session.getString(ANSWER))
+            .is(Answer.DONE)
+            .name("answer")
+            .logActualValueInError(true));
   }
 
   static int statusOf(Session session) {

@@ -1,12 +1,9 @@
 package io.tallystick.gatling.run;
 
-import static io.gatling.javaapi.core.CoreDsl.ByteArrayBody;
 import static io.gatling.javaapi.core.CoreDsl.exec;
-import static io.gatling.javaapi.http.HttpDsl.http;
 
 import io.gatling.javaapi.core.ChainBuilder;
 import io.gatling.javaapi.core.Session;
-import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import io.tallystick.gatling.transfer.Answer;
 import io.tallystick.gatling.transfer.BodyFormat;
 import io.tallystick.gatling.transfer.Transfer;
@@ -78,14 +75,9 @@ public final class TransferRequests {
   }
 
   private ChainBuilder post(String name, String key, ToIntFunction<Session> rows) {
-    HttpRequestActionBuilder post =
-        http(name)
-            .post(LedgerProtocol.TRANSFERS)
-            .header("Content-Type", format.contentType())
-            .body(ByteArrayBody(session -> format.encode(session.<List<Transfer>>get(key))));
     return requests.send(
         name,
-        post,
+        LedgerProtocol.post(name, LedgerProtocol.TRANSFERS, format, key),
         rows,
         (session, body) ->
             Answer.toTransfers(
