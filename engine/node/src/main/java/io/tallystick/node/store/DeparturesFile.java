@@ -3,13 +3,9 @@ package io.tallystick.node.store;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.members.Departures;
 import io.tallystick.ordering.raft.ReplicaId;
-import io.tallystick.persistence.file.ChecksummedFile;
-import io.tallystick.persistence.file.FileAccess;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +23,8 @@ public final class DeparturesFile {
 
   static List<ReplicaId> read(Path file) {
     try {
-      return ChecksummedFile.read(FileAccess.standard(), file).stream()
-          .flatMap(payload -> new String(payload, StandardCharsets.UTF_8).lines())
-          .map(line -> line.split(" ", 2))
-          .map(line -> new ReplicaId(Integer.parseInt(line[0]), Long.parseLong(line[1])))
+      return NodeNumbers.read(file).stream()
+          .map(line -> new ReplicaId(line.node(), line.value()))
           .toList();
     } catch (TallystickException damaged) {
       LOG.warn("nodes removed during an upgrade may join again: {}", damaged.getMessage());
@@ -39,10 +33,7 @@ public final class DeparturesFile {
   }
 
   static void write(Path file, Set<ReplicaId> replicas) {
-    String text =
-        replicas.stream()
-            .map(replica -> replica.node() + " " + replica.incarnation())
-            .collect(Collectors.joining("\n"));
-    ChecksummedFile.write(FileAccess.standard(), file, text.getBytes(StandardCharsets.UTF_8));
+    NodeNumbers.write(
+        file, replicas.stream().map(one -> new NodeNumbers.Line(one.node(), one.incarnation())));
   }
 }

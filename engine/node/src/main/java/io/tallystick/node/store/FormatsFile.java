@@ -3,13 +3,9 @@ package io.tallystick.node.store;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ordering.members.GroupFormat;
-import io.tallystick.persistence.file.ChecksummedFile;
-import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.SealedBatchStore;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,18 +35,8 @@ public final class FormatsFile {
 
   private void load() {
     try {
-      ChecksummedFile.read(FileAccess.standard(), file)
-          .map(payload -> new String(payload, StandardCharsets.UTF_8))
-          .ifPresent(
-              text ->
-                  text.lines()
-                      .map(line -> line.split(" ", 2))
-                      .forEach(
-                          line ->
-                              format.reported(
-                                  Integer.parseInt(line[0]),
-                                  Integer.parseInt(line[1]),
-                                  System.nanoTime())));
+      NodeNumbers.read(file)
+          .forEach(line -> format.reported(line.node(), (int) line.value(), System.nanoTime()));
     } catch (TallystickException damaged) {
       LOG.warn(
           "the formats of other nodes are unknown until they report: {}", damaged.getMessage());
@@ -68,11 +54,9 @@ public final class FormatsFile {
     if (now.equals(kept)) {
       return;
     }
-    String text =
-        now.entrySet().stream()
-            .map(node -> node.getKey() + " " + node.getValue())
-            .collect(Collectors.joining("\n"));
-    ChecksummedFile.write(FileAccess.standard(), file, text.getBytes(StandardCharsets.UTF_8));
+    NodeNumbers.write(
+        file,
+        now.entrySet().stream().map(one -> new NodeNumbers.Line(one.getKey(), one.getValue())));
     kept = now;
   }
 
