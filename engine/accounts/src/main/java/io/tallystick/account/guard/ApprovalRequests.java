@@ -244,7 +244,7 @@ final class ApprovalRequests {
         () -> {
           Approval now = handler.state().waiting().get(approve.what());
           if (now.complete()) {
-            carryOut(now, approve.reply());
+            carryOut(now, new AfterWrite(approve.reply()));
           } else {
             approve.reply().document(true, GuardDocument.one(account, now, handler.approvers()));
           }

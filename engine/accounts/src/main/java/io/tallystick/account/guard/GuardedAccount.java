@@ -350,7 +350,9 @@ public final class GuardedAccount extends AbstractBehavior<AccountCommand> {
           },
           problem -> {
             forget();
-            otherwise.accept(policyUnavailable("its policy cannot be written", problem));
+            TallystickException failed = policyUnavailable("its policy cannot be written", problem);
+            otherwise.accept(
+                event instanceof GuardEvent.Ended ? failed : AfterWrite.failure(failed));
           });
     }
 

@@ -182,7 +182,9 @@ final class PolicyProposals {
 
   private void set(long version, Policy policy, AccountReply reply) {
     host.persist(
-        new GuardEvent.PolicySet(version, policy), () -> tellPresent(reply), reply::failed);
+        new GuardEvent.PolicySet(version, policy),
+        () -> tellPresent(new AfterWrite(reply)),
+        reply::failed);
   }
 
   /** Whether the proposal with this id has become the current policy. */

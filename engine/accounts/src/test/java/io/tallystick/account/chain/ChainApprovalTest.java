@@ -216,7 +216,7 @@ class ChainApprovalTest {
     Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> ledger.debited(RESERVE) == 70);
     nothingWaits(next);
     node.node.resume();
-    assertThat(ChainNode.words(lost)).isIn("policy_unavailable", "done");
+    assertThat(ChainNode.words(lost)).isIn("outcome_unknown", "done");
     debited(60, 70);
     assertThat(next.result(TestLedger.exchange(1, 60, 70))).isEqualTo(SETTLED);
   }

@@ -262,7 +262,7 @@ class GuardedAccountTest {
     Owner running = ownerWith(aDay(100));
     journal.away(true);
     assertThat(running.result(1, 10)).isEqualTo("created");
-    assertThat(Owner.words(running.policy(aDay(5), 1, Id.ZERO))).isEqualTo("policy_unavailable");
+    assertThat(Owner.words(running.policy(aDay(5), 1, Id.ZERO))).isEqualTo("outcome_unknown");
     assertThat(owner().result(2, 10)).isEqualTo("policy_unavailable");
     assertThat(ledger.debited()).isEqualTo(10);
     journal.away(false);
