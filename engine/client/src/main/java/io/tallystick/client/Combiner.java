@@ -8,15 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Combines calls with one transfer into requests, so that they share a signature and a round trip.
  * A call is sent at once if fewer than two requests are in flight; otherwise it joins the next one.
- * There is no timer. Thread-safe.
+ * No timer delays it. Thread-safe.
  *
  * <p>A request's thread starts the next request and frees its calls' room before it completes them.
  * A caller's callback may therefore submit again, and wait for the result.
@@ -31,10 +34,15 @@ final class Combiner {
   /** Limits a request's body well below the server's limit. */
   private static final int BODY_BYTES_MAX = 1 << 20;
 
+  /** Time after which a further thread helps with the callbacks of a request. */
+  private static final long CALLBACKS_MS = 100;
+
   private final CombinedRequest.Sender sender;
   private final Semaphore room = new Semaphore(CALLS_MAX);
   private final ExecutorService threads =
       Executors.newCachedThreadPool(new DaemonThreads("ledger-client-combining"));
+  private final Executor relief =
+      CompletableFuture.delayedExecutor(CALLBACKS_MS, TimeUnit.MILLISECONDS, threads);
   private final ThreadLocal<Boolean> inCallback = ThreadLocal.withInitial(() -> false);
 
   // Guarded by this.
@@ -157,9 +165,22 @@ final class Combiner {
       start(alone);
     }
     room.release(request.completions().size());
+    complete(new ConcurrentLinkedQueue<>(request.completions()));
+  }
+
+  /**
+   * Runs callers' callbacks. If one blocks, for example on a later call, another thread goes on.
+   */
+  private void complete(Queue<Runnable> completions) {
     inCallback.set(true);
-    request.completions().forEach(Runnable::run);
-    finished(request.completions().size());
+    int completed = 0;
+    for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
+      if (completed++ == 0 && !completions.isEmpty()) {
+        relief.execute(() -> complete(completions));
+      }
+      next.run();
+    }
+    finished(completed);
   }
 
   private synchronized void finished(int calls) {

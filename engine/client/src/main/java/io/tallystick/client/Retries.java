@@ -90,7 +90,13 @@ public final class Retries {
         if (!mayHelp(e) || triedMs + nextPauseMs > giveUpAfterMs) {
           throw lost ? unknown(e) : e;
         }
-        onRetry.accept(e, nextPauseMs);
+        try {
+          onRetry.accept(e, nextPauseMs);
+        } catch (RuntimeException ofListener) {
+          throw lost
+              ? Outcomes.unknown("An answer was lost, and onRetry failed.", ofListener)
+              : ofListener;
+        }
         sleep(nextPauseMs, lost ? unknown(e) : e);
         pauseMs = Math.min(LONGEST_PAUSE_MS, pauseMs * 2);
       }

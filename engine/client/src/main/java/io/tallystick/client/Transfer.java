@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
-import io.tallystick.base.Checks;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import java.time.Duration;
@@ -134,7 +135,9 @@ public record Transfer(
      *     whole hold
      */
     public Builder amount(long minorUnits) {
-      Checks.that(minorUnits >= 0, "an amount is not negative");
+      if (minorUnits < 0) {
+        throw invalid("amount", minorUnits, "must not be negative");
+      }
       amount = minorUnits;
       return this;
     }
@@ -168,7 +171,11 @@ public record Transfer(
      * @param timeout whole seconds after which the hold expires; zero for never
      */
     public Builder pending(Duration timeout) {
-      timeoutSeconds = Math.toIntExact(timeout.toSeconds());
+      if (timeout.isNegative() || timeout.compareTo(Duration.ofSeconds(Integer.MAX_VALUE)) > 0) {
+        throw invalid("timeout", timeout, "must be from 0 to " + Integer.MAX_VALUE + " seconds");
+      }
+      // Rounded up: less than a second would otherwise become 0, a hold that never expires.
+      timeoutSeconds = (int) timeout.toSeconds() + (timeout.getNano() > 0 ? 1 : 0);
       return flag(TransferFlag.PENDING);
     }
 
@@ -194,6 +201,16 @@ public record Transfer(
     public Builder note(String text) {
       note = text;
       return this;
+    }
+
+    private static TallystickException invalid(String field, Object value, String rule) {
+      return TallystickException.field(
+          ErrorKind.INVALID,
+          "number_out_of_range",
+          field,
+          value.toString(),
+          TallystickException.NO_ROW,
+          rule);
     }
 
     Builder amountOrNone(long minorUnits) {

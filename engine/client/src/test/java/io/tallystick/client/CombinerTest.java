@@ -103,6 +103,17 @@ class CombinerTest {
   }
 
   @Test
+  void aCallbackMayWaitForALaterCallOfItsRequest() {
+    occupyBothRequests();
+    CompletableFuture<Submission> first = call("x");
+    CompletableFuture<Submission> second = call("y");
+    CompletableFuture<Submission> both = first.thenApply(answer -> second.join());
+    released.complete(null);
+    assertThat(outcome(both)).isEqualTo("y");
+    assertThat(requests).containsExactly(List.of("x", "y"));
+  }
+
+  @Test
   void onlyUnlinkedSingleTransfersAreCombined() {
     Transfer plain = transfer("x").build();
     assertThat(Combiner.accepts(List.of(plain))).isTrue();

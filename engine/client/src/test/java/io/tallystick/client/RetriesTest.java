@@ -113,4 +113,22 @@ final class RetriesTest {
               assertThat(e).hasMessageContaining("away");
             });
   }
+
+  @Test
+  void aListenerThatFailsDoesNotHideALostAnswer() {
+    Retries retries =
+        new Retries(1_000, () -> 0, pauseMs -> {})
+            .telling(
+                (failure, pauseMs) -> {
+                  throw new IllegalStateException();
+                });
+    assertThatThrownBy(
+            () ->
+                retries.run(
+                    () -> {
+                      throw Outcomes.unknown("lost", null);
+                    }))
+        .hasFieldOrPropertyWithValue("kind", ErrorKind.OUTCOME_UNKNOWN)
+        .hasCauseInstanceOf(IllegalStateException.class);
+  }
 }
