@@ -121,7 +121,8 @@ final class GatlingCommand implements Callable<Integer> {
     }
   }
 
-  private int failed(int code, Exception e) {
+  private int failed(int code, Exception e) throws IOException {
+    output.aborted(name, e.getMessage());
     spec.commandLine().getErr().println("tallystick gatling: " + e.getMessage());
     spec.commandLine().getErr().flush();
     return code;

@@ -59,6 +59,14 @@ final class RunOutput {
     }
   }
 
+  /** Writes the file with the reason why the runs did not begin, or did not end. */
+  void aborted(String simulation, String reason) throws IOException {
+    if (junit != null) {
+      results.add(new Result("The server takes the load", false, String.valueOf(reason)));
+      JunitFile.write(junit, simulation, results);
+    }
+  }
+
   /** Writes the file. It shows a failure whenever the exit code does, also for a worse run. */
   void end(String simulation, int exitCode) throws IOException {
     if (junit == null) {
