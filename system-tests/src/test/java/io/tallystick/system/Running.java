@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public final class Running implements AutoCloseable {
   /** Only reached if something hangs: a busy machine takes many times as long as an idle one. */
-  private static final Duration LONGEST = Duration.ofMinutes(5);
+  private static final Duration LONGEST = Duration.ofMinutes(10);
 
   private static final long POLL_MS = 25;
 
