@@ -64,6 +64,8 @@
     <awaitility.version>4.3.0</awaitility.version>
     <prowide.iso20022.version>SRU2025-10.3.4</prowide.iso20022.version>
     <prowide.core.version>SRU2025-10.3.14</prowide.core.version>
+    <quickfixj.version>2.3.1</quickfixj.version>
+    <mina.version>2.1.4</mina.version>
     <jaxb.impl.version>4.0.5</jaxb.impl.version>
     <swagger.parser.version>2.1.34</swagger.parser.version>
     <openapi.generator.version>7.27.0</openapi.generator.version>
@@ -190,6 +192,10 @@
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-iso20022</artifactId><version>${prowide.iso20022.version}</version></dependency>
       <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-swift-core</artifactId><version>${prowide.core.version}</version></dependency>
+      <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId><version>${quickfixj.version}</version></dependency>
+      <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId><version>${quickfixj.version}</version></dependency>
+      <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId><version>${mina.version}</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>com.sun.xml.bind</groupId><artifactId>jaxb-impl</artifactId><version>${jaxb.impl.version}</version></dependency>
       <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger.parser.version}</version></dependency>
     </dependencies>

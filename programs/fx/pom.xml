@@ -15,6 +15,12 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queue</artifactId></dependency>
+    <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-swift-core</artifactId></dependency>
+    <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
+    <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId></dependency>
+    <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId></dependency>
+    <!-- The desk logs FIX sessions itself. Optional, since modules above have Logback. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -71,6 +71,15 @@ public final class Codes {
 
   public static final int FX_SNAPSHOT_PART = 855;
 
+  /** The capture of a trade that replaces another. */
+  public static final int FX_REPLACEMENT = 856;
+
+  /** Orders the banks' requests to cancel or replace one matched trade. */
+  public static final int FX_REQUEST = 857;
+
+  /** A further reference of a trade, such as that of its cancellation. */
+  public static final int FX_REFERENCE = 858;
+
   /** Also {@link #QUEUE_ENTERED}. */
   public static final int FX_TABLES = 860;
 

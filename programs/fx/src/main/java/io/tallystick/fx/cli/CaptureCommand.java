@@ -23,11 +23,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "capture",
     description = {
-      "Capture trades from CSV, a spreadsheet (.xlsx) or JSON. Exit code 1 if a trade is refused.",
+      "Capture, amend or cancel trades from CSV, a spreadsheet (.xlsx), JSON or MT300. Exit code 1 if"
+          + " a trade is refused.",
       "Capturing the same file again changes nothing and returns the same result."
     })
 final class CaptureCommand extends DeskCommand {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int CHANGES_SHOWN = 20;
 
   @Parameters(paramLabel = "FILE", description = "docs/fx.md lists the columns.")
   Path file;
@@ -51,8 +53,18 @@ final class CaptureCommand extends DeskCommand {
     }
   }
 
-  private void tell(CapturedFile captured) {
+  private void tell(CapturedFile captured) throws IOException {
     print(text(captured.counts()));
+    long[] changed = new long[1];
+    captured.forEach(
+        row -> {
+          if (row.isTaken() && !row.message().isEmpty() && changed[0]++ < CHANGES_SHOWN) {
+            print("  " + message(row));
+          }
+        });
+    if (changed[0] > CHANGES_SHOWN) {
+      print("  --json shows all " + changed[0] + " changes");
+    }
     captured.firstRefused().forEach(row -> print("  " + row.code() + ": " + message(row)));
     if (captured.counts().refused() > captured.firstRefused().size()) {
       print("  --json shows all refusals");
@@ -115,6 +127,9 @@ final class CaptureCommand extends DeskCommand {
       one.put("state", row.state().name());
       if (!row.match().isEmpty()) {
         one.put("match", row.match());
+      }
+      if (!row.message().isEmpty()) {
+        one.put("message", row.message());
       }
     } else {
       one.put("code", row.code()).put("message", row.message());

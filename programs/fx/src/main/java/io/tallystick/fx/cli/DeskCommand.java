@@ -42,7 +42,7 @@ abstract class DeskCommand extends LedgerCommand {
 
   /** A trade id from the command line, such as {@code ALPHA/17}. */
   final TradeId trade(String text) {
-    return typed(() -> TradeId.parse(text));
+    return typed(() -> TradeId.ofLabel(text));
   }
 
   /** An amount from the command line, in minor units. */

@@ -9,7 +9,9 @@ import io.tallystick.fx.desk.tables.SharedTables;
 import io.tallystick.fx.desk.tables.TableVersions;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.load.BankTableFiles;
+import io.tallystick.fx.load.DayTable;
 import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.load.FixSessionTable;
 import io.tallystick.fx.load.HolidayTable;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.program.calendar.ShippedCalendars;
@@ -63,6 +65,11 @@ final class DeskFolder {
     return folder.resolve("bank");
   }
 
+  /** The state of FIX sessions. */
+  Path fix() {
+    return folder.resolve("fix");
+  }
+
   Path reports() {
     return folder.resolve("reports");
   }
@@ -111,7 +118,9 @@ final class DeskFolder {
         scales,
         DeskTables.matching(files),
         versions,
-        BankTableFiles.read(files, scales, tables.members().keySet()));
+        BankTableFiles.read(files, scales, tables.members().keySet()),
+        DayTable.read(files),
+        FixSessionTable.read(files, tables.members().keySet()));
   }
 
   /** A currency outside ISO 4217 has to have a ledger already. */

@@ -1,6 +1,7 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.day.ScheduledDay;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Schedule;
@@ -20,6 +21,7 @@ import io.tallystick.queue.cli.QueueTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,7 +88,9 @@ final class FxPages {
     Desk now = desk();
     PageContent page = new PageContent();
     Amounts amounts = new Amounts(rules.scales());
-    for (Due due : now.schedule().dues()) {
+    Schedule schedule = now.schedule();
+    addOverdue(page, schedule, amounts);
+    for (Due due : schedule.dues()) {
       if (due.amount() > 0) {
         String bank = due.position().member();
         String currency = due.position().currency();
@@ -109,6 +113,29 @@ final class FxPages {
     DeskBank program = new DeskBank(new DeskOfFolder(place, clock));
     banks.addTo(page, program.money(ledger), rules.banks().nostros());
     return page;
+  }
+
+  private void addOverdue(PageContent page, Schedule schedule, Amounts amounts) {
+    for (Schedule.LateInstalment late : schedule.late(clock.instant())) {
+      page.task(
+          late.position().member()
+              + " is late with "
+              + amounts.named(late.amount(), late.position().currency()),
+          "Instalment " + late.number() + " was due at " + late.dueAt() + ".",
+          "./tallystick fx schedule");
+    }
+    for (LocalDate open : desk.openDays()) {
+      rules
+          .hours()
+          .map(hours -> hours.closing(open))
+          .filter(closing -> ScheduledDay.isOverdue(closing, clock.instant()))
+          .ifPresent(
+              closing ->
+                  page.task(
+                      "Value date " + open + " waits for its close",
+                      "It was due at " + closing + ".",
+                      "./tallystick fx value-date close " + open));
+    }
   }
 
   /** The latest trades, newest first. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.cli.DeskFolder.Loaded;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.money.LimitChange;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
     name = "load",
     description = {
       "Put tables in force: members, limits, rates, currencies, matching, holidays, nostros,"
-          + " settlement-instructions (.csv or .xlsx).",
+          + " settlement-instructions, day, fix-sessions (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. If the policy of control asks for approval of"
           + " new limits or nostros, load again once they are approved. The tables apply to every desk on"
           + " this ledger."

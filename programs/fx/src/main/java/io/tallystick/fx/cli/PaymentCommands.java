@@ -3,18 +3,17 @@ package io.tallystick.fx.cli;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.bank.DeskPayOuts;
+import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.money.DeskPayments;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.money.PaymentResult;
 import io.tallystick.fx.report.Amounts;
-import io.tallystick.fx.report.PaymentFile;
 import io.tallystick.nostro.desk.OrderFolder;
-import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.load.BankFolder;
-import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
@@ -23,7 +22,6 @@ import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -63,25 +61,24 @@ final class PaymentCommands {
       print(report, new Amounts(rules.scales()).named(minor, code));
       return waiting.exitCode(report.outcome());
     }
-  }
 
-  /**
-   * A waiting transfer is not on the ledger, so its id is known only if the client can derive it.
-   */
-  private static PaymentReport payInReport(Ledger ledger, PaymentResult result) {
-    PaymentReport report = PaymentReport.of(result.outcome());
-    try {
-      return report.withTransfer(transferId(ledger, result));
-    } catch (TallystickException e) {
-      if (result.outcome() == PaymentOutcome.WAITING && e.kind() == ErrorKind.NOT_FOUND) {
+    /**
+     * Adds the transfer's id if it is printed, which only JSON does. A waiting transfer is not on
+     * the ledger, so its id is known only if the client can derive it.
+     */
+    final PaymentReport withTransfer(PaymentReport report, Ledger ledger, PaymentResult result) {
+      if (!connection.isJson()) {
         return report;
       }
-      throw e;
+      try {
+        return report.withTransfer(ledger.publicId(result.transfer()).toReference());
+      } catch (TallystickException e) {
+        if (result.outcome() == PaymentOutcome.WAITING && e.kind() == ErrorKind.NOT_FOUND) {
+          return report;
+        }
+        throw e;
+      }
     }
-  }
-
-  private static String transferId(Ledger ledger, PaymentResult result) {
-    return ledger.publicId(result.transfer()).toReference();
   }
 
   @Command(
@@ -100,7 +97,7 @@ final class PaymentCommands {
             ledger, bank, payment.currency(), payment.amount(), reference, nostro -> true);
       }
       PaymentResult result = open.desk().payIn(payment, program.repayment(ledger, payment));
-      return payInReport(ledger, result);
+      return withTransfer(PaymentReport.of(result.outcome()), ledger, result);
     }
   }
 
@@ -125,35 +122,23 @@ final class PaymentCommands {
                 + " characters");
       }
       DeskPayments.check(payment);
-      Optional<Paid> paid = order(ledger, open, payment);
+      DeskPayOuts payOuts =
+          new DeskPayOuts(
+              ledger,
+              open,
+              new OrderFolder(BankFolder.orders(place.bank()), open.rules().calendars()),
+              place.payments());
+      Optional<Paid> paid = payOuts.payByOrder(payment);
       if (paid.isPresent() && paid.get().outcome() == PaymentOutcome.WAITING) {
         return paid.get().report();
       }
       // After an order this only finds the transfer.
       PaymentResult result = open.desk().payOut(payment);
-      if (paid.isPresent()) {
-        return paid.get().report().withTransfer(transferId(ledger, result));
-      }
-      Path file =
-          new PaymentFile(place.payments(), open.rules())
-              .write(payment, ledger.find(result.transfer()).orElseThrow());
-      return PaymentReport.of(result.outcome())
-          .withTransfer(transferId(ledger, result))
-          .withFile(file);
-    }
-
-    private Optional<Paid> order(Ledger ledger, OpenDesk open, Payment payment) throws IOException {
-      PayOuts payOuts =
-          new PayOuts(
-              ledger,
-              new DeskBank(open),
-              open.rules().banks(),
-              new OrderFolder(BankFolder.orders(place.bank()), open.rules().calendars()));
-      return payOuts.payByOrder(
-          new io.tallystick.nostro.desk.PayOut(
-              payment.bank(), payment.currency(), payment.amount(), payment.reference()),
-          Use.FX,
-          who());
+      PaymentReport report =
+          paid.isPresent()
+              ? paid.get().report()
+              : PaymentReport.of(result.outcome()).withFile(payOuts.write(payment, result));
+      return withTransfer(report, ledger, result);
     }
   }
 }

@@ -2,6 +2,9 @@ package io.tallystick.fx.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.bank.OpenDesk;
+import io.tallystick.fx.day.DayContext;
+import io.tallystick.fx.day.ScheduledDay;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.settle.SettlementRun;
@@ -9,6 +12,8 @@ import io.tallystick.fx.exchange.BankFolders;
 import io.tallystick.fx.exchange.BankFolders.Taken;
 import io.tallystick.fx.exchange.BankReports;
 import io.tallystick.fx.exchange.CapturedFile.Counts;
+import io.tallystick.fx.fix.FixGateway;
+import io.tallystick.fx.fix.FixSettings;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.WaitingView;
 import io.tallystick.nostro.cli.BankLog;
@@ -26,7 +31,9 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,16 +43,31 @@ import picocli.CommandLine.Mixin;
     name = "serve",
     description = {
       "Settle open value dates continuously, and capture files that banks place in in/BANK.",
+      "With the table day it also opens and closes each value date, and pays out long balances.",
       "Results, trades and dues of each bank are written to out/BANK. Runs until stopped; it is"
           + " safe to kill, and safe to run more than once. With --json each event is one line."
     })
 final class ServeCommand extends LedgerCommand {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
+  private static final int TASKS = 4;
   private static final Duration BETWEEN_BANK_FILES = Duration.ofSeconds(5);
 
   @Mixin final DeskFolder place = new DeskFolder();
   @Mixin final ConsoleOption console = new ConsoleOption();
+
+  @Mixin final FixOptions fix = new FixOptions();
+
+  /** Settlement banks' files are loaded by their own task, and before a close. */
+  private final Object bankLock = new Object();
+
+  private BankDesk banks;
+
+  /** When the latest round began that left no complete file of trades. */
+  private Instant tradeFilesRead = Instant.MIN;
+
+  /** Null without {@code --fix}. */
+  private FixGateway gateway;
 
   private Service service;
   private ServerLog log;
@@ -57,34 +79,66 @@ final class ServeCommand extends LedgerCommand {
 
   /** A desk with its banks' folders, for one version of the tables. */
   private record Service(
-      Desk desk, BankFolders folders, BankReports reports, WaitingView waiting) {}
+      Desk desk,
+      DeskRules rules,
+      BankFolders folders,
+      BankReports reports,
+      WaitingView waiting,
+      ScheduledDay day) {}
 
   private Service open(Ledger ledger) throws IOException {
     DeskRules rules = place.rules(ledger);
     Desk desk = Desk.open(ledger, rules, place.snapshot(), context.clock());
+    Amounts amounts = new Amounts(rules.scales());
+    DayContext day =
+        new DayContext(
+            ledger,
+            new OpenDesk(desk, rules),
+            context.clock(),
+            place.bank(),
+            place.payments(),
+            place.reports(),
+            who(),
+            new DayLog(log, amounts));
     return new Service(
         desk,
+        rules,
         new BankFolders(place.folder, desk, rules, context.clock()),
         new BankReports(place.folder, desk, rules, context.clock()),
-        new WaitingView(new Amounts(rules.scales())));
+        new WaitingView(amounts),
+        new ScheduledDay(day, this::serveBanks));
   }
 
   @Override
   protected int run(Ledger ledger) throws IOException, InterruptedException {
+    Optional<FixSettings> fixSettings = fix.settings(place);
     log = new ServerLog(context, "fx", connection.isJson());
     service = open(ledger);
+    banks =
+        new BankDesk(
+            ledger,
+            new DeskBank(new DeskOfFolder(place, context.clock())),
+            place.bank(),
+            ShippedCalendars.read(),
+            context.clock(),
+            new BankLog(log));
+    if (fixSettings.isPresent()) {
+      gateway = gateway(fixSettings.get(), ledger);
+    }
     log.log(
         "watching " + place.folder.resolve("in") + "; results go to " + place.folder + "/out",
         log.event("started").put("folder", place.folder.toString()));
     Supplier<Ledger> queue = () -> connection.ledger(1, QueueCode::isOurs);
     List<ConsolePage> pages = new FxPages(ledger, queue, place, context.clock()).all();
     try (ConsoleServer browsers = console.start(FxPages.TITLE, pages, connection, log);
-        ServerTasks tasks = new ServerTasks(2, log::failure)) {
+        FixGateway sessions = gateway;
+        ServerTasks tasks = new ServerTasks(TASKS, log::failure)) {
       // A single task, because a desk is confined to one thread. A failing part does not stop the
       // others.
       Attempts files = Attempts.part(this::takeFiles, log::failure);
       Attempts settlement = Attempts.part(this::settle, log::failure);
       Attempts reports = Attempts.part(() -> service.reports.writeIfChanged(), log::failure);
+      Attempts day = Attempts.part(() -> service.day.run(tradeFilesRead), log::failure);
       tasks.every(
           PAUSE,
           new Attempts(
@@ -93,20 +147,35 @@ final class ServeCommand extends LedgerCommand {
                   catchUp(ledger);
                   files.run();
                   settlement.run();
+                  day.run();
                   reports.run();
                 } while (service.folders.hasMore());
               },
               log::failure));
-      BankDesk banks =
-          new BankDesk(
-              ledger,
-              new DeskBank(new DeskOfFolder(place, context.clock())),
-              place.bank(),
-              ShippedCalendars.read(),
-              context.clock(),
-              new BankLog(log));
-      tasks.every(BETWEEN_BANK_FILES, new Attempts(() -> banks.run(who()), log::failure));
+      tasks.every(BETWEEN_BANK_FILES, new Attempts(this::serveBanks, log::failure));
+      if (sessions != null) {
+        tasks.every(Duration.ofMillis(1), new Attempts(sessions::serve, log::failure));
+        tasks.every(PAUSE, new Attempts(sessions::listen, log::failure));
+      }
       return tasks.await();
+    }
+  }
+
+  private FixGateway gateway(FixSettings settings, Ledger ledger) throws IOException {
+    if (service.rules.fixSessions().isEmpty()) {
+      warn("the table fix-sessions has no rows: no port is open until it is loaded");
+    }
+    return new FixGateway(
+        settings,
+        service.rules,
+        rules -> Desk.open(ledger, rules, place.snapshot(), context.clock()),
+        context.clock(),
+        new FixLog(log, context.clock()));
+  }
+
+  private void serveBanks() throws IOException {
+    synchronized (bankLock) {
+      banks.run(who());
     }
   }
 
@@ -115,12 +184,19 @@ final class ServeCommand extends LedgerCommand {
     if (!service.desk.isUpToDate()) {
       service.folders.close();
       service = open(ledger);
+      if (gateway != null) {
+        gateway.use(service.rules);
+      }
       log.log("works by new tables", log.event("tables"));
     }
   }
 
   private void takeFiles() throws IOException {
+    Instant began = context.clock().instant();
     service.folders.take().forEach(this::log);
+    if (!service.folders.hasMore()) {
+      tradeFilesRead = began;
+    }
   }
 
   private void settle() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.desk.DayClose;
 import io.tallystick.fx.desk.DayClose.ShortBank;
 import io.tallystick.fx.desk.Desk;

@@ -5,8 +5,11 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.report.Amounts;
+import io.tallystick.fx.report.ChangeText;
 import io.tallystick.fx.report.NearMissList;
 import io.tallystick.fx.report.TradeList;
+import io.tallystick.fx.trade.ChangeRequest;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
@@ -80,7 +83,8 @@ final class TradeCommands {
       name = "alleged",
       description = {
         "List trades that other banks have captured with BANK and BANK has not confirmed.",
-        "Near matches among BANK's own trades follow, with the fields that differ."
+        "Near matches among BANK's own trades follow, with the fields that differ, then other"
+            + " banks' requests to cancel or amend matched trades."
       })
   static final class Alleged extends DeskCommand {
     @Parameters(paramLabel = "BANK", description = "Such as ALPHA.")
@@ -97,13 +101,16 @@ final class TradeCommands {
       List<NearMiss> misses = desk.book().nearMisses(bank);
       TradeList list = new TradeList(rules.scales());
       NearMissList near = new NearMissList(desk.book(), rules.scales());
+      List<ChangeRequest> requests = desk.book().amendments().requestsTo(bank);
       if (connection.isJson()) {
         ObjectNode answer = list.json(views);
         answer.set("near_misses", near.json(misses));
+        answer.putArray("requests").addAll(requests.stream().map(list::json).toList());
         print(answer);
       } else {
         list.table(views).print(context.out());
         misses.forEach(miss -> print("nearly matches: " + near.text(miss)));
+        requests.forEach(request -> print(ChangeText.of(request, new Amounts(rules.scales()))));
       }
       return DONE;
     }

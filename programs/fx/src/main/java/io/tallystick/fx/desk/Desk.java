@@ -30,6 +30,7 @@ import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
@@ -41,6 +42,7 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -118,13 +120,20 @@ public final class Desk {
 
   /** Reads other desks' transfers, and expires trades past their matching cut-off. */
   public void catchUp() {
-    history.catchUp();
-    trades.recordMatches();
+    trades.catchUp();
     List<Trade> late = book().late(rules.cutOffs(), now());
     if (!late.isEmpty()) {
       trades.expire(late);
     }
     saveAfter(UNSAVED_MIN + book().size());
+  }
+
+  /**
+   * Reads other desks' transfers, and leaves expiry and snapshots to them. For a desk that must not
+   * pause.
+   */
+  public void refresh() {
+    trades.catchUp();
   }
 
   private void saveAfter(long transfers) {
@@ -156,6 +165,14 @@ public final class Desk {
   /** Captures and matches trades. Returns one result per trade, in the same order. */
   public List<Capture> capture(List<Trade> captured) {
     return trades.capture(captured, now());
+  }
+
+  /**
+   * Applies banks' messages in order: new trades, amendments and cancellations. Returns one result
+   * each.
+   */
+  public List<Capture> apply(List<TradeMessage> messages) {
+    return trades.apply(messages, now());
   }
 
   /** Matches two trades that references cannot distinguish from other candidates. */
@@ -198,6 +215,11 @@ public final class Desk {
     return List.copyOf(history.turns().open());
   }
 
+  /** Closed value dates, earliest first. */
+  public NavigableSet<LocalDate> closedDays() {
+    return history.turns().closed();
+  }
+
   /** Whether a value date is closed, so that none of its trades can settle. */
   public boolean isClosed(LocalDate valueDate) {
     return days.isClosed(valueDate);
@@ -214,7 +236,12 @@ public final class Desk {
   }
 
   private Schedule schedule(Positions positions) {
-    return Scheduling.of(book().matched(), positions, rules.tables(), currentDay());
+    return Scheduling.of(
+        book().matched(),
+        book().trades(TradeState.SETTLED),
+        positions,
+        rules.tables(),
+        currentDay());
   }
 
   /** Records a funding payment. One typed by an operator may require approval. */
@@ -298,13 +325,18 @@ public final class Desk {
   /** Settles trades of open value dates until every remaining one has to wait. */
   public SettlementRun settle() {
     catchUp();
-    return settlement.run();
+    SettlementRun run = settlement.run();
+    trades.complete();
+    return run;
   }
 
   /** Opens a value date for settlement. */
   public void openDay(LocalDate valueDate) {
     catchUp();
-    days.open(valueDate, today());
+    // The desk's hours may be those of a zone in which the date begins earlier.
+    days.open(
+        valueDate,
+        rules.hours().map(hours -> hours.today(now())).filter(today()::isBefore).orElse(today()));
   }
 
   /**

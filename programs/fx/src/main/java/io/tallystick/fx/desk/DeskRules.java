@@ -1,12 +1,16 @@
 package io.tallystick.fx.desk;
 
 import io.tallystick.fx.calendar.CutOff;
+import io.tallystick.fx.calendar.DayHours;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.desk.tables.TableVersions;
 import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.CutOffs;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.program.calendar.Calendars;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The rules of a desk, fixed while it is open.
@@ -16,6 +20,7 @@ import io.tallystick.program.calendar.Calendars;
  * @param matching matching cut-off on the value date; its zone is the desk's
  * @param versions of the tables on the ledger
  * @param banks tables of the desk's settlement banks; without rows the desk works without them
+ * @param hours empty if an operator opens and closes value dates
  */
 public record DeskRules(
     DeskTables tables,
@@ -23,11 +28,14 @@ public record DeskRules(
     Scales scales,
     CutOff matching,
     TableVersions versions,
-    BankTables banks) {
+    BankTables banks,
+    Optional<DayHours> hours,
+    List<FixSession> fixSessions) {
 
   /** The same rules with other versions of the tables. */
   public DeskRules with(TableVersions otherVersions) {
-    return new DeskRules(tables, calendars, scales, matching, otherVersions, banks);
+    return new DeskRules(
+        tables, calendars, scales, matching, otherVersions, banks, hours, fixSessions);
   }
 
   CutOffs cutOffs() {

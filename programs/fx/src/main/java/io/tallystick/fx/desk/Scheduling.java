@@ -9,12 +9,16 @@ import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.net.Nets;
 import io.tallystick.fx.net.Saving;
 import io.tallystick.fx.trade.MatchedTrade;
+import io.tallystick.fx.trade.Trade;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Derives the schedule from trades and balances. Pure. */
@@ -24,10 +28,15 @@ final class Scheduling {
   /**
    * The schedule.
    *
+   * @param settled each side of the trades that have settled
    * @param today the day on which short positions have to be funded
    */
   static Schedule of(
-      Stream<MatchedTrade> trades, Positions positions, DeskTables tables, LocalDate today) {
+      Stream<MatchedTrade> trades,
+      Stream<Trade> settled,
+      Positions positions,
+      DeskTables tables,
+      LocalDate today) {
     Nets nets = new Nets();
     trades.forEach(trade -> trade.sides().forEach(nets::add));
     NavigableMap<LocalDate, List<Saving>> savings = new TreeMap<>();
@@ -42,7 +51,24 @@ final class Scheduling {
     }
     all.sort(Comparator.comparing(Net::position));
     List<Due> dues = Due.of(all, (member, currency) -> positions.of(member).balance(currency));
-    return new Schedule(dues, savings, tables.instalments());
+    return new Schedule(dues, savings, tables.instalments(), settled(settled, dues, tables));
+  }
+
+  private static Map<Position, Long> settled(
+      Stream<Trade> sides, List<Due> dues, DeskTables tables) {
+    Set<LocalDate> dates =
+        dues.stream()
+            .filter(
+                due ->
+                    due.amount() > 0
+                        && !tables.instalments().get(due.position().currency()).times().isEmpty())
+            .map(due -> due.position().valueDate())
+            .collect(Collectors.toSet());
+    Nets nets = new Nets();
+    if (!dates.isEmpty()) {
+      sides.filter(trade -> dates.contains(trade.terms().valueDate())).forEach(nets::add);
+    }
+    return nets.all().stream().collect(Collectors.toMap(Net::position, Net::amount));
   }
 
   /** Banks with negative balances. */

@@ -7,6 +7,7 @@ import io.tallystick.fx.net.Due;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.NearMissList;
 import io.tallystick.fx.report.TradeCells;
+import io.tallystick.fx.trade.ChangeRequest;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
@@ -45,6 +46,7 @@ public final class BankReports {
   private Instant pauseUntil = Instant.MIN;
   private List<Due> writtenDues;
   private Map<TradeState, Long> writtenStates;
+  private long writtenRevision;
 
   /**
    * The reports of a desk.
@@ -70,11 +72,13 @@ public final class BankReports {
         desk.book()
             .trades()
             .collect(Collectors.groupingBy(TradeView::state, Collectors.counting()));
-    if (!dues.equals(writtenDues) || !states.equals(writtenStates)) {
+    long revision = desk.book().amendments().revision();
+    if (revision != writtenRevision || !dues.equals(writtenDues) || !states.equals(writtenStates)) {
       try {
         write(schedule);
         writtenDues = dues;
         writtenStates = states;
+        writtenRevision = revision;
       } finally {
         Instant ended = clock.instant();
         pauseUntil = ended.plus(Duration.between(began, ended).multipliedBy(PAUSE));
@@ -106,17 +110,24 @@ public final class BankReports {
   private void trades(List<TradeView> views, TableWriter table) throws IOException {
     List<String> titles = new ArrayList<>(TradeRow.COLUMNS);
     titles.addAll(List.of("state", "match"));
+    titles.addAll(TradeCells.ORIGIN_COLUMNS);
+    titles.add("pending");
     table.row(titles.toArray(String[]::new));
     TradeCells cells = new TradeCells(rules.scales());
     for (TradeView view : views) {
       List<String> row = new ArrayList<>(cells.of(view.trade()).values());
       row.add(view.state().name());
       row.add(view.match().map(TradeId::toString).orElse(""));
+      row.addAll(TradeCells.origin(view.trade()).values());
+      row.add(TradeCells.pending(view));
       table.row(row.toArray(String[]::new));
     }
   }
 
-  /** Trades alleged to the bank, each with the bank's own near matches. */
+  /**
+   * Trades alleged to the bank, each with the bank's own near matches, then the other banks'
+   * requests.
+   */
   private void alleged(String bank, TableWriter table) throws IOException {
     NearMissList list = new NearMissList(desk.book(), rules.scales());
     Map<TradeId, String> nearly = new HashMap<>();
@@ -125,18 +136,29 @@ public final class BankReports {
     }
     List<String> titles = new ArrayList<>(TradeRow.COLUMNS);
     titles.add("nearly_matches");
+    titles.addAll(TradeCells.ORIGIN_COLUMNS);
+    titles.add("your_trade");
     table.row(titles.toArray(String[]::new));
     TradeCells cells = new TradeCells(rules.scales());
     for (Trade trade : desk.book().allegedTo(bank)) {
       List<String> row = new ArrayList<>(cells.of(trade).values());
       row.add(nearly.getOrDefault(trade.id(), ""));
+      row.addAll(List.of("", "", trade.origin().reference(), ""));
+      table.row(row.toArray(String[]::new));
+    }
+    for (ChangeRequest request : desk.book().amendments().requestsTo(bank)) {
+      List<String> row =
+          new ArrayList<>(cells.of(request.replacement().orElse(request.theirs())).values());
+      row.add("");
+      row.addAll(TradeCells.origin(request).values());
+      row.add(request.ours().label());
       table.row(row.toArray(String[]::new));
     }
   }
 
   private void dues(String bank, Schedule schedule, TableWriter table) throws IOException {
     Amounts amounts = new Amounts(rules.scales());
-    table.row("currency", "value_date", "net", "due", "instalments");
+    table.row("currency", "value_date", "net", "due", "instalments", "due_at");
     for (Due due : schedule.dues()) {
       String currency = due.position().currency();
       if (due.position().member().equals(bank)) {
@@ -147,7 +169,10 @@ public final class BankReports {
             amounts.plain(due.amount(), currency),
             schedule.instalments(due).stream()
                 .map(part -> amounts.plain(part, currency))
-                .collect(Collectors.joining(" + ")));
+                .collect(Collectors.joining(" + ")),
+            schedule.dueTimes(due).stream()
+                .map(Instant::toString)
+                .collect(Collectors.joining(" / ")));
       }
     }
   }

@@ -26,11 +26,12 @@ public final class CapturedFile implements Closeable {
    * Result of one row.
    *
    * @param number line of the row; in JSON the position of the trade
-   * @param trade its id; empty if the row has none
+   * @param trade its label; empty if the row has none
    * @param state of the trade; null if it was refused
    * @param match the other bank's trade; empty if there is none
    * @param code of the refusal; empty if there is none
-   * @param message why it was refused, and what to do
+   * @param message why it was refused, and what to do; or the change that is pending or has
+   *     replaced it
    */
   public record Row(
       long number, String trade, TradeState state, String match, String code, String message) {

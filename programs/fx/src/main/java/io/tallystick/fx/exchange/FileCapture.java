@@ -3,7 +3,9 @@ package io.tallystick.fx.exchange;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.load.MessageFile;
 import io.tallystick.fx.load.TradeFile;
+import io.tallystick.fx.swift.Mt300File;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
@@ -45,7 +47,10 @@ public final class FileCapture {
 
   /** Opens a file for capture in parts. */
   RunningCapture begin(Path file, Optional<String> bank, ReadOptions options) throws IOException {
-    TradeFile trades = TradeFile.open(file, rules.scales(), tradeRow, options);
+    MessageFile trades =
+        Mt300File.isMt(file)
+            ? new Mt300File(file, tradeRow, rules.tables().bics())
+            : TradeFile.open(file, rules.scales(), tradeRow, options);
     try {
       return new RunningCapture(desk, trades, bank);
     } catch (IOException e) {

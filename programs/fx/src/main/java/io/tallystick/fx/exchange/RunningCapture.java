@@ -7,9 +7,12 @@ import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.exchange.CapturedFile.Counts;
 import io.tallystick.fx.exchange.CapturedFile.Row;
-import io.tallystick.fx.load.TradeFile;
+import io.tallystick.fx.load.MessageFile;
+import io.tallystick.fx.report.ChangeText;
+import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.cli.Failures;
@@ -27,6 +30,9 @@ final class RunningCapture implements Closeable {
   /** Rows of a part: the most transfers of one request. */
   static final int ROWS_AT_ONCE = 8_190;
 
+  /** Amendments and cancellations of a part. Each may need requests of its own. */
+  private static final int CHANGES_AT_ONCE = 100;
+
   /** Refusals shown to operators. The result has all of them. */
   static final int REFUSALS_SHOWN = 20;
 
@@ -37,7 +43,7 @@ final class RunningCapture implements Closeable {
   static final int EXPLAINED_MAX = 1_000;
 
   private final Desk desk;
-  private final TradeFile trades;
+  private final MessageFile trades;
   private final Optional<String> bank;
   private final RowSpool rows;
   private final List<Row> firstRefused = new ArrayList<>();
@@ -50,13 +56,12 @@ final class RunningCapture implements Closeable {
   private long refused;
   private long known;
 
-  /** A trade with its row number. */
-  private record Numbered(long number, Trade trade) {}
+  private record Numbered(long number, TradeMessage message) {}
 
   /**
    * @param bank the only party allowed; empty for any
    */
-  RunningCapture(Desk desk, TradeFile trades, Optional<String> bank) throws IOException {
+  RunningCapture(Desk desk, MessageFile trades, Optional<String> bank) throws IOException {
     this.desk = desk;
     this.trades = trades;
     this.bank = bank;
@@ -68,13 +73,15 @@ final class RunningCapture implements Closeable {
     List<Numbered> part = new ArrayList<>();
     List<Row> outcomes = new ArrayList<>();
     boolean isAtEnd = false;
-    for (int row = 0; row < ROWS_AT_ONCE && !isAtEnd; row++) {
+    int changes = 0;
+    for (int row = 0; row < ROWS_AT_ONCE && changes < CHANGES_AT_ONCE && !isAtEnd; row++) {
       try {
-        Trade trade = trades.next();
-        isAtEnd = trade == null;
+        TradeMessage message = trades.next();
+        isAtEnd = message == null;
         if (!isAtEnd) {
-          requireParty(trade);
-          part.add(new Numbered(trades.number(), trade));
+          requireParty(message.bank());
+          part.add(new Numbered(trades.number(), message));
+          changes += message.action() == Action.NEW ? 0 : 1;
         }
       } catch (TallystickException refusal) {
         if (refusal.kind() != ErrorKind.INVALID && refusal.kind() != ErrorKind.UNPROCESSABLE) {
@@ -92,13 +99,13 @@ final class RunningCapture implements Closeable {
     return !isAtEnd;
   }
 
-  private void requireParty(Trade trade) {
-    if (bank.isPresent() && !bank.get().equals(trade.party())) {
+  private void requireParty(String party) {
+    if (bank.isPresent() && !bank.get().equals(party)) {
       throw TallystickException.field(
           ErrorKind.INVALID,
           FileCapture.PARTY_DIFFERS,
           "party",
-          trade.party(),
+          party,
           TallystickException.NO_ROW,
           "this folder takes trades of " + bank.get() + " only");
     }
@@ -108,25 +115,18 @@ final class RunningCapture implements Closeable {
     if (part.isEmpty()) {
       return;
     }
-    List<Boolean> inBook = part.stream().map(one -> isKnown(one.trade())).toList();
-    List<Capture> captures = desk.capture(part.stream().map(Numbered::trade).toList());
+    List<Capture> captures = desk.apply(part.stream().map(Numbered::message).toList());
     for (int at = 0; at < captures.size(); at++) {
       Capture capture = captures.get(at);
-      long number = part.get(at).number();
-      // A new trade is open. One in a final state was captured before and may have left the book.
-      known += capture.isTaken() && (inBook.get(at) || capture.view().state().isEnd()) ? 1 : 0;
+      Numbered one = part.get(at);
+      known += capture.isRepeat() ? 1 : 0;
       outcomes.add(
           capture.isTaken()
-              ? row(number, capture.id(), capture.view())
-              : refused(number, capture.id().toString(), capture.refusal()));
-    }
-  }
-
-  private boolean isKnown(Trade trade) {
-    try {
-      return desk.book().isKnown(trade);
-    } catch (TallystickException otherTerms) {
-      return false;
+              ? row(one.number(), capture.view())
+              : refused(
+                  one.number(),
+                  one.message().bank() + '/' + one.message().reference(),
+                  capture.refusal()));
     }
   }
 
@@ -138,9 +138,12 @@ final class RunningCapture implements Closeable {
     }
   }
 
-  private static Row row(long number, TradeId id, TradeView view) {
-    String match = view.match().map(TradeId::toString).orElse("");
-    return new Row(number, id.toString(), view.state(), match, "", "");
+  private Row row(long number, TradeView view) {
+    String match =
+        view.match()
+            .map(id -> desk.book().find(id).map(Trade::label).orElse(id.toString()))
+            .orElse("");
+    return new Row(number, view.trade().label(), view.state(), match, "", ChangeText.of(view));
   }
 
   private Row refused(long number, String trade, TallystickException refusal) {
@@ -153,9 +156,9 @@ final class RunningCapture implements Closeable {
     if (!row.isTaken() || row.state().isEnd()) {
       return row;
     }
-    TradeId id = TradeId.parse(row.trade());
+    TradeId id = TradeId.ofLabel(row.trade());
     // Trades of a value date closed in the meantime may have left the book.
-    return desk.book().state(id).isEmpty() ? row : row(row.number(), id, desk.book().get(id));
+    return desk.book().state(id).isEmpty() ? row : row(row.number(), desk.book().get(id));
   }
 
   /** The result of the whole file, which the caller closes. */

@@ -27,6 +27,15 @@ public final class Code {
   /** The claim of a UTI by a bank's trade. */
   public static final int UTI = Codes.FX_UTI;
 
+  /** The capture of a trade that replaces another. */
+  public static final int REPLACEMENT = Codes.FX_REPLACEMENT;
+
+  /** The number of a request to cancel or replace a matched trade. */
+  public static final int REQUEST = Codes.FX_REQUEST;
+
+  /** A further reference of a trade. */
+  public static final int REFERENCE = Codes.FX_REFERENCE;
+
   /** A change of the tables in force. */
   public static final int TABLES = Codes.FX_TABLES;
 
@@ -52,6 +61,9 @@ public final class Code {
           MATCH,
           END,
           UTI,
+          REPLACEMENT,
+          REQUEST,
+          REFERENCE,
           SNAPSHOT,
           SNAPSHOT_PART,
           TABLES,

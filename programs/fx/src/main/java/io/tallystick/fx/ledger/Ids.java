@@ -53,6 +53,15 @@ public final class Ids {
     return of("uti/" + bank + '/' + attempt + '/' + uti);
   }
 
+  /**
+   * A request on a matched pair. Refusals burn attempts, from 0.
+   *
+   * @param key the pair and the request's number
+   */
+  Id request(String key, int attempt) {
+    return attempt("request/" + key, attempt);
+  }
+
   private Id attempt(String key, int attempt) {
     return of(attempt == 0 ? key : key + '/' + attempt);
   }

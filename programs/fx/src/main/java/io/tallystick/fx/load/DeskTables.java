@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -57,6 +58,10 @@ public record DeskTables(
   /** Default matching cut-off on the value date. */
   private static final CutOff MATCHING_USUAL =
       new CutOff(LocalTime.of(6, 30), ZoneId.of("Europe/Zurich"));
+
+  public Bics bics() {
+    return new Bics(members.values());
+  }
 
   /** The currencies in {@code currencies.csv}. */
   public static Set<String> currencyCodes(TableFiles files) throws IOException {
@@ -111,15 +116,23 @@ public record DeskTables(
   private static Map<String, Member> members(TableFiles files, Scales scales) throws IOException {
     Map<String, Map<String, Long>> shortLimits = shortLimits(files, scales);
     Map<String, Member> members = new LinkedHashMap<>();
+    Set<String> bics = new HashSet<>();
     files.readSome(
         "members",
         TableColumns.MEMBERS,
         row -> {
           String id = row.required("member");
           long limit = amount(row, "aggregate_limit_usd", TableColumns.USD_SCALE);
+          String bic = Bics.read(row.text("bic"));
+          if (!bic.isEmpty() && !bics.add(Bics.full(bic))) {
+            throw Lines.repeated("bic", bic);
+          }
           Member member =
               new Member(
-                  id, row.text("name"), new Limits(shortLimits.getOrDefault(id, Map.of()), limit));
+                  id,
+                  row.text("name"),
+                  new Limits(shortLimits.getOrDefault(id, Map.of()), limit),
+                  bic);
           return once(members.put(id, member), "member", id);
         });
     return members;
@@ -172,8 +185,23 @@ public record DeskTables(
           String currency = row.required("currency");
           once(seen.add(currency) ? null : currency, "currency", currency);
           return new CurrencyRow(
-              currency, cutOff(row), Instalments.parse(row.required("instalments")));
+              currency,
+              cutOff(row),
+              Instalments.parse(row.required("instalments")).dueAt(dueTimes(row)));
         });
+  }
+
+  private static List<CutOff> dueTimes(Row row) {
+    String text = row.text("due_at");
+    try {
+      return text.isEmpty()
+          ? List.of()
+          : Arrays.stream(text.split("/", -1))
+              .map(time -> new CutOff(TimeText.time(time.strip()), cutOff(row).zone()))
+              .toList();
+    } catch (DateTimeException e) {
+      throw Lines.invalid("due_at", text, "a time for each instalment, such as 08:00/09:00/10:00");
+    }
   }
 
   private static long amount(Row row, String column, int scale) {

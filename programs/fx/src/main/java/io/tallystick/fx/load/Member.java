@@ -2,5 +2,13 @@ package io.tallystick.fx.load;
 
 import io.tallystick.fx.risk.Limits;
 
-/** A bank that settles at the desk. */
-public record Member(String id, String name, Limits limits) {}
+/**
+ * A bank that settles at the desk.
+ *
+ * @param bic names it in MT300 and FIX; empty if it has none
+ */
+public record Member(String id, String name, Limits limits, String bic) {
+  public Member(String id, String name, Limits limits) {
+    this(id, name, limits, "");
+  }
+}

@@ -5,6 +5,7 @@ import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
 import java.util.List;
+import java.util.Map;
 
 /** Columns of the desk's tables. */
 final class TableColumns {
@@ -16,7 +17,8 @@ final class TableColumns {
       List.of(
           Column.name("member"),
           Column.text("name"),
-          Column.amount("aggregate_limit_usd", USD_SCALE));
+          Column.amount("aggregate_limit_usd", USD_SCALE),
+          Column.text("bic").optional());
   static final List<Column> RATES =
       List.of(
           Column.currency("currency"),
@@ -29,10 +31,28 @@ final class TableColumns {
           Column.currency("currency"),
           Column.text("cut_off"),
           Column.text("zone"),
-          Column.text("instalments"));
+          Column.text("instalments"),
+          Column.text("due_at").optional());
   static final List<Column> HOLIDAYS =
       List.of(Column.currency("currency"), Column.date("date"), Column.text("open"));
   static final List<Column> MATCHING = List.of(Column.text("cut_off"), Column.text("zone"));
+
+  static final List<Column> DAY =
+      List.of(Column.text("opens"), Column.text("closes"), Column.text("zone"));
+
+  static final List<Column> FIX_SESSIONS =
+      List.of(
+          Column.name("member"),
+          Column.name("comp_id"),
+          Column.code("port"),
+          Column.text("certificate"),
+          Column.text("side_of"));
+
+  /**
+   * By table, a column that is stored only if it has values, so that tables without it keep their
+   * versions.
+   */
+  static final Map<String, String> OPTIONAL = Map.of("members", "bic", "currencies", "due_at");
 
   private TableColumns() {}
 
@@ -62,6 +82,8 @@ final class TableColumns {
       case "currencies" -> CURRENCIES;
       case TableFiles.MATCHING -> MATCHING;
       case TableFiles.HOLIDAYS -> HOLIDAYS;
+      case TableFiles.DAY -> DAY;
+      case TableFiles.FIX_SESSIONS -> FIX_SESSIONS;
       case TableFiles.NOSTROS -> BankTableRows.nostroColumns(scales::of);
       case TableFiles.INSTRUCTIONS -> BankTableRows.instructionColumns();
       default -> throw new IllegalArgumentException(table);

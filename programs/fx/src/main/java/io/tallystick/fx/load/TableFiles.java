@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +38,25 @@ public final class TableFiles {
   /** Optional table: members' settlement instructions. */
   static final String INSTRUCTIONS = "settlement-instructions";
 
+  /** Optional table: the hours that {@code fx serve} keeps. */
+  public static final String DAY = "day";
+
+  /** Optional table: the banks' FIX sessions. */
+  static final String FIX_SESSIONS = "fix-sessions";
+
   /** Names of the tables. The files end with {@code .csv} or {@code .xlsx}. */
   public static final List<String> NAMES =
-      List.of(MEMBERS, "limits", "rates", "currencies", MATCHING, HOLIDAYS, NOSTROS, INSTRUCTIONS);
+      List.of(
+          MEMBERS,
+          "limits",
+          "rates",
+          "currencies",
+          MATCHING,
+          HOLIDAYS,
+          NOSTROS,
+          INSTRUCTIONS,
+          DAY,
+          FIX_SESSIONS);
 
   /** The format written by {@link #text}. */
   public static final ReadOptions PLAIN = ReadOptions.AUTOMATIC.withDecimal(DecimalSign.POINT);
@@ -156,7 +173,14 @@ public final class TableFiles {
   /** A table as normalised CSV, independent of the format of its file. */
   public String text(String name, Scales scales) throws IOException {
     List<Column> columns = TableColumns.of(name, scales);
-    List<String> titles = columns.stream().map(Column::name).toList();
+    List<String> titles = new ArrayList<>();
+    for (Column column : columns) {
+      String title = column.name();
+      if (!title.equals(TableColumns.OPTIONAL.get(name))
+          || read(name, columns, row -> row.text(title).isEmpty()).contains(false)) {
+        titles.add(title);
+      }
+    }
     StringWriter text = new StringWriter();
     try (TableWriter out = TableWriter.plain(text)) {
       out.row(titles.toArray(String[]::new));
@@ -164,14 +188,21 @@ public final class TableFiles {
           read(
               name,
               columns,
-              row ->
-                  titles.stream()
-                      .map(title -> TableColumns.cell(row, title))
-                      .toArray(String[]::new))) {
+              row -> titles.stream().map(title -> cell(name, row, title)).toArray(String[]::new))) {
         out.row(cells);
       }
     }
     return text.toString();
+  }
+
+  private String cell(String table, Row row, String column) {
+    return table.equals(FIX_SESSIONS) && column.equals("certificate")
+        ? FixSessionTable.fingerprint(row, file(table))
+        : TableColumns.cell(row, column);
+  }
+
+  Path file(String table) {
+    return tables.get(table).file;
   }
 
   static TallystickException refused(String code, String table, String rule) {

@@ -2,14 +2,13 @@ package io.tallystick.fx.load;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.Scales;
-import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
 import io.tallystick.tables.TableSummary;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,23 +20,39 @@ import java.util.List;
  * Reads trades one by one from CSV, a spreadsheet or JSON. Memory use does not depend on the size
  * of the file.
  */
-public final class TradeFile implements Closeable {
+public final class TradeFile implements MessageFile {
   /** Most decimal places of a rate. */
   private static final int RATE_PLACES = 15;
+
+  private static final List<Column> CANCELLATIONS =
+      List.of(
+          Column.name("trade_id").optional(),
+          Column.name("party"),
+          Column.text("action"),
+          Column.name("replaces").optional());
 
   private final TableReader table;
   private final TradeRow rows;
   private final boolean json;
+  private final MessageSource source;
+
+  /** Why the file can hold only cancellations; null if it has the columns of trades. */
+  private final TallystickException columnsMissing;
+
   private long number;
 
-  private TradeFile(TableReader table, TradeRow rows, boolean json) {
+  private TradeFile(Path file, TableReader table, TradeRow rows, TallystickException columnsMissing)
+      throws IOException {
     this.table = table;
     this.rows = rows;
-    this.json = json;
+    this.json = JsonTable.isJson(file);
+    this.source = new MessageSource(file);
+    this.columnsMissing = columnsMissing;
   }
 
   /**
-   * Opens a file with the columns of {@link TradeRow#COLUMNS}.
+   * Opens a file with the columns of {@link TradeRow#COLUMNS}, or with those of cancellations
+   * alone.
    *
    * @param options format options that the reader cannot always detect
    */
@@ -58,11 +73,28 @@ public final class TradeFile implements Closeable {
             Column.date("value_date").optional(),
             Column.text("tenor").optional(),
             Column.name("uti").optional(),
-            Column.name("broker_ref").optional());
-    if (JsonTable.isJson(file)) {
-      return new TradeFile(openJson(file, columns, options), rows, true);
+            Column.name("broker_ref").optional(),
+            Column.text("action").optional().harmless(),
+            Column.name("replaces").optional().harmless());
+    try {
+      return new TradeFile(file, table(file, columns, options), rows, null);
+    } catch (TallystickException incomplete) {
+      if (!incomplete.code().equals("columns_invalid") || !Files.isRegularFile(file)) {
+        throw incomplete;
+      }
+      try {
+        return new TradeFile(file, table(file, CANCELLATIONS, options), rows, incomplete);
+      } catch (TallystickException neither) {
+        throw incomplete;
+      }
     }
-    return new TradeFile(TableReader.open(file, columns, options), rows, false);
+  }
+
+  private static TableReader table(Path file, List<Column> columns, ReadOptions options)
+      throws IOException {
+    return JsonTable.isJson(file)
+        ? openJson(file, columns, options)
+        : TableReader.open(file, columns, options);
   }
 
   private static TableReader openJson(Path file, List<Column> columns, ReadOptions options)
@@ -89,22 +121,27 @@ public final class TradeFile implements Closeable {
     return table.summary();
   }
 
-  /**
-   * The next trade, or null at the end.
-   *
-   * @throws TallystickException if the row is invalid; reading can continue with the next one
-   */
-  public Trade next() throws IOException {
+  @Override
+  public TradeMessage next() throws IOException {
     Row row = table.next();
     if (row == null) {
       return null;
     }
     number = json ? row.line() - 1 : row.line();
     String place = (json ? "trade " : "line ") + number;
-    return Lines.at(row, place, cells -> rows.read(cells::text));
+    return Lines.at(
+        row, place, cells -> rows.message(column -> cell(cells, column), () -> source.at(number)));
   }
 
-  /** The line of the latest row; in JSON the position of the trade. Both count from 1. */
+  private String cell(Row row, String column) {
+    if (columnsMissing != null
+        && CANCELLATIONS.stream().noneMatch(known -> known.name().equals(column))) {
+      throw columnsMissing;
+    }
+    return row.text(column);
+  }
+
+  @Override
   public long number() {
     return number;
   }

@@ -3,16 +3,22 @@ package io.tallystick.fx.net;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.calendar.CutOff;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The instalments of a due, such as {@code 34/33/33}. */
-public record Instalments(List<Integer> weights) {
+/**
+ * The instalments of a due, such as {@code 34/33/33}.
+ *
+ * @param times when each is due on the value date; empty if they have no times
+ */
+public record Instalments(List<Integer> weights, List<CutOff> times) {
   /** Code of malformed instalments. */
   public static final String MALFORMED = "instalments_malformed";
 
@@ -20,6 +26,7 @@ public record Instalments(List<Integer> weights) {
 
   public Instalments {
     weights = List.copyOf(weights);
+    times = List.copyOf(times);
   }
 
   /** Parses weights separated by slashes. They need not add up to 100. */
@@ -33,7 +40,43 @@ public record Instalments(List<Integer> weights) {
           TallystickException.NO_ROW,
           "up to 24 whole numbers with slashes, such as 34/33/33");
     }
-    return new Instalments(Arrays.stream(text.split("/")).map(Integer::valueOf).toList());
+    return new Instalments(
+        Arrays.stream(text.split("/")).map(Integer::valueOf).toList(), List.of());
+  }
+
+  /** The same instalments with a time for each, or with none. */
+  public Instalments dueAt(List<CutOff> due) {
+    boolean isAscending =
+        IntStream.range(1, due.size())
+            .allMatch(at -> due.get(at - 1).time().isBefore(due.get(at).time()));
+    if (!due.isEmpty() && (due.size() != weights.size() || !isAscending)) {
+      throw TallystickException.field(
+          ErrorKind.INVALID,
+          MALFORMED,
+          "due_at",
+          due.stream().map(one -> one.time().toString()).collect(Collectors.joining("/")),
+          TallystickException.NO_ROW,
+          "one time for each of the " + weights.size() + " instalments, in ascending order");
+    }
+    return new Instalments(weights, due);
+  }
+
+  /**
+   * What is left of each instalment. Funding counts towards the earliest ones.
+   *
+   * @param total the whole amount, in minor units
+   * @param unpaid the part of it that is still due
+   */
+  public List<Long> unpaid(long total, long unpaid) {
+    Checks.inRange(unpaid, 0, total, "unpaid amount");
+    List<Long> parts = split(total);
+    long paid = total - unpaid;
+    for (int at = 0; at < parts.size(); at++) {
+      long covered = Math.min(paid, parts.get(at));
+      parts.set(at, parts.get(at) - covered);
+      paid -= covered;
+    }
+    return parts;
   }
 
   /** Splits an amount by the largest remainder method. Ties go to the earlier instalment. */

@@ -2,15 +2,23 @@ package io.tallystick.fx.report;
 
 import io.tallystick.fx.currency.MinorUnits;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.trade.Action;
+import io.tallystick.fx.trade.ChangeRequest;
+import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.fx.trade.TradeView;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 /** Formats a trade as cells, in the order of {@link TradeRow#COLUMNS}. */
 public final class TradeCells {
+  /** Columns that follow those of earlier releases. */
+  public static final List<String> ORIGIN_COLUMNS = List.of("action", "replaces", "reference");
+
   private final Scales scales;
 
   /**
@@ -41,6 +49,43 @@ public final class TradeCells {
     cells.put("uti", trade.references().uti());
     cells.put("broker_ref", trade.references().brokerReference());
     return cells;
+  }
+
+  /** Cells of {@link #ORIGIN_COLUMNS}. The reference is empty if it is the trade's id. */
+  public static Map<String, String> origin(Trade trade) {
+    return origin(
+        trade.replaces().isPresent() ? Action.AMEND.text() : "", trade.origin().replaces(), trade);
+  }
+
+  /**
+   * The same for a request, whose other cells are those of its replacement, or else of the trade.
+   */
+  public static Map<String, String> origin(ChangeRequest request) {
+    return origin(
+        request.action().text(),
+        request.theirs().id().id(),
+        request.replacement().orElse(request.theirs()));
+  }
+
+  private static Map<String, String> origin(String action, String replaces, Trade trade) {
+    Map<String, String> cells = new LinkedHashMap<>();
+    cells.put("action", action);
+    cells.put("replaces", replaces);
+    cells.put("reference", trade.origin().reference());
+    return cells;
+  }
+
+  /**
+   * {@code cancel} or {@code amend} while the trade's change waits for the other bank, else empty.
+   */
+  public static String pending(TradeView view) {
+    if (!view.change().isPending()) {
+      return "";
+    }
+    return (view.change().kind() == ChangeState.Kind.CANCEL_REQUESTED
+            ? Action.CANCEL
+            : Action.AMEND)
+        .text();
   }
 
   private String amount(long minor, String currency) {

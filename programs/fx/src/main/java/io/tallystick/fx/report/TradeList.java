@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.trade.ChangeRequest;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.options.TextTable;
 import java.util.Collection;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats trades with their states, as a table or JSON. */
 public final class TradeList {
@@ -31,21 +34,32 @@ public final class TradeList {
 
   /** One trade: its non-empty columns, state and match. */
   public ObjectNode json(TradeView view) {
-    ObjectNode one = JsonNodeFactory.instance.objectNode();
-    cells
-        .of(view.trade())
-        .forEach(
-            (column, cell) -> {
-              if (!cell.isEmpty()) {
-                one.put(column, cell);
-              }
-            });
+    ObjectNode one = json(view.trade(), TradeCells.origin(view.trade()));
     one.put("state", view.state().name());
+    if (view.change().isPending()) {
+      one.put("pending", TradeCells.pending(view));
+    }
+    view.change().successor().ifPresent(successor -> one.put("replaced_by", successor.toString()));
     view.match().ifPresent(match -> one.put("match", match.toString()));
     if (!view.ambiguous().isEmpty()) {
       ArrayNode several = one.putArray(TradeView.AMBIGUOUS_MATCH);
       view.ambiguous().forEach(id -> several.add(id.toString()));
     }
+    return one;
+  }
+
+  /** Another bank's request, with the trade of this bank that it concerns. */
+  public ObjectNode json(ChangeRequest request) {
+    return json(request.replacement().orElse(request.theirs()), TradeCells.origin(request))
+        .put("your_trade", request.ours().label());
+  }
+
+  private ObjectNode json(Trade trade, Map<String, String> origin) {
+    ObjectNode one = JsonNodeFactory.instance.objectNode();
+    Stream.of(cells.of(trade), origin)
+        .flatMap(some -> some.entrySet().stream())
+        .filter(cell -> !cell.getValue().isEmpty())
+        .forEach(cell -> one.put(cell.getKey(), cell.getValue()));
     return one;
   }
 
@@ -62,14 +76,15 @@ public final class TradeList {
                   + view.ambiguous().stream()
                       .map(TradeId::toString)
                       .collect(Collectors.joining(", "));
+      String change = ChangeText.of(view);
       table.row(
-          trade.id().toString(),
+          trade.label(),
           trade.counterparty(),
           amounts.named(trade.receivedAmount(), trade.receivedCurrency()),
           amounts.named(trade.paidAmount(), trade.paidCurrency()),
           trade.terms().valueDate().toString(),
           view.state().name(),
-          match);
+          change.isEmpty() ? match : (match + " (" + change + ")").strip());
     }
     return table;
   }

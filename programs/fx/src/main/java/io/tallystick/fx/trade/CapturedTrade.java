@@ -16,6 +16,8 @@ final class CapturedTrade {
   /** Null if unmatched. */
   CapturedTrade match;
 
+  ChangeState change = ChangeState.NONE;
+
   CapturedTrade(Trade trade, int number) {
     this.trade = trade;
     this.number = number;

@@ -24,6 +24,16 @@ record MatchKey(
     return key.pair.base().compareTo(key.pair.quote()) < 0 ? key : key.inverted();
   }
 
+  /** Whether two trades are the two sides of one exchange. */
+  static boolean areMirrored(Trade one, Trade other) {
+    return of(one).mirrored().equals(of(other));
+  }
+
+  /** Whether two trades of a bank state the same exchange. */
+  static boolean areEqual(Trade one, Trade other) {
+    return of(one).equals(of(other));
+  }
+
   /** The key with the pair as captured. */
   static MatchKey asWritten(Trade trade) {
     Terms terms = trade.terms();

@@ -2,10 +2,11 @@ package io.tallystick.fx.trade;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import java.util.Optional;
 
 /** One side of a trade, as captured by its party. */
 public record Trade(
-    TradeId id, String counterparty, Side side, Terms terms, References references) {
+    TradeId id, String counterparty, Side side, Terms terms, References references, Origin origin) {
   /** Code of a trade between a bank and itself. */
   public static final String COUNTERPARTY_IS_PARTY = "counterparty_is_party";
 
@@ -20,6 +21,36 @@ public record Trade(
           TallystickException.NO_ROW,
           "the other bank of the trade");
     }
+  }
+
+  public Trade(TradeId id, String counterparty, Side side, Terms terms, References references) {
+    this(id, counterparty, side, terms, references, Origin.NONE);
+  }
+
+  /** The party's own reference: the id, or the text whose hash is the id. */
+  public String reference() {
+    return origin.reference().isEmpty() ? id.id() : origin.reference();
+  }
+
+  /** The name in results, such as {@code A/17} or {@code A/FX/26/001}. Commands accept it. */
+  public String label() {
+    return party() + '/' + reference();
+  }
+
+  /** The trade that this one replaces, or was meant to. */
+  public Optional<TradeId> replaces() {
+    return origin.replaces().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new TradeId(party(), origin.replaces()));
+  }
+
+  /** Whether another capture states the same trade, however it came to the desk. */
+  public boolean isRestatedBy(Trade other) {
+    return id.equals(other.id)
+        && counterparty.equals(other.counterparty)
+        && side == other.side
+        && terms.equals(other.terms)
+        && references.equals(other.references);
   }
 
   /** The bank that captured it. */

@@ -2,7 +2,6 @@ package io.tallystick.fx.trade;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +45,7 @@ public final class TradeBook {
   private final Set<CapturedTrade> found = new LinkedHashSet<>();
 
   private final UtiIndex utis = new UtiIndex();
+  private final Amendments amendments = new Amendments(entries);
 
   /** Number of trades ever added, including removed ones. */
   private int captured;
@@ -71,21 +72,10 @@ public final class TradeBook {
    */
   public boolean isKnown(Trade trade) {
     CapturedTrade known = entries.get(trade.id());
-    if (known != null && !known.trade.equals(trade)) {
-      throw idConflict(trade.id());
+    if (known != null && !known.trade.isRestatedBy(trade)) {
+      throw TradeRefusals.idConflict(trade.id());
     }
     return known != null;
-  }
-
-  /** The refusal of an id that belongs to another trade. */
-  public static TallystickException idConflict(TradeId id) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        TRADE_ID_CONFLICT,
-        "trade_id",
-        id.toString(),
-        TallystickException.NO_ROW,
-        "another trade has this id: use a new one");
   }
 
   /**
@@ -98,29 +88,22 @@ public final class TradeBook {
         .findFirst()
         .ifPresent(
             holder -> {
-              throw utiUsed(trade, holder);
+              throw TradeRefusals.utiUsed(trade, holder);
             });
   }
 
-  /** The refusal of a UTI that belongs to another trade. */
-  public static TallystickException utiUsed(Trade trade, TradeId holder) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        UTI_USED,
-        "uti",
-        trade.references().uti(),
-        TallystickException.NO_ROW,
-        "it belongs to " + holder + ": cancel that trade first if this one replaces it");
-  }
-
-  /** Adds a trade that was validated on capture, and matches it. */
+  /** Adds a trade that was validated on capture, and matches it. A replacement is held instead. */
   public void add(Trade trade) {
     if (!isKnown(trade)) {
       CapturedTrade entry = new CapturedTrade(trade, captured++);
       entries.put(trade.id(), entry);
       utis.add(trade);
-      waiting.add(entry);
-      match(entry);
+      if (trade.replaces().isPresent()) {
+        amendments.hold(entry);
+      } else {
+        waiting.add(entry);
+        match(entry);
+      }
     }
   }
 
@@ -130,7 +113,7 @@ public final class TradeBook {
    *
    * @param match id of its match, or null; that trade may be restored later
    */
-  public void restore(Trade trade, TradeState state, TradeId match) {
+  public void restore(Trade trade, TradeState state, TradeId match, ChangeState change) {
     Checks.that(!isKnown(trade), "a trade is restored once");
     CapturedTrade entry = new CapturedTrade(trade, captured++);
     entry.state = state;
@@ -141,7 +124,8 @@ public final class TradeBook {
       entry.match = other;
       other.match = entry;
     }
-    if (state == TradeState.ALLEGED) {
+    amendments.set(entry, change);
+    if (isWaiting(entry)) {
       waiting.add(entry);
     }
   }
@@ -181,11 +165,11 @@ public final class TradeBook {
   }
 
   /** Applies the end of a trade without a match, which overrides a match found by this book. */
-  public void endAlone(TradeId id, TradeState end) {
+  public void endAlone(TradeId id, TradeState end, List<TradeId> successors) {
     CapturedTrade entry = entry(id);
     if (!entry.state.isEnd()) {
       separate(entry);
-      end(id, end);
+      end(id, end, successors);
     }
   }
 
@@ -212,14 +196,13 @@ public final class TradeBook {
       return view(one);
     }
     List<Difference> differences = Difference.between(one.trade, other.trade);
-    boolean open = one.state == TradeState.ALLEGED && other.state == TradeState.ALLEGED;
+    boolean open = isWaiting(one) && isWaiting(other);
     if (!open || !differences.isEmpty()) {
-      throw TallystickException.field(
+      throw TradeRefusals.of(
           ErrorKind.UNPROCESSABLE,
           TRADES_DIFFER,
           "trade_id",
           theirs.toString(),
-          TallystickException.NO_ROW,
           open ? differences.get(0).toString() : "one of the two is no longer waiting for a match");
     }
     join(one, other);
@@ -233,6 +216,13 @@ public final class TradeBook {
    * @param end one of the final states
    */
   public TradeView end(TradeId id, TradeState end) {
+    return end(id, end, List.of());
+  }
+
+  /**
+   * The same, in favour of held replacements. They match each other if they can, else any trade.
+   */
+  public TradeView end(TradeId id, TradeState end, List<TradeId> successors) {
     Checks.that(end.isEnd(), "a trade ends in a final state");
     CapturedTrade entry = entry(id);
     if (entry.state.isEnd()) {
@@ -240,7 +230,9 @@ public final class TradeBook {
     }
     Checks.that(
         entry.match != null || end != TradeState.SETTLED, "only a matched trade can be settled");
-    if (entry.match == null) {
+    if (Amendments.isHeld(entry)) {
+      entry.state = end;
+    } else if (entry.match == null) {
       waiting.remove(entry);
       entry.state = end;
       // With one candidate fewer, an ambiguous match may have become unique.
@@ -250,13 +242,36 @@ public final class TradeBook {
       entry.match.state = end;
       found.remove(entry);
       found.remove(entry.match);
+      amendments.ended(entry.match, successors);
     }
+    amendments.ended(entry, successors);
+    release(amendments.release(successors));
     return view(entry);
+  }
+
+  private void release(List<CapturedTrade> released) {
+    released.forEach(waiting::add);
+    if (released.size() == 2
+        && MatchKey.areMirrored(released.get(0).trade, released.get(1).trade)) {
+      join(released.get(0), released.get(1));
+      found.add(released.get(0));
+    }
+    released.forEach(this::match);
+  }
+
+  private static boolean isWaiting(CapturedTrade entry) {
+    return entry.state == TradeState.ALLEGED && !Amendments.isHeld(entry);
+  }
+
+  public Amendments amendments() {
+    return amendments;
   }
 
   /** Unmatched trades past their cut-off. */
   public List<Trade> late(CutOffs cutOffs, Instant moment) {
-    return waiting.having(trade -> cutOffs.matching().isOver(trade.terms().valueDate(), moment));
+    Predicate<Trade> isLate = trade -> cutOffs.matching().isOver(trade.terms().valueDate(), moment);
+    return Stream.concat(waiting.having(isLate).stream(), amendments.held().filter(isLate))
+        .toList();
   }
 
   /** A trade and its state; fails with {@code trade_not_found}. */
@@ -295,6 +310,7 @@ public final class TradeBook {
         utis.remove(entry.trade);
       }
     }
+    amendments.forget();
   }
 
   /** Number of trades, counting each side. */
@@ -348,26 +364,21 @@ public final class TradeBook {
   private CapturedTrade entry(TradeId id) {
     CapturedTrade entry = entries.get(id);
     if (entry == null) {
-      throw TallystickException.field(
-          ErrorKind.NOT_FOUND,
-          TRADE_NOT_FOUND,
-          "trade_id",
-          id.toString(),
-          TallystickException.NO_ROW,
-          "no trade has this id");
+      throw TradeRefusals.notFound("trade_id", id.toString(), "no trade has this id");
     }
     return entry;
   }
 
   private TradeView view(CapturedTrade entry) {
     List<TradeId> ambiguous =
-        entry.state == TradeState.ALLEGED
+        isWaiting(entry)
             ? waiting.candidates(entry.trade).stream().map(one -> one.trade.id()).toList()
             : List.of();
     return new TradeView(
         entry.trade,
         entry.state,
         Optional.ofNullable(entry.match).map(match -> match.trade.id()),
-        ambiguous);
+        ambiguous,
+        entry.change);
   }
 }

@@ -2,6 +2,9 @@ package io.tallystick.fx.trade;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.hash.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /**
  * Identifies one side of a trade by its bank and that bank's id. Both become part of names on the
@@ -13,10 +16,12 @@ public record TradeId(String bank, String id) {
 
   private static final int BANK_CHARS_MAX = 11;
   private static final int ID_CHARS_MAX = 32;
+  private static final String ID_SIGNS = "._:-";
+  private static final String HASHED = "ref-";
 
   public TradeId {
     requireBank(bank, "party");
-    if (!isName(id, ID_CHARS_MAX, "._:-")) {
+    if (!isName(id, ID_CHARS_MAX, ID_SIGNS)) {
       throw malformed(id, "trade_id", "up to 32 of A-Z a-z 0-9 . _ : -");
     }
   }
@@ -26,6 +31,34 @@ public record TradeId(String bank, String id) {
     if (!isName(bank, BANK_CHARS_MAX, "._-")) {
       throw malformed(bank, field, "up to 11 of A-Z a-z 0-9 . _ -");
     }
+  }
+
+  /**
+   * The id of a bank's reference: the reference itself if it is a valid id, else 112 bits of its
+   * hash.
+   */
+  public static TradeId ofReference(String bank, String reference) {
+    return new TradeId(
+        bank,
+        isName(reference, ID_CHARS_MAX, ID_SIGNS)
+            ? reference
+            : HASHED + hash(reference, ID_CHARS_MAX - HASHED.length()));
+  }
+
+  /** The first hex digits of a text's SHA-256. */
+  static String hash(String text, int digits) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return HexFormat.of()
+        .formatHex(Sha256.of(bytes, 0, bytes.length).toBytes())
+        .substring(0, digits);
+  }
+
+  /** Reads a {@linkplain Trade#label label}, whose reference need not be a valid id. */
+  public static TradeId ofLabel(String text) {
+    int slash = text.indexOf('/');
+    return slash < 0 || slash == text.length() - 1
+        ? parse(text)
+        : ofReference(text.substring(0, slash), text.substring(slash + 1));
   }
 
   /** Reads {@code BANK/ID}. */

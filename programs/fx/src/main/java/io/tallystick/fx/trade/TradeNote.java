@@ -53,6 +53,9 @@ public final class TradeNote {
       json.writeStringField("value_date", terms.valueDate().toString());
       writeUnlessEmpty(json, "uti", trade.references().uti());
       writeUnlessEmpty(json, "broker_ref", trade.references().brokerReference());
+      writeUnlessEmpty(json, "reference", trade.origin().reference());
+      writeUnlessEmpty(json, "replaces", trade.origin().replaces());
+      writeUnlessEmpty(json, "source", trade.origin().source());
       json.writeEndObject();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -77,11 +80,22 @@ public final class TradeNote {
           members.get("counterparty"),
           Side.valueOf(members.get("side").toUpperCase(Locale.ROOT)),
           terms,
-          new References(members.getOrDefault("uti", ""), members.getOrDefault("broker_ref", "")));
+          new References(members.getOrDefault("uti", ""), members.getOrDefault("broker_ref", "")),
+          origin(members));
     } catch (IOException | RuntimeException e) {
       throw TallystickException.of(
           ErrorKind.INVALID, MALFORMED, "the note is not that of a currency trade", e);
     }
+  }
+
+  /** Most trades share one instance. */
+  private static Origin origin(Map<String, String> members) {
+    Origin origin =
+        new Origin(
+            members.getOrDefault("reference", ""),
+            members.getOrDefault("replaces", ""),
+            members.getOrDefault("source", ""));
+    return origin.equals(Origin.NONE) ? Origin.NONE : origin;
   }
 
   /** As {@link LocalDate#parse}, which takes several times as long. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -86,6 +87,65 @@ public final class TradeRow {
    * @param cells returns the text of a column; empty if missing
    */
   public Trade read(UnaryOperator<String> cells) {
+    return read(cells, "");
+  }
+
+  /**
+   * Reads a row of a table. Its columns {@code action} and {@code replaces} are optional; without
+   * {@code replaces} an amendment or cancellation names its own {@code trade_id}.
+   *
+   * @param source supplies {@link TradeMessage#source}
+   */
+  public TradeMessage message(UnaryOperator<String> cells, Supplier<String> source) {
+    Action action = action(cells.apply("action"));
+    String replaces = reference(cells, "replaces");
+    if (action == Action.NEW) {
+      if (!replaces.isEmpty()) {
+        throw invalid(
+            VALUE_INVALID,
+            "replaces",
+            replaces,
+            "a new trade replaces none: set action to amend or cancel");
+      }
+      return TradeMessage.of(read(cells));
+    }
+    String id =
+        cells.apply("trade_id").isEmpty() && action == Action.CANCEL && !replaces.isEmpty()
+            ? replaces
+            : required(cells, "trade_id");
+    String named = replaces.isEmpty() ? id : replaces;
+    TradeMessage message = message(action, id, named, cells);
+    return named.equals(id) ? message.reusingReference(source.get()) : message;
+  }
+
+  /**
+   * A message whose reference need not be a valid id. A cancellation reads only the cell {@code
+   * party}.
+   *
+   * @param cells all columns except {@code trade_id}
+   */
+  public TradeMessage message(
+      Action action, String reference, String replaces, UnaryOperator<String> cells) {
+    TradeId id =
+        TradeId.ofReference(required(cells, "party"), reference(any -> reference, "trade_id"));
+    Trade trade =
+        action == Action.CANCEL
+            ? null
+            : read(column -> column.equals("trade_id") ? id.id() : cells.apply(column), reference);
+    return new TradeMessage(
+        action, id.bank(), reference, reference(any -> replaces, "replaces"), trade, false, "");
+  }
+
+  private static Action action(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "", "new", "newt" -> Action.NEW;
+      case "amend", "amnd", "replace" -> Action.AMEND;
+      case "cancel", "canc" -> Action.CANCEL;
+      default -> throw invalid(VALUE_INVALID, "action", text, "new, amend or cancel");
+    };
+  }
+
+  private Trade read(UnaryOperator<String> cells, String reference) {
     CurrencyPair pair = new CurrencyPair(required(cells, "base"), required(cells, "quote"));
     LocalDate tradeDate = date(required(cells, "trade_date"), "trade_date");
     Terms terms =
@@ -96,12 +156,14 @@ public final class TradeRow {
             rate(required(cells, "rate")),
             tradeDate,
             valueDate(cells, pair, tradeDate));
+    TradeId id = new TradeId(required(cells, "party"), required(cells, "trade_id"));
     return new Trade(
-        new TradeId(required(cells, "party"), required(cells, "trade_id")),
+        id,
         required(cells, "counterparty"),
         side(required(cells, "side")),
         terms,
-        new References(reference(cells, "uti"), reference(cells, "broker_ref")));
+        new References(reference(cells, "uti"), reference(cells, "broker_ref")),
+        reference.isEmpty() ? Origin.NONE : Origin.of(id, reference, "", ""));
   }
 
   private LocalDate valueDate(UnaryOperator<String> cells, CurrencyPair pair, LocalDate tradeDate) {

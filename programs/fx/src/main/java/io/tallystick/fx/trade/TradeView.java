@@ -11,7 +11,15 @@ import java.util.Optional;
  *     ambiguous_match}); empty otherwise
  */
 public record TradeView(
-    Trade trade, TradeState state, Optional<TradeId> match, List<TradeId> ambiguous) {
+    Trade trade,
+    TradeState state,
+    Optional<TradeId> match,
+    List<TradeId> ambiguous,
+    ChangeState change) {
   /** Code of a trade that several trades of the other side match equally. */
   public static final String AMBIGUOUS_MATCH = "ambiguous_match";
+
+  public TradeId id() {
+    return trade.id();
+  }
 }

@@ -8,13 +8,17 @@ import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +104,68 @@ class LoadTablesTest {
         };
     assertThat(load(table + ".csv", header + '\n' + rows.replace("\\n", "\n") + '\n'))
         .contains(answer);
+  }
+
+  /** X and Y stand for fingerprints. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          members      | A,,0,aaaadeff\\nB,,0,               | in force now: members
+          members      | A,,0,AAAADEFF\\nB,,0,AAAADEFFXXX    | row_repeated: members.csv: line 3, bic
+          members      | A,,0,AAAA\\nB,,0,                   | line 2, bic "AAAA": a BIC of 8 or 11
+          currencies   | EUR,15:00,UTC,1/1,8:00/9:00\\nUSD,15:00,UTC,1, | in force now: currencies
+          currencies   | EUR,15:00,UTC,1/1,8:00              | due_at "08:00": one time for each of the 2
+          currencies   | EUR,15:00,UTC,1/1,9:00/8:00         | in ascending order
+          day          | 7:00,17:00,Europe/Berlin            | in force now: day
+          day          | ''                                  | in force now: day
+          day          | 17:00,7:00,UTC                      | closes "7:00": a time after opens
+          day          | 7:00,17:00,Berlin                   | zone "Berlin": a zone such as
+          fix-sessions | A,a,9001,X,base\\nA,b,9002,X,currency | in force now: fix-sessions
+          fix-sessions | A,a,9001,X,                         | base if Side (54) refers to
+          fix-sessions | C,a,9001,X,base                     | members.csv has no such member
+          fix-sessions | A,../a,9001,X,base                  | comp_id "../a": up to 64
+          fix-sessions | A,a,9001,a.crt,base                 | certificate "a.crt": no such file
+          fix-sessions | A,a,9001,X,base\\nB,b,9001,Y,base   | row_repeated: fix-sessions.csv: line 3, port
+          fix-sessions | A,a,9001,X,base\\nB,b,9002,X,base   | A has the same one
+          """)
+  void bicsHoursAndSessionsAreChecked(String table, String rows, String answer) throws IOException {
+    String header =
+        switch (table) {
+          case "members" -> "member,name,aggregate_limit_usd,bic";
+          case "currencies" -> "currency,cut_off,zone,instalments,due_at";
+          case "day" -> "opens,closes,zone";
+          default -> "member,comp_id,port,certificate,side_of";
+        };
+    String filled =
+        rows.replace("\\n", "\n")
+            .replace(",X,", ",%s,".formatted("ab".repeat(32)))
+            .replace(",Y,", ",%s,".formatted("cd".repeat(32)));
+    assertThat(load(table + ".csv", header + '\n' + filled + '\n')).contains(answer);
+  }
+
+  @Test
+  void aTableWithoutTheOptionalColumnIsStoredWithoutIt() {
+    run("tables", "members");
+    assertThat(text.toString()).startsWith("member,name,aggregate_limit_usd\n");
+  }
+
+  @Test
+  void aPayInLooksItsTransferUpOnlyForJson() {
+    List<Id> lookedUp = new ArrayList<>();
+    asked =
+        new ForwardingLedger(ledger) {
+          @Override
+          public PublicId publicId(Id id) {
+            lookedUp.add(id);
+            return super.publicId(id);
+          }
+        };
+    assertThat(run("pay-in", "A", "EUR", "5", "--reference", "r")).isZero();
+    assertThat(lookedUp).isEmpty();
+    assertThat(run("pay-in", "A", "EUR", "5", "--reference", "r", "--json")).isZero();
+    assertThat(text.toString()).contains(ledger.publicId(lookedUp.get(0)).toReference());
   }
 
   @Test

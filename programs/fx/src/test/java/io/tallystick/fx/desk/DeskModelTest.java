@@ -93,6 +93,14 @@ class DeskModelTest {
     live(new Day(seed, true));
   }
 
+  @Property(tries = 150, seed = "56")
+  void amendmentsRaceSettlementAndNeverDoBothVersionsSettle(@ForAll long seed) throws IOException {
+    Path folder = Files.createTempDirectory("desks");
+    new AmendmentRace(seed, folder).run();
+    Files.deleteIfExists(folder.resolve("desk"));
+    Files.delete(folder);
+  }
+
   private static void live(Day day) throws IOException {
     for (int step = 0; step < STEPS; step++) {
       if (step == CAPTURE_STEPS) {

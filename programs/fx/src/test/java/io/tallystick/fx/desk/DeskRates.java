@@ -39,8 +39,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Measures a desk of 70 members and 18 currencies: trades captured by both sides, their settlement
@@ -123,7 +125,7 @@ final class DeskRates {
         Positions.read(new PlainLedger(), rules.tables(), Map.of(), Ledger.NOW, Balances::net);
     long started = System.nanoTime();
     Schedule schedule =
-        Scheduling.of(trades.stream(), positions, rules.tables(), Samples.VALUE_DATE);
+        Scheduling.of(trades.stream(), Stream.of(), positions, rules.tables(), Samples.VALUE_DATE);
     Checks.equal(schedule.dues().size(), (long) MEMBERS * CURRENCIES.size(), "nets");
     tell("net", NETTED, started);
   }
@@ -188,6 +190,8 @@ final class DeskRates {
         new Scales(scales),
         cutOff,
         TableVersions.NONE,
-        new BankTables(List.of(), List.of(), members.keySet()));
+        new BankTables(List.of(), List.of(), members.keySet()),
+        Optional.empty(),
+        List.of());
   }
 }

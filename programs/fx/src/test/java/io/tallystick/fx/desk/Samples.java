@@ -6,15 +6,18 @@ import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.tables.TableVersions;
 import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.load.Member;
 import io.tallystick.fx.net.Instalments;
 import io.tallystick.fx.risk.Limits;
 import io.tallystick.fx.risk.Rates;
+import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.program.calendar.ShippedCalendars;
 import java.math.BigDecimal;
@@ -26,19 +29,23 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Rules, trades and payments of a small desk: dollars, euros and yen between a few banks. */
-final class Samples {
+public final class Samples {
   static final LocalDate TRADE_DATE = LocalDate.of(2026, 11, 10);
-  static final LocalDate VALUE_DATE = LocalDate.of(2026, 11, 12);
-  static final Instant CAPTURE = Instant.parse("2026-11-10T12:00:00Z");
+  public static final LocalDate VALUE_DATE = LocalDate.of(2026, 11, 12);
+  public static final Instant CAPTURE = Instant.parse("2026-11-10T12:00:00Z");
   static final Instant SETTLE = Instant.parse("2026-11-12T08:00:00Z");
 
   /** From this time on, the euro has a lower rate and a larger haircut. */
   static final Instant EURO_FALLS = Instant.parse("2026-11-12T10:00:00Z");
 
-  static final Scales SCALES = new Scales(Map.of("EUR", 2, "USD", 2, "JPY", 0));
+  public static final Scales SCALES = new Scales(Map.of("EUR", 2, "USD", 2, "JPY", 0));
 
   private static final CutOff CUT_OFF = new CutOff(LocalTime.of(6, 30), ZoneId.of("Europe/Berlin"));
   private static final Instant VALID_FROM = Instant.parse("2026-11-01T00:00:00Z");
@@ -46,7 +53,7 @@ final class Samples {
   private Samples() {}
 
   /** Limits such as {@code A: EUR 100, all 200}: minor units, and US cents for the total. */
-  static DeskRules rules(String... limits) {
+  public static DeskRules rules(String... limits) {
     Map<String, Member> members = new LinkedHashMap<>();
     for (String line : limits) {
       String[] parts = line.split(": *");
@@ -76,14 +83,16 @@ final class Samples {
         SCALES,
         CUT_OFF,
         TableVersions.NONE,
-        new BankTables(List.of(), List.of(), tables.members().keySet()));
+        new BankTables(List.of(), List.of(), tables.members().keySet()),
+        Optional.empty(),
+        List.of());
   }
 
   /**
    * A trade such as {@code A/1 buys EUR 100 from B for USD 110}, in minor units; {@code sells …
    * to}.
    */
-  static Trade trade(String text) {
+  public static Trade trade(String text) {
     String[] words = text.split(" ");
     CurrencyPair pair = new CurrencyPair(words[2], words[7]);
     long base = Long.parseLong(words[3]);
@@ -150,5 +159,90 @@ final class Samples {
 
   static Payment payment(String bank, String currency, long amount, String reference) {
     return new Payment(bank, currency, amount, reference, false, "test");
+  }
+
+  /** Rules of A, B and C, whose BICs are AAAADEFF, BBBBUS33 and CCCCJPJT100, with FIX sessions. */
+  public static DeskRules withBics(List<FixSession> sessions) {
+    DeskRules rules = rules("A: all 0", "B: all 0", "C: all 0");
+    Map<String, String> bics = Map.of("A", "AAAADEFF", "B", "BBBBUS33", "C", "CCCCJPJT100");
+    Map<String, Member> members = new LinkedHashMap<>(rules.tables().members());
+    members.replaceAll(
+        (id, member) -> new Member(id, member.name(), member.limits(), bics.get(id)));
+    DeskTables tables =
+        new DeskTables(
+            members,
+            rules.tables().cutOffs(),
+            rules.tables().instalments(),
+            rules.tables().rates());
+    return new DeskRules(
+        tables,
+        rules.calendars(),
+        SCALES,
+        CUT_OFF,
+        rules.versions(),
+        rules.banks(),
+        Optional.empty(),
+        sessions);
+  }
+
+  /**
+   * A message in short: {@code NEW A/1 buy EUR/USD 1000 1100 B}, then its UTI and what it replaces.
+   */
+  public static String text(TradeMessage message) {
+    Trade trade = message.trade();
+    String terms =
+        trade == null
+            ? ""
+            : Stream.of(
+                    trade.side().name().toLowerCase(Locale.ROOT),
+                    trade.terms().pair(),
+                    trade.terms().baseAmount(),
+                    trade.terms().quoteAmount(),
+                    trade.counterparty(),
+                    trade.references().uti())
+                .map(Object::toString)
+                .collect(Collectors.joining(" "));
+    return String.join(
+            " ",
+            message.action().name(),
+            message.bank() + '/' + message.reference(),
+            terms,
+            message.replaces())
+        .replaceAll(" +", " ")
+        .strip();
+  }
+
+  /**
+   * A message on a trade in which A buys euros from B: {@code A new 1 1000}, {@code A amend 2 1
+   * 2000} or {@code B cancel c 1}. Its reference precedes the one that it replaces; a UTI may
+   * follow the amount.
+   */
+  static TradeMessage message(String text) {
+    String[] words = text.strip().split(" ");
+    String bank = words[0];
+    Action action = Action.valueOf(words[1].toUpperCase(Locale.ROOT));
+    if (action == Action.CANCEL) {
+      return new TradeMessage(action, bank, words[2], words[3], null, false, "");
+    }
+    int amount = action == Action.NEW ? 3 : 4;
+    long euros = Long.parseLong(words[amount]);
+    Trade trade =
+        trade(
+            "%s/%s %s EUR %d with %s for USD %d"
+                .formatted(
+                    bank,
+                    words[2],
+                    bank.equals("A") ? "buys" : "sells",
+                    euros,
+                    bank.equals("A") ? "B" : "A",
+                    euros * 11 / 10));
+    return new TradeMessage(
+        action,
+        bank,
+        words[2],
+        action == Action.NEW ? "" : words[3],
+        words.length > amount + 1 ? withUti(trade, words[amount + 1]) : trade,
+        false,
+        "");
   }
 }

@@ -165,12 +165,13 @@ class DeskFilesTest {
                 + "3;A;B;sell;EUR;JPY;10,50;1633;155.5;13.11.2026;17.11.2026;;;R\n");
     TradeRow rows = new TradeRow(SCALES, new ValueDates(ShippedCalendars.read()));
     try (TradeFile trades = TradeFile.open(file, SCALES, rows, ReadOptions.AUTOMATIC)) {
-      Trade first = trades.next();
+      Trade first = trades.next().trade();
       assertThat(first.terms().baseAmount()).isEqualTo(100_000_000);
       assertThat(first.terms().valueDate()).isEqualTo(LocalDate.of(2026, 11, 12));
       assertThatThrownBy(trades::next)
           .hasMessage("line 3, side \"give\": buy or sell, of the base currency");
-      assertThat(List.of(trades.next().references().brokerReference())).containsExactly("R");
+      assertThat(List.of(trades.next().trade().references().brokerReference()))
+          .containsExactly("R");
       assertThat(trades.next()).isNull();
     }
   }
@@ -193,7 +194,7 @@ class DeskFilesTest {
     TradeRow rows = new TradeRow(SCALES, new ValueDates(ShippedCalendars.read()));
     try (TradeFile trades = TradeFile.open(file, SCALES, rows, ReadOptions.AUTOMATIC)) {
       if (yen.startsWith("1")) {
-        assertThat(trades.next().terms().quoteAmount()).hasToString(yen);
+        assertThat(trades.next().trade().terms().quoteAmount()).hasToString(yen);
       } else {
         assertThatThrownBy(trades::next).hasMessageContaining(yen);
       }
@@ -220,12 +221,12 @@ class DeskFilesTest {
             String.join("\n", first, second, third))) {
       try (TradeFile trades =
           TradeFile.open(write("trades", text), SCALES, rows, ReadOptions.AUTOMATIC)) {
-        Trade trade = trades.next();
+        Trade trade = trades.next().trade();
         assertThat(trade.terms().baseAmount()).isEqualTo(125_050);
         assertThat(trade.terms().valueDate()).isEqualTo(LocalDate.of(2026, 11, 12));
         assertThatThrownBy(trades::next)
             .hasMessage("trade 2, side \"give\": buy or sell, of the base currency");
-        assertThat(trades.next().id().id()).isEqualTo("3");
+        assertThat(trades.next().trade().id().id()).isEqualTo("3");
         assertThat(trades.next()).isNull();
       }
     }
@@ -276,7 +277,7 @@ class DeskFilesTest {
                     "2026-11-12")));
     TradeRow rows = new TradeRow(SCALES, new ValueDates(ShippedCalendars.read()));
     try (TradeFile trades = TradeFile.open(file, SCALES, rows, ReadOptions.AUTOMATIC)) {
-      Trade trade = trades.next();
+      Trade trade = trades.next().trade();
       assertThat(trade.id()).hasToString("A/17");
       assertThat(trade.terms().baseAmount()).isEqualTo(125_050);
       assertThat(trade.terms().valueDate()).isEqualTo(LocalDate.of(2026, 11, 12));

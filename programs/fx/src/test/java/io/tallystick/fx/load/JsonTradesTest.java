@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.tables.ReadOptions;
@@ -51,9 +52,10 @@ class JsonTradesTest {
         boolean isAtEnd = false;
         while (!isAtEnd) {
           try {
-            Trade trade = trades.next();
-            isAtEnd = trade == null;
+            TradeMessage message = trades.next();
+            isAtEnd = message == null;
             if (!isAtEnd) {
+              Trade trade = message.trade();
               read.add(trade.terms().baseAmount() + " " + trade.terms().quoteAmount());
             }
           } catch (TallystickException refused) {

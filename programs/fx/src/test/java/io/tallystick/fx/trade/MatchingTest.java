@@ -163,7 +163,7 @@ class MatchingTest {
 
     book.add(Trades.trade("trade_id=3"));
     assertThat(book.get(theirs("1")).state()).isEqualTo(TradeState.MATCHED);
-    book.endAlone(theirs("1"), TradeState.CANCELLED);
+    book.endAlone(theirs("1"), TradeState.CANCELLED, List.of());
     assertThat(book.get(new TradeId("A", "3")).state()).isEqualTo(TradeState.ALLEGED);
   }
 

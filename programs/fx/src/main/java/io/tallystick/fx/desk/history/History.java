@@ -11,6 +11,7 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeNote;
+import io.tallystick.fx.trade.TradeReference;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -84,10 +85,14 @@ public final class History {
 
   private void take(Settled settled) {
     switch (settled.code()) {
-      case Code.TRADE -> takeTrade(TradeNote.read(settled.note()), settled.timestampNs());
+      case Code.REFERENCE -> book.amendments().add(TradeReference.read(settled.note()));
+      case Code.REQUEST ->
+          book.amendments()
+              .count(TradeRows.trades(settled.note()), TradeRows.requestNumber(settled.note()));
+      case Code.TRADE, Code.REPLACEMENT ->
+          takeTrade(TradeNote.read(settled.note()), settled.timestampNs());
       case Code.MATCH -> takeMatch(TradeRows.trades(settled.note()));
-      case Code.END ->
-          takeEnd(TradeRows.trades(settled.note()), EndNumber.state(settled.data().data32()));
+      case Code.END -> takeEnd(settled.note(), EndNumber.state(settled.data().data32()));
       case Code.TABLES -> turns.take(TableVersions.parse(settled.note()));
       case Code.TURN -> takeTurn(settled);
       default -> Checks.that(Code.isOurs(settled), "the ledger gives the desk's transfers");
@@ -117,11 +122,12 @@ public final class History {
     }
   }
 
-  private void takeEnd(List<TradeId> trades, TradeState end) {
+  private void takeEnd(String note, TradeState end) {
+    List<TradeId> trades = TradeRows.trades(note);
     if (trades.size() == 2) {
-      book.end(trades.get(0), end);
+      book.end(trades.get(0), end, TradeRows.successors(note));
     } else {
-      book.endAlone(trades.get(0), end);
+      book.endAlone(trades.get(0), end, TradeRows.successors(note));
     }
   }
 

@@ -5,23 +5,26 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.EndNumber;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.TradeRows;
+import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeNote;
+import io.tallystick.fx.trade.TradeReference;
+import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -53,16 +56,18 @@ public final class PastTrades {
   }
 
   private TradeBook read(LocalDate valueDate, Stretch stretch) {
-    List<Trade> trades = new ArrayList<>();
-    ledger.forEach(
-        Query.of(Code.TRADE).between(stretch.fromNs(), stretch.toNs()),
-        capture -> {
-          Trade trade = TradeNote.read(capture.note());
-          if (trade.terms().valueDate().equals(valueDate)) {
-            trades.add(trade);
-          }
-        });
-    Collections.reverse(trades);
+    SortedMap<Long, Trade> byTime = new TreeMap<>();
+    for (int code : List.of(Code.TRADE, Code.REPLACEMENT)) {
+      ledger.forEach(
+          Query.of(code).between(stretch.fromNs(), stretch.toNs()),
+          capture -> {
+            Trade trade = TradeNote.read(capture.note());
+            if (trade.terms().valueDate().equals(valueDate)) {
+              byTime.put(capture.timestampNs(), trade);
+            }
+          });
+    }
+    Collection<Trade> trades = byTime.values();
     Set<TradeId> ofDay = trades.stream().map(Trade::id).collect(Collectors.toSet());
     Map<TradeId, Settled> ends = new HashMap<>();
     ledger.forEach(
@@ -78,7 +83,7 @@ public final class PastTrades {
       Settled end = ends.get(trade.id());
       if (end != null) {
         TradeView view = view(trade, end);
-        book.restore(trade, view.state(), view.match().orElse(null));
+        book.restore(trade, view.state(), view.match().orElse(null), view.change());
       }
     }
     return book;
@@ -90,19 +95,36 @@ public final class PastTrades {
         trade,
         EndNumber.state(end.data().data32()),
         named.size() == 2 ? Optional.of(named.get(1)) : Optional.empty(),
-        List.of());
+        List.of(),
+        ChangeState.ended(trade.id(), TradeRows.successors(end.note())));
   }
 
   /** Finds a trade in a final state that is no longer in memory. */
   public Optional<TradeView> find(TradeId id) {
-    if (history.past().all().isEmpty()) {
-      return Optional.empty();
-    }
-    return ledger
-        .find(ids.trade(id))
+    return record(id)
+        .filter(record -> record.code() != Code.REFERENCE)
         .flatMap(
             capture ->
                 ledger.find(ids.end(id)).map(end -> view(TradeNote.read(capture.note()), end)));
+  }
+
+  private Optional<Settled> record(TradeId id) {
+    return history.past().all().isEmpty() ? Optional.empty() : ledger.find(ids.trade(id));
+  }
+
+  /** The versions and references of all trades, whether in memory or not. */
+  public TradeVersions versions() {
+    TradeBook book = history.book();
+    return new TradeVersions(
+        id -> book.state(id).isPresent() ? Optional.of(book.get(id)) : find(id),
+        id ->
+            book.amendments()
+                .reference(id)
+                .or(
+                    () ->
+                        record(id)
+                            .filter(record -> record.code() == Code.REFERENCE)
+                            .map(record -> TradeReference.read(record.note()))));
   }
 
   /** Finds those of the given trades that exist on the ledger but no longer in memory. */

@@ -3,9 +3,11 @@ package io.tallystick.fx.desk.history;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.desk.history.PastDays.Stretch;
 import io.tallystick.fx.desk.tables.TableVersions;
+import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeNote;
+import io.tallystick.fx.trade.TradeReference;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.KeyedIds;
@@ -18,6 +20,7 @@ import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Text form of the desk's state:
@@ -31,7 +34,9 @@ import java.util.Map;
  * day 2026-11-12 open
  * first 2026-11-12 TIMESTAMP_NS            of the value date's first trade
  * past 2026-11-12 FROM_NS TO_NS TRADES     a value date whose trades are not below
+ * change AMEND_REQUESTED A/18 1            of the next trade: kind, replacement or -, requests
  * trade MATCHED B/9 {…}        the match, or -, and the trade's note
+ * reference cancel A/c-17 A/17             a reference's note
  * end
  * </pre>
  */
@@ -41,6 +46,7 @@ final class SnapshotText {
   private static final String NONE = "-";
   private static final String OPEN = "open";
   private static final String TABLES = "tables";
+  private static final String REFERENCE = "reference";
   private static final int WORDS_OF_TRADE = 4;
 
   private SnapshotText() {}
@@ -75,7 +81,15 @@ final class SnapshotText {
     while (trades.hasNext()) {
       TradeView view = trades.next();
       String match = view.match().map(TradeId::toString).orElse(NONE);
+      ChangeState change = view.change();
+      if (!change.equals(ChangeState.NONE)) {
+        String replacement = change.replacement().map(TradeId::toString).orElse(NONE);
+        out.write("change " + change.kind() + ' ' + replacement + ' ' + change.requests() + '\n');
+      }
       out.write("trade " + view.state() + ' ' + match + ' ' + TradeNote.write(view.trade()) + '\n');
+    }
+    for (TradeReference reference : history.book().amendments().references()) {
+      out.write(REFERENCE + ' ' + reference.note() + '\n');
     }
     out.write(LAST + '\n');
   }
@@ -86,6 +100,7 @@ final class SnapshotText {
     Turns turns = new Turns();
     LastRead readTo = LastRead.NOTHING;
     LastCopy lastCopy = LastCopy.NONE;
+    ChangeState change = ChangeState.NONE;
     String line = lines.readLine();
     while (!LAST.equals(line)) {
       Checks.that(line != null, "a snapshot has an end");
@@ -99,11 +114,22 @@ final class SnapshotText {
         case "day" -> turns.restoreDay(LocalDate.parse(words[1]), words[2].equals(OPEN));
         case "first" -> past.captured(LocalDate.parse(words[1]), Long.parseLong(words[2]));
         case "past" -> past.restore(LocalDate.parse(words[1]), stretch(words[2], words[3]));
-        case "trade" ->
-            book.restore(
-                TradeNote.read(words[3]),
-                TradeState.valueOf(words[1]),
-                words[2].equals(NONE) ? null : TradeId.parse(words[2]));
+        case "change" ->
+            change =
+                new ChangeState(
+                    ChangeState.Kind.valueOf(words[1]),
+                    trade(words[2]),
+                    Integer.parseInt(words[3]));
+        case "trade" -> {
+          book.restore(
+              TradeNote.read(words[3]),
+              TradeState.valueOf(words[1]),
+              trade(words[2]).orElse(null),
+              change);
+          change = ChangeState.NONE;
+        }
+        case REFERENCE ->
+            book.amendments().restore(TradeReference.read(line.substring(REFERENCE.length() + 1)));
         default -> Checks.that(false, "lines of a snapshot have a known kind");
       }
       line = lines.readLine();
@@ -111,6 +137,10 @@ final class SnapshotText {
     // Reading past the last line makes gzip verify its checksum.
     Checks.that(lines.readLine() == null, "nothing follows the end");
     return new History(ledger, book, turns, past, readTo, lastCopy);
+  }
+
+  private static Optional<TradeId> trade(String word) {
+    return word.equals(NONE) ? Optional.empty() : Optional.of(TradeId.parse(word));
   }
 
   private static Stretch stretch(String fromNs, String rest) {

@@ -5,13 +5,22 @@ import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
 
 /**
- * Result of capturing one trade. Either the view or the refusal is null.
+ * Result of one trade or message. Either the view or the refusal is null.
  *
- * @param view the trade's current state
- * @param refusal why it was refused; nothing was recorded
+ * @param view the current state of the trade; after an amendment, of the version that it stated
+ * @param refusal why it was refused; it has no effect
+ * @param isRepeat whether it had been applied before
  */
-public record Capture(TradeId id, TradeView view, TallystickException refusal) {
-  /** Whether the trade was captured, now or before. */
+public record Capture(TradeId id, TradeView view, TallystickException refusal, boolean isRepeat) {
+  static Capture refused(TradeId id, TallystickException refusal) {
+    return new Capture(id, null, refusal, false);
+  }
+
+  static Capture taken(TradeView view, boolean isRepeat) {
+    return new Capture(view.id(), view, null, isRepeat);
+  }
+
+  /** Whether it was applied, now or before. */
   public boolean isTaken() {
     return refusal == null;
   }

@@ -1,20 +1,21 @@
 package io.tallystick.fx.desk.trades;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.desk.history.History;
 import io.tallystick.fx.desk.trades.ChainBodies.Answer;
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.ledger.EndNumber;
-import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TradeRows;
 import io.tallystick.fx.trade.Trade;
-import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
-import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeRefusals;
+import io.tallystick.fx.trade.TradeVersions;
+import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,12 +34,14 @@ final class NewTrades {
   private final History history;
   private final ChainBodies bodies;
   private final TradeRows rows;
-  private final Ids ids = new Ids();
+  private final TradeVersions versions;
 
   /** Attempt numbers above 0, by bank and UTI. */
   private final Map<List<String>, Integer> utiAttempts = new HashMap<>();
 
-  NewTrades(Ledger ledger, History history, ChainBodies bodies, TradeRows rows) {
+  NewTrades(
+      Ledger ledger, History history, ChainBodies bodies, TradeRows rows, TradeVersions versions) {
+    this.versions = versions;
     this.ledger = ledger;
     this.history = history;
     this.bodies = bodies;
@@ -79,7 +82,9 @@ final class NewTrades {
     boolean isUti = answer.row().code() == Code.UTI;
     if (result.isTakenOtherwise()) {
       Optional<TallystickException> refusal =
-          isUti ? utiRefusal(trade, answer.row()) : Optional.of(TradeBook.idConflict(trade.id()));
+          isUti
+              ? utiRefusal(trade, answer.row())
+              : Optional.of(TradeRefusals.idConflict(trade.id()));
       if (refusal.isEmpty()) {
         nextUtiAttempt(trade);
       }
@@ -99,18 +104,45 @@ final class NewTrades {
   private Optional<TallystickException> utiRefusal(Trade trade, Posting uti) {
     TradeId holder = TradeId.parse(ledger.find(uti.id()).orElseThrow().note());
     if (holder.equals(trade.id())) {
-      return Optional.of(TradeBook.idConflict(holder));
+      return Optional.of(TradeRefusals.idConflict(holder));
     }
-    boolean isFree = state(holder).filter(TradeState::endedUnsettled).isPresent();
-    return isFree ? Optional.empty() : Optional.of(TradeBook.utiUsed(trade, holder));
+    return liveVersion(holder).map(live -> TradeRefusals.utiUsed(trade, live));
   }
 
-  /** A trade's state. If it is no longer in the book, the ledger is read. */
-  private Optional<TradeState> state(TradeId trade) {
-    return history
-        .book()
-        .state(trade)
-        .or(() -> ledger.find(ids.end(trade)).map(end -> EndNumber.state(end.data().data32())));
+  /**
+   * The claim of a UTI that a replacement adds to its trade; empty if an earlier replacement has
+   * claimed it. Fails with {@code uti_used} if it belongs to another trade.
+   */
+  Optional<Posting> claim(Trade replacement) {
+    while (true) {
+      Posting claim = rows.claim(replacement, utiAttempts.getOrDefault(key(replacement), 0));
+      Optional<Settled> taken = ledger.find(claim.id());
+      if (taken.isEmpty() && !ledger.isRefused(claim.id())) {
+        return Optional.of(claim);
+      }
+      Optional<TradeId> holder = taken.flatMap(one -> liveVersion(TradeId.parse(one.note())));
+      if (holder.equals(replacement.replaces())) {
+        return Optional.empty();
+      }
+      if (holder.isPresent()) {
+        throw TradeRefusals.utiUsed(replacement, holder.get());
+      }
+      nextUtiAttempt(replacement);
+    }
+  }
+
+  /** The version that has a claimant's UTI now; empty if the trade ended without settling. */
+  private Optional<TradeId> liveVersion(TradeId claimant) {
+    try {
+      TradeView current = versions.current(claimant);
+      return current.state().endedUnsettled() ? Optional.empty() : Optional.of(current.id());
+    } catch (TallystickException e) {
+      if (e.kind() != ErrorKind.NOT_FOUND && !e.code().equals(TradeVersions.OUTDATED)) {
+        throw e;
+      }
+      // Not known to have ended.
+      return Optional.of(claimant);
+    }
   }
 
   private void nextUtiAttempt(Trade trade) {

@@ -10,10 +10,13 @@ import io.tallystick.fx.desk.trades.ChainBodies.Answer;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TradeRows;
+import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.Ledger;
@@ -41,6 +44,7 @@ public final class TradeDesk {
   private final TradeRows rows = new TradeRows(new Ids());
   private final NewTrades newTrades;
   private final PastTrades past;
+  private final TradeChanges changes;
 
   /**
    * @param past trades no longer in the book
@@ -52,7 +56,49 @@ public final class TradeDesk {
     this.admission = admission;
     this.bodies = new ChainBodies(history);
     this.past = past;
-    this.newTrades = new NewTrades(ledger, history, bodies, rows);
+    this.newTrades = new NewTrades(ledger, history, bodies, rows, past.versions());
+    this.changes =
+        new TradeChanges(past.versions(), admission, newTrades, rows, bodies, this::catchUp);
+  }
+
+  /** Reads other desks' transfers, and records what follows from them. */
+  public void catchUp() {
+    history.catchUp();
+    complete();
+  }
+
+  /**
+   * Records the matches found by the book, and cancels replacements of trades that ended otherwise.
+   */
+  public void complete() {
+    recordMatches();
+    List<TradeId> lapsed = book.amendments().lapsed();
+    if (!lapsed.isEmpty()) {
+      end(lapsed.stream().map(book::get).toList(), TradeState.CANCELLED);
+    }
+  }
+
+  /** Applies messages in order. Returns one result per message, as of the end of the last one. */
+  public List<Capture> apply(List<TradeMessage> messages, Instant moment) {
+    List<Capture> results = new ArrayList<>(messages.size());
+    while (results.size() < messages.size()) {
+      int from = results.size();
+      boolean isNew = messages.get(from).action() == Action.NEW;
+      List<TradeMessage> run =
+          messages.subList(from, messages.size()).stream()
+              .takeWhile(message -> (message.action() == Action.NEW) == isNew)
+              .toList();
+      results.addAll(
+          isNew
+              ? capture(run.stream().map(TradeMessage::trade).toList(), moment)
+              : changes.apply(run, moment));
+    }
+    results.replaceAll(
+        result ->
+            result.isTaken() && book.state(result.id()).isPresent()
+                ? Capture.taken(book.get(result.id()), result.isRepeat())
+                : result);
+    return results;
   }
 
   /** Captures and matches trades in order. Returns one result per trade. */
@@ -71,22 +117,24 @@ public final class TradeDesk {
       TradeId id = trades.get(at).id();
       TallystickException refusal = refusals.get(at) == null ? late.get(id) : refusals.get(at);
       TradeView known = before.get(id);
-      TradeView view = refusal != null ? null : known != null ? known : book.get(id);
-      captures.add(new Capture(id, view, refusal));
+      captures.add(
+          refusal != null
+              ? Capture.refused(id, refusal)
+              : Capture.taken(known != null ? known : book.get(id), !fresh.containsKey(id)));
     }
     return captures;
   }
 
   private static TallystickException conflict(Trade trade, TradeView known) {
-    return trade.equals(known.trade()) ? null : TradeBook.idConflict(trade.id());
+    return known.trade().isRestatedBy(trade) ? null : TradeRefusals.idConflict(trade.id());
   }
 
   /** Validates a trade and adds it to {@code fresh} if it is new; returns the refusal, or null. */
   private TallystickException refusal(Trade trade, Map<TradeId, Trade> fresh, Instant moment) {
     try {
       Trade before = fresh.get(trade.id());
-      if (before != null && !before.equals(trade)) {
-        return TradeBook.idConflict(trade.id());
+      if (before != null && !before.isRestatedBy(trade)) {
+        return TradeRefusals.idConflict(trade.id());
       }
       if (before == null && !book.isKnown(trade)) {
         admission.check(trade, moment);
@@ -103,7 +151,7 @@ public final class TradeDesk {
    * Records the matches found by the book. If another desk recorded a different match, that one
    * stands.
    */
-  public void recordMatches() {
+  private void recordMatches() {
     Map<TradeId, TradeId> found = book.unrecorded();
     while (!found.isEmpty()) {
       boolean isRenewed =
@@ -163,6 +211,7 @@ public final class TradeDesk {
     TradeView view = book.get(id);
     if (!view.state().isEnd()) {
       end(List.of(view), TradeState.CANCELLED);
+      complete();
     }
     return book.get(id);
   }
@@ -175,6 +224,7 @@ public final class TradeDesk {
   /** Fails matched trades that did not settle on their value date. */
   public void fail(List<MatchedTrade> trades) {
     end(trades.stream().map(trade -> book.get(trade.first().id())).toList(), TradeState.FAILED);
+    complete();
   }
 
   private void end(List<TradeView> views, TradeState end) {
@@ -197,7 +247,7 @@ public final class TradeDesk {
         .orElseGet(() -> rows.endedAlone(id, end));
   }
 
-  private static TallystickException changed(TradeId id) {
+  static TallystickException changed(TradeId id) {
     return TallystickException.field(
         ErrorKind.CONFLICT,
         TRADE_CHANGED,

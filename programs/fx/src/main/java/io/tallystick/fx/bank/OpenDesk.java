@@ -1,12 +1,11 @@
-package io.tallystick.fx.cli;
+package io.tallystick.fx.bank;
 
-import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.program.ledger.Ledger;
 
 /** The desk of a command, for its settlement banks. */
-record OpenDesk(Desk desk, DeskRules rules) implements DeskBank.Opening {
+public record OpenDesk(Desk desk, DeskRules rules) implements DeskBank.Opening {
   @Override
   public DeskRules rules(Ledger ledger) {
     return rules;

@@ -1,0 +1,76 @@
+package io.tallystick.fx.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.fx.day.DayEvents;
+import io.tallystick.fx.desk.DayClose;
+import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.report.Amounts;
+import io.tallystick.program.cli.ServerLog;
+import java.nio.file.Path;
+import java.time.LocalDate;
+
+/** Logs the scheduled day. */
+record DayLog(ServerLog log, Amounts amounts) implements DayEvents {
+  @Override
+  public void opened(LocalDate valueDate) {
+    log.log("value date " + valueDate + " is open", event("opened", valueDate));
+  }
+
+  @Override
+  public void closed(DayClose close) {
+    log.log(
+        "value date "
+            + close.valueDate()
+            + " is closed: "
+            + close.failed().size()
+            + " trades failed",
+        event("closed", close.valueDate()).put("failed", close.failed().size()));
+  }
+
+  @Override
+  public void reported(LocalDate valueDate, Path page) {
+    log.log(
+        "the report of " + valueDate + " is " + page,
+        event("report", valueDate).put("page", page.toString()));
+  }
+
+  @Override
+  public void ordered(Payment payment, Path file) {
+    log.log(
+        text(payment) + " is ordered: " + file,
+        event(payment).put("outcome", "done").put("file", file.toString()));
+  }
+
+  @Override
+  public void awaitsApproval(Payment payment) {
+    log.log(
+        text(payment) + " waits for a second person: ./tallystick account approvals control",
+        event(payment).put("outcome", "waiting"));
+  }
+
+  @Override
+  public void alarm(String code, String message) {
+    log.log(
+        "alarm: " + code + ": " + message,
+        log.event("alarm").put("code", code).put("message", message));
+  }
+
+  private ObjectNode event(String kind, LocalDate valueDate) {
+    return log.event(kind).put("value_date", valueDate.toString());
+  }
+
+  private ObjectNode event(Payment payment) {
+    return log.event("pay_out")
+        .put("member", payment.bank())
+        .put("currency", payment.currency())
+        .put("amount", Long.toString(payment.amount()))
+        .put("reference", payment.reference());
+  }
+
+  private String text(Payment payment) {
+    return "pay-out "
+        + payment.reference()
+        + " of "
+        + amounts.named(payment.amount(), payment.currency());
+  }
+}

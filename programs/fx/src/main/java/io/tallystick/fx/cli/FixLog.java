@@ -1,0 +1,67 @@
+package io.tallystick.fx.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.fx.fix.FixEvents;
+import io.tallystick.fx.load.FixSession;
+import io.tallystick.program.cli.ServerLog;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Logs FIX sessions. Thread-safe. */
+final class FixLog implements FixEvents {
+  /**
+   * Problems logged for a session in a minute, so that a bank or a port scan cannot flood the log.
+   */
+  private static final int PROBLEMS_MAX = 20;
+
+  private static final int CHARS_MAX = 300;
+
+  private final ServerLog log;
+  private final InstantSource clock;
+  private final Map<Integer, Set<String>> problemsByPort = new HashMap<>();
+  private Instant minute = Instant.MIN;
+
+  FixLog(ServerLog log, InstantSource clock) {
+    this.log = log;
+    this.clock = clock;
+  }
+
+  @Override
+  public void session(FixSession session, String state) {
+    log.log(name(session) + state, event(session).put("state", state));
+  }
+
+  @Override
+  public void problem(FixSession session, String text) {
+    String shown = text.substring(0, Math.min(text.length(), CHARS_MAX));
+    if (isNew(session, shown)) {
+      log.log(name(session) + shown, event(session).put("problem", shown));
+    }
+  }
+
+  private synchronized boolean isNew(FixSession session, String text) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MINUTES);
+    if (!now.equals(minute)) {
+      minute = now;
+      problemsByPort.clear();
+    }
+    Set<String> logged = problemsByPort.computeIfAbsent(session.port(), port -> new HashSet<>());
+    return logged.size() < PROBLEMS_MAX && logged.add(text);
+  }
+
+  private static String name(FixSession session) {
+    return "FIX " + session.compId() + " on port " + session.port() + ": ";
+  }
+
+  private ObjectNode event(FixSession session) {
+    return log.event("fix")
+        .put("member", session.member())
+        .put("comp_id", session.compId())
+        .put("port", session.port());
+  }
+}

@@ -1,0 +1,220 @@
+package io.tallystick.fx.day;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.bank.DeskPayOuts;
+import io.tallystick.fx.day.DayRecords.LongBalance;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.Schedule;
+import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.desk.money.PaymentResult;
+import io.tallystick.fx.desk.position.AmountBound;
+import io.tallystick.fx.desk.position.Positions;
+import io.tallystick.nostro.desk.OrderFolder;
+import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.program.cli.Failures;
+import io.tallystick.program.inbox.Retries;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Treasury;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Pays out long balances after a close, less what later value dates need. One bank's refusal delays
+ * no other. Not thread-safe.
+ */
+final class DayPayOuts {
+  /** A request for approval expires, so it is renewed. */
+  private static final Duration BETWEEN_REQUESTS = Duration.ofHours(1);
+
+  /** After this time without a file, the server that booked a pay-out is taken to have ended. */
+  private static final Duration TO_WRITE = Duration.ofMinutes(1);
+
+  private static final String FUNDS_NEEDED = "funds_needed";
+
+  private final DayContext day;
+  private final Desk desk;
+  private final DayRecords records;
+  private final DeskPayOuts payOuts;
+  private final Retries<Payment> retries;
+  private final Map<Payment, Instant> requested = new HashMap<>();
+
+  private LocalDate valueDate;
+  private List<Payment> unfinished = List.of();
+
+  DayPayOuts(DayContext day, DayRecords records) {
+    this.day = day;
+    this.desk = day.open().desk();
+    this.records = records;
+    this.payOuts =
+        new DeskPayOuts(
+            day.ledger(),
+            day.open(),
+            OrderFolder.ofServer(BankFolder.orders(day.bank()), day.rules().calendars()),
+            day.payments());
+    this.retries = new Retries<>(day.clock());
+  }
+
+  /**
+   * Orders what is due after the latest close. What an earlier close left unpaid is part of its
+   * balances.
+   */
+  void run(LocalDate closed) throws IOException {
+    if (!closed.equals(valueDate)) {
+      if (records.fixed(closed).isEmpty()) {
+        records.fix(closed, longBalances());
+      }
+      unfinished =
+          records.fixed(closed).orElseThrow().stream()
+              .map(
+                  one ->
+                      new Payment(
+                          one.bank(),
+                          one.currency(),
+                          one.amount(),
+                          "day-" + closed + '-' + one.bank(),
+                          /* byHand= */ true,
+                          day.who()))
+              .collect(Collectors.toCollection(ArrayList::new));
+      requested.clear();
+      valueDate = closed;
+    }
+    for (Payment payment : List.copyOf(unfinished)) {
+      if (isDue(payment)) {
+        attempt(payment);
+      }
+    }
+  }
+
+  private List<LongBalance> longBalances() {
+    // Read before the balances, so that an order paid in between is not overlooked.
+    MemberMoney money = new DeskBank(day.open()).money(day.ledger());
+    List<PaymentOrder> ordered =
+        new OrderRequests(day.ledger(), money, new OrderBook(day.ledger(), money))
+            .unpaid().stream()
+                .filter(one -> one.isDue() || one.stage() == OrderRequests.Stage.AWAITING_APPROVAL)
+                .map(OrderRequests.Unpaid::order)
+                .filter(order -> !order.isToPayer())
+                .toList();
+    Schedule schedule = desk.schedule();
+    Positions positions = day.balances().available();
+    List<LongBalance> balances = new ArrayList<>();
+    for (String bank : day.rules().tables().members().keySet()) {
+      for (String currency : new TreeSet<>(day.rules().tables().instalments().keySet())) {
+        long waiting =
+            ordered.stream()
+                .filter(
+                    order ->
+                        order.payee().member().equals(bank)
+                            && order.payee().currency().equals(currency))
+                .mapToLong(PaymentOrder::amount)
+                .sum();
+        long free =
+            positions.of(bank).balance(currency) - schedule.needed(bank, currency) - waiting;
+        if (free > 0) {
+          balances.add(new LongBalance(bank, currency, Math.min(free, AmountBound.AMOUNT_MAX)));
+        }
+      }
+    }
+    return balances;
+  }
+
+  private boolean isDue(Payment payment) {
+    Instant last = requested.get(payment);
+    return retries.isDue(payment)
+        && (last == null || !day.clock().instant().isBefore(last.plus(BETWEEN_REQUESTS)));
+  }
+
+  private void attempt(Payment payment) throws IOException {
+    try {
+      if (records.isEnded(payment)) {
+        unfinished.remove(payment);
+      } else if (pay(payment)) {
+        end(payment);
+      }
+    } catch (TallystickException e) {
+      if (Failures.isOutage(e)) {
+        throw e;
+      }
+      if (retries.failed(payment, e.code())
+          && !(e.code().equals(FUNDS_NEEDED) && desk.isPaidOut(payment))) {
+        day.events()
+            .alarm(
+                "pay_out_refused",
+                "pay-out %s of %s is not made: %s"
+                    .formatted(
+                        payment.reference(),
+                        day.balances().text(payment.currency(), payment.amount()),
+                        Failures.line(e)));
+      }
+      if (Set.of("order_withdrawn", Treasury.REFERENCE_USED).contains(e.code())) {
+        end(payment);
+      }
+    }
+  }
+
+  /** Returns whether nothing is left to do. */
+  private boolean pay(Payment payment) throws IOException {
+    if (!desk.isPaidOut(payment)) {
+      requireFree(payment);
+    }
+    Optional<Paid> paid = payOuts.payByOrder(payment);
+    if (paid.isEmpty()) {
+      return payAtOnce(payment);
+    }
+    if (paid.get().outcome() != PaymentOutcome.WAITING) {
+      paid.get().file().ifPresent(file -> day.events().ordered(payment, file));
+      return true;
+    }
+    if (requested.put(payment, day.clock().instant()) == null) {
+      day.events().awaitsApproval(payment);
+    }
+    return false;
+  }
+
+  /** A late attempt must not take the funding of trades that were matched since the close. */
+  private void requireFree(Payment payment) {
+    long needed = desk.schedule().needed(payment.bank(), payment.currency());
+    if (day.balances().available().of(payment.bank()).balance(payment.currency()) - needed
+        < payment.amount()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          FUNDS_NEEDED,
+          "the balance has since been spent, or later value dates need it: the next close pays what is left");
+    }
+  }
+
+  private boolean payAtOnce(Payment payment) throws IOException {
+    PaymentResult result = desk.payOut(payment);
+    Instant booked = day.ledger().find(result.transfer()).orElseThrow().time();
+    if (result.outcome() != PaymentOutcome.DONE
+        && day.clock().instant().isBefore(booked.plus(TO_WRITE))) {
+      retries.failed(payment, "");
+      return false;
+    }
+    day.events().ordered(payment, payOuts.write(payment, result));
+    return true;
+  }
+
+  private void end(Payment payment) {
+    records.end(payment);
+    unfinished.remove(payment);
+    retries.succeeded(payment);
+  }
+}

@@ -1,0 +1,135 @@
+package io.tallystick.fx.day;
+
+import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
+import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.program.ledger.ChainAttempts;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.NoteText;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.protocol.Id;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The progress of scheduled days, as transfers of 0. Their ids follow from the value date, so the
+ * first server's record stands.
+ */
+final class DayRecords {
+  private static final String FIRST_WORD = "due";
+
+  private final Ledger ledger;
+  private final Ids ids = new Ids();
+  private final ChainAttempts attempts;
+  private final Treasury treasury;
+
+  /**
+   * A balance that is paid out after a close.
+   *
+   * @param amount minor units, above 0
+   */
+  record LongBalance(String bank, String currency, long amount) {}
+
+  DayRecords(Ledger ledger) {
+    this.ledger = ledger;
+    this.attempts = new ChainAttempts(ledger);
+    this.treasury = new Treasury(ledger);
+  }
+
+  /** Marks a value date as one whose close is followed by pay-outs. */
+  void schedule(LocalDate valueDate) {
+    record(valueDate + "/scheduled", List.of("scheduled day " + valueDate));
+  }
+
+  boolean isScheduled(LocalDate valueDate) {
+    return find(valueDate + "/scheduled").isPresent();
+  }
+
+  /** Fixes the amounts, since a reference stands for one amount and balances change. */
+  void fix(LocalDate valueDate, List<LongBalance> balances) {
+    List<String> notes =
+        NoteText.ofWords(
+            FIRST_WORD,
+            balances.stream()
+                .map(one -> one.bank + ' ' + one.currency + ' ' + one.amount)
+                .toList());
+    record(valueDate + "/due", notes.isEmpty() ? List.of(FIRST_WORD) : notes);
+  }
+
+  /** The amounts of a value date; empty until they are fixed. */
+  Optional<List<LongBalance>> fixed(LocalDate valueDate) {
+    return find(valueDate + "/due")
+        .map(
+            first -> {
+              List<LongBalance> balances = new ArrayList<>();
+              for (int part = 0; part < first.data().data32(); part++) {
+                Settled row =
+                    part == 0
+                        ? first
+                        : ledger
+                            .find(id(valueDate + "/due", (int) first.data().data64(), part))
+                            .orElseThrow();
+                String[] words = row.note().split(" ");
+                for (int at = 1; at < words.length; at += 3) {
+                  balances.add(
+                      new LongBalance(words[at], words[at + 1], Long.parseLong(words[at + 2])));
+                }
+              }
+              return balances;
+            });
+  }
+
+  /** Marks a pay-out whose order is written, or that will never be made. */
+  void end(Payment payment) {
+    record(endKey(payment), List.of("ended " + payment.reference() + ' ' + payment.currency()));
+  }
+
+  boolean isEnded(Payment payment) {
+    return find(endKey(payment)).isPresent();
+  }
+
+  private static String endKey(Payment payment) {
+    return "ended/" + payment.reference() + '/' + payment.currency();
+  }
+
+  private Optional<Settled> find(String key) {
+    return treasury.find(attempt -> id(key, attempt, 0));
+  }
+
+  /**
+   * Each row has the attempt in {@code user_data_64} and the number of rows in {@code
+   * user_data_32}.
+   */
+  private void record(String key, List<String> notes) {
+    RowResult result =
+        Ops.decisive(
+            attempts.send(
+                attempt ->
+                    Ops.chain(
+                        IntStream.range(0, notes.size())
+                            .mapToObj(
+                                part ->
+                                    Posting.of(
+                                            id(key, attempt, part), Code.PAY_OUT, Accounts.none())
+                                        .with(new UserData(Id.ZERO, attempt, notes.size()))
+                                        .with(notes.get(part)))
+                            .toList())));
+    if (!result.isSettled() && !result.isTakenOtherwise()) {
+      throw Refusals.error("record of the day", result);
+    }
+  }
+
+  private Id id(String key, int attempt, int part) {
+    return ids.of("day/" + key + '/' + attempt + '/' + part);
+  }
+}

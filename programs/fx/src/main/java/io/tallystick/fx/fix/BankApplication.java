@@ -1,0 +1,207 @@
+package io.tallystick.fx.fix;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.tables.TableVersions;
+import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.load.FixSession;
+import io.tallystick.fx.trade.Action;
+import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.TradeView;
+import io.tallystick.program.cli.Failures;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+import quickfix.ApplicationAdapter;
+import quickfix.FieldNotFound;
+import quickfix.Message;
+import quickfix.Session;
+import quickfix.SessionID;
+import quickfix.UnsupportedMessageType;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.Text;
+
+/**
+ * The application of one session. QuickFIX/J calls {@link #fromApp} on the session's own thread.
+ */
+final class BankApplication extends ApplicationAdapter {
+  /** Most new trades that a session captures at once. */
+  private static final int TRADES_AT_ONCE = 200;
+
+  /**
+   * The same for changes, each of which may need a request of its own while other sessions wait.
+   */
+  private static final int CHANGES_AT_ONCE = 20;
+
+  /** Reports of an answer between two waits for the bank to read them. */
+  private static final int UNREAD_MAX = 500;
+
+  private final FixSession config;
+  private final DeskQueue desk;
+  private final Backlog backlog;
+  private final Connections connections;
+  private final InstantSource clock;
+  private final FixEvents events;
+
+  /** Acknowledgements of the reports that were read ahead, by the reports' text. */
+  private final Map<String, Message> prepared = new HashMap<>();
+
+  private TableVersions readerVersions;
+  private ReportReader reader;
+
+  BankApplication(
+      FixSession config,
+      DeskQueue desk,
+      Backlog backlog,
+      Connections connections,
+      InstantSource clock,
+      FixEvents events) {
+    this.config = config;
+    this.desk = desk;
+    this.backlog = backlog;
+    this.connections = connections;
+    this.clock = clock;
+    this.events = events;
+  }
+
+  @Override
+  public void onLogon(SessionID id) {
+    events.session(config, "logged on");
+  }
+
+  @Override
+  public void onLogout(SessionID id) {
+    events.session(config, "logged out");
+  }
+
+  /**
+   * Returns only once the ledger has the report, since the session then advances its sequence
+   * number. After an exception it does not, and requests the report again at the next logon.
+   */
+  @Override
+  public void fromApp(Message message, SessionID id) throws FieldNotFound, UnsupportedMessageType {
+    Session session = Session.lookupSession(id);
+    try {
+      switch (message.getHeader().getString(MsgType.FIELD)) {
+        case MsgType.TRADE_CAPTURE_REPORT -> session.send(acknowledge(message, session));
+        case MsgType.TRADE_CAPTURE_REPORT_REQUEST ->
+            answer(new TradeRequest(message, config.member()), session);
+        case MsgType.BUSINESS_MESSAGE_REJECT ->
+            events.problem(
+                config, "the bank rejected a message: " + ReportReader.text(message, Text.FIELD));
+        // Banks' engines may acknowledge the reports that answer their request.
+        case MsgType.TRADE_CAPTURE_REPORT_ACK -> {}
+        default -> throw new UnsupportedMessageType();
+      }
+    } catch (CompletionException e) {
+      disconnect(session, "its reports will be requested again: " + Failures.line(e));
+      throw e;
+    }
+  }
+
+  private static void disconnect(Session session, String reason) {
+    try {
+      session.disconnect(reason, /* logError= */ true);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Message acknowledge(Message report, Session session) throws FieldNotFound {
+    int sequence = report.getHeader().getInt(MsgSeqNum.FIELD);
+    backlog.reached(sequence);
+    Message ack = prepared.remove(report.toRawString());
+    if (ack != null) {
+      return ack;
+    }
+    prepared.clear();
+    List<Message> reports = new ArrayList<>(List.of(report));
+    List<TradeMessage> messages = new ArrayList<>();
+    try {
+      messages.add(reader().read(report));
+    } catch (TallystickException refusal) {
+      return ReportAcks.refused(report, refusal);
+    }
+    readAhead(sequence, session, reports, messages);
+    List<Capture> captures = desk.apply(messages);
+    for (int at = 1; at < reports.size(); at++) {
+      prepared.put(
+          reports.get(at).toRawString(),
+          ReportAcks.of(reports.get(at), messages.get(at).action(), captures.get(at)));
+    }
+    return ReportAcks.of(report, messages.get(0).action(), captures.get(0));
+  }
+
+  /**
+   * Adds the reports that follow without a gap, while they are new trades, or changes, like the
+   * first.
+   */
+  private void readAhead(
+      int sequence, Session session, List<Message> reports, List<TradeMessage> messages) {
+    boolean isNew = messages.get(0).action() == Action.NEW;
+    while (messages.size() < (isNew ? TRADES_AT_ONCE : CHANGES_AT_ONCE)) {
+      Optional<Message> next = backlog.valid(sequence + reports.size(), session);
+      Optional<TradeMessage> message =
+          next.flatMap(this::readable).filter(one -> (one.action() == Action.NEW) == isNew);
+      if (message.isEmpty()) {
+        return;
+      }
+      reports.add(next.get());
+      messages.add(message.get());
+    }
+  }
+
+  private Optional<TradeMessage> readable(Message report) {
+    try {
+      return Optional.of(reader().read(report));
+    } catch (TallystickException refusedInItsTurn) {
+      return Optional.empty();
+    }
+  }
+
+  private ReportReader reader() {
+    DeskRules inForce = desk.rules();
+    if (!inForce.versions().equals(readerVersions)) {
+      readerVersions = inForce.versions();
+      reader = new ReportReader(config, inForce);
+    }
+    return reader;
+  }
+
+  private void answer(TradeRequest request, Session session) {
+    Predicate<TradeView> criteria;
+    try {
+      criteria = request.criteria();
+    } catch (TallystickException refusal) {
+      session.send(request.refused(refusal));
+      return;
+    }
+    DeskRules inForce = desk.rules();
+    // The decimal places of a currency that was removed from the tables are unknown.
+    Set<String> currencies = inForce.tables().instalments().keySet();
+    List<TradeView> trades =
+        desk.trades(
+            criteria.and(
+                view ->
+                    currencies.contains(view.trade().paidCurrency())
+                        && currencies.contains(view.trade().receivedCurrency())));
+    session.send(request.accepted(trades.size()));
+    for (int number = 1; number <= trades.size() && session.isLoggedOn(); number++) {
+      session.send(
+          request.report(
+              trades.get(number - 1), number, trades.size(), inForce.scales(), clock.instant()));
+      if (number % UNREAD_MAX == 0 && !connections.awaitWritten()) {
+        disconnect(session, "the bank does not read the answer to its request");
+      }
+    }
+  }
+}

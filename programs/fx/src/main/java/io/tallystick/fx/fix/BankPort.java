@@ -1,0 +1,118 @@
+package io.tallystick.fx.fix;
+
+import io.tallystick.fx.load.FixSession;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import quickfix.Acceptor;
+import quickfix.ConfigError;
+import quickfix.FileStoreFactory;
+import quickfix.FixVersions;
+import quickfix.RuntimeError;
+import quickfix.Session;
+import quickfix.SessionFactory;
+import quickfix.SessionID;
+import quickfix.SessionSettings;
+import quickfix.ThreadedSocketAcceptor;
+import quickfix.mina.NetworkingOptions;
+
+/**
+ * The port of one session. It has its own acceptor, so it opens, fails and changes apart from the
+ * others.
+ */
+final class BankPort implements AutoCloseable {
+  /** Waiting messages at which reading from the bank is suspended, and at which it resumes. */
+  private static final int QUEUE_HIGH = 200;
+
+  private static final int QUEUE_LOW = 100;
+
+  /** Unwritten messages at which a bank that does not read is disconnected. */
+  private static final int UNWRITTEN_MAX = 2 * BoundedResends.RESENT_MAX;
+
+  private final ThreadedSocketAcceptor acceptor;
+
+  private BankPort(ThreadedSocketAcceptor acceptor) {
+    this.acceptor = acceptor;
+  }
+
+  /** Starts listening; fails if the port is in use. */
+  static BankPort open(
+      FixSession config,
+      FixSettings own,
+      Path dictionary,
+      DeskQueue desk,
+      InstantSource clock,
+      FixEvents events)
+      throws IOException {
+    Backlog backlog = new Backlog();
+    SessionSettings settings = settings(config, own, dictionary);
+    try {
+      SSLContext tls = SSLContext.getInstance("TLS");
+      tls.init(
+          own.keys().toArray(KeyManager[]::new),
+          new TrustManager[] {new PinnedCertificate(config.certificate(), clock)},
+          null);
+      Connections connections = new Connections(config, own.compId(), tls, backlog, events);
+      BankPort port =
+          new BankPort(
+              ThreadedSocketAcceptor.newBuilder()
+                  .withApplication(
+                      new BankApplication(config, desk, backlog, connections, clock, events))
+                  .withSettings(settings)
+                  .withMessageStoreFactory(
+                      id -> new BoundedResends(new FileStoreFactory(settings).create(id)))
+                  .withLogFactory(id -> new SessionLog(config, events))
+                  .withMessageFactory(new quickfix.fix44.MessageFactory())
+                  .withQueueWatermarks(QUEUE_LOW, QUEUE_HIGH)
+                  .build());
+      port.acceptor.setIoFilterChainBuilder(connections::install);
+      port.start();
+      return port;
+    } catch (ConfigError | GeneralSecurityException | RuntimeError e) {
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      throw new IOException(cause.getMessage(), e);
+    }
+  }
+
+  private void start() throws ConfigError {
+    try {
+      acceptor.start();
+    } catch (ConfigError | RuntimeError e) {
+      close();
+      throw e;
+    }
+  }
+
+  private static SessionSettings settings(FixSession config, FixSettings own, Path dictionary) {
+    SessionID id = new SessionID(FixVersions.BEGINSTRING_FIX44, own.compId(), config.compId());
+    SessionSettings settings = new SessionSettings();
+    settings.setBool(NetworkingOptions.SETTING_SOCKET_REUSE_ADDRESS, true);
+    settings.setString(
+        id, SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
+    settings.setString(id, Acceptor.SETTING_SOCKET_ACCEPT_ADDRESS, own.address());
+    settings.setLong(id, Acceptor.SETTING_SOCKET_ACCEPT_PORT, config.port());
+    settings.setString(id, FileStoreFactory.SETTING_FILE_STORE_PATH, own.folder().toString());
+    settings.setString(id, Session.SETTING_DATA_DICTIONARY, dictionary.toString());
+    settings.setBool(id, Session.SETTING_NON_STOP_SESSION, true);
+    // Reports may wait for the ledger longer than any limit on their age.
+    settings.setBool(id, Session.SETTING_CHECK_LATENCY, false);
+    // Venues add fields of their own, and order those of a group as they like.
+    settings.setBool(id, Session.SETTING_ALLOW_UNKNOWN_MSG_FIELDS, true);
+    settings.setBool(id, Session.SETTING_VALIDATE_USER_DEFINED_FIELDS, false);
+    settings.setBool(id, Session.SETTING_VALIDATE_UNORDERED_GROUP_FIELDS, false);
+    settings.setLong(id, Session.SETTING_MAX_SCHEDULED_WRITE_REQUESTS, UNWRITTEN_MAX);
+    return settings;
+  }
+
+  @Override
+  public void close() {
+    acceptor.stop(/* forceDisconnect= */ true);
+  }
+}

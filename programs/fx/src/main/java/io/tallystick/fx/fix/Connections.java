@@ -1,0 +1,207 @@
+package io.tallystick.fx.fix;
+
+import io.tallystick.fx.load.FixSession;
+import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import org.apache.mina.core.buffer.IoBuffer;
+import org.apache.mina.core.filterchain.IoFilterAdapter;
+import org.apache.mina.core.filterchain.IoFilterChain;
+import org.apache.mina.core.future.WriteFuture;
+import org.apache.mina.core.session.IdleStatus;
+import org.apache.mina.core.session.IoSession;
+import org.apache.mina.core.write.WriteRequest;
+import org.apache.mina.filter.ssl.SslFilter;
+import quickfix.FixVersions;
+import quickfix.MessageUtils;
+import quickfix.Session;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.SenderCompID;
+import quickfix.field.TargetCompID;
+import quickfix.mina.SessionConnector;
+import quickfix.mina.message.FIXProtocolCodecFactory;
+
+/**
+ * Guards the connections to one port: TLS, the session's identity, and the limits that QuickFIX/J
+ * lacks. Without these one bank could exhaust the memory of all.
+ */
+final class Connections extends IoFilterAdapter {
+  /** Longest message, in bytes. */
+  static final int MESSAGE_BYTES_MAX = 1 << 14;
+
+  /** Bytes without a complete message: the longest message and a full read buffer. */
+  private static final int UNDECODED_BYTES_MAX = 1 << 17;
+
+  /** Bytes of messages behind a gap in the sequence, which the session keeps in memory. */
+  private static final int UNSEQUENCED_BYTES_MAX = 1 << 22;
+
+  /** Messages that are ahead of the session without a gap: its queue and a full read buffer. */
+  private static final int IN_FLIGHT_MAX = 1_500;
+
+  private static final int LOGON_SECONDS = 30;
+  private static final Duration WRITE_MAX = Duration.ofSeconds(30);
+  private static final String TRAFFIC = Connections.class.getName();
+
+  /** TLS 1.3 is reliable only from MINA 2.2, and QuickFIX/J 2.3.1 is built on MINA 2.1. */
+  private static final String PROTOCOL = "TLSv1.2";
+
+  private final FixSession config;
+  private final String deskCompId;
+  private final SSLContext tls;
+  private final Backlog backlog;
+  private final FixEvents events;
+  private volatile WriteFuture lastWrite;
+
+  /** Counters of one connection, used by its I/O thread. */
+  private static final class Traffic {
+    int undecodedBytes;
+    int unsequencedBytes;
+    int highestSequence;
+  }
+
+  Connections(
+      FixSession config, String deskCompId, SSLContext tls, Backlog backlog, FixEvents events) {
+    this.config = config;
+    this.deskCompId = deskCompId;
+    this.tls = tls;
+    this.backlog = backlog;
+    this.events = events;
+  }
+
+  /** Adds the filters of a new connection around the FIX codec. */
+  void install(IoFilterChain chain) {
+    chain.getSession().setAttribute(TRAFFIC, new Traffic());
+    chain.getSession().getConfig().setReaderIdleTime(LOGON_SECONDS);
+    SslFilter encryption = new SslFilter(tls);
+    encryption.setNeedClientAuth(true);
+    encryption.setEnabledProtocols(new String[] {PROTOCOL});
+    chain.addFirst("tls", encryption);
+    chain.addBefore(FIXProtocolCodecFactory.FILTER_NAME, "bytes", new ByteLimit());
+    chain.addLast("messages", this);
+  }
+
+  private final class ByteLimit extends IoFilterAdapter {
+    @Override
+    public void messageReceived(NextFilter next, IoSession connection, Object bytes) {
+      if (connection.isClosing()) {
+        return;
+      }
+      traffic(connection).undecodedBytes +=
+          bytes instanceof IoBuffer buffer ? buffer.remaining() : 0;
+      if (traffic(connection).undecodedBytes > UNDECODED_BYTES_MAX) {
+        closeTooLong(connection);
+      } else {
+        next.messageReceived(connection, bytes);
+      }
+    }
+  }
+
+  @Override
+  public void messageReceived(NextFilter next, IoSession connection, Object message) {
+    String text = (String) message;
+    traffic(connection).undecodedBytes = 0;
+    Session session = (Session) connection.getAttribute(SessionConnector.QF_SESSION);
+    if (connection.isClosing()) {
+      return;
+    }
+    if (text.length() > MESSAGE_BYTES_MAX) {
+      closeTooLong(connection);
+    } else if (session == null
+        ? isOwn(connection, text)
+        : isWithinLimit(connection, session, text)) {
+      next.messageReceived(connection, message);
+    }
+  }
+
+  /** Before a logon, QuickFIX/J would look the CompIDs up among the sessions of all ports. */
+  private boolean isOwn(IoSession connection, String text) {
+    boolean isOwn =
+        config.compId().equals(MessageUtils.getStringField(text, SenderCompID.FIELD))
+            && deskCompId.equals(MessageUtils.getStringField(text, TargetCompID.FIELD))
+            && text.startsWith("8=" + FixVersions.BEGINSTRING_FIX44);
+    if (!isOwn) {
+      close(
+          connection,
+          "this port takes FIX.4.4 from SenderCompID "
+              + config.compId()
+              + " to TargetCompID "
+              + deskCompId);
+    }
+    backlog.clear();
+    return isOwn;
+  }
+
+  private boolean isWithinLimit(IoSession connection, Session session, String text) {
+    String type = MessageUtils.getStringField(text, MsgType.FIELD);
+    int sequence = sequence(text);
+    if (MsgType.LOGON.equals(type)) {
+      backlog.clear();
+    } else if (MsgType.TRADE_CAPTURE_REPORT.equals(type)) {
+      backlog.add(sequence, text);
+    }
+    Traffic traffic = traffic(connection);
+    int expected = session.getExpectedTargetNum();
+    if (expected > traffic.highestSequence) {
+      traffic.unsequencedBytes = 0;
+    }
+    traffic.highestSequence = Math.max(traffic.highestSequence, sequence);
+    traffic.unsequencedBytes += sequence - expected > IN_FLIGHT_MAX ? text.length() : 0;
+    if (traffic.unsequencedBytes > UNSEQUENCED_BYTES_MAX) {
+      close(
+          connection, "message " + expected + " is missing, and too many later ones have arrived");
+      return false;
+    }
+    return true;
+  }
+
+  /** 0 if it has none; the session rejects such a message. */
+  private static int sequence(String text) {
+    try {
+      return Integer.parseInt(MessageUtils.getStringField(text, MsgSeqNum.FIELD));
+    } catch (NumberFormatException malformed) {
+      return 0;
+    }
+  }
+
+  @Override
+  public void filterWrite(NextFilter next, IoSession connection, WriteRequest request) {
+    lastWrite = request.getFuture();
+    next.filterWrite(connection, request);
+  }
+
+  /** Waits until the bank has read what was sent. Returns false if it has not done so in time. */
+  boolean awaitWritten() {
+    return lastWrite.awaitUninterruptibly(WRITE_MAX.toMillis());
+  }
+
+  @Override
+  public void sessionIdle(NextFilter next, IoSession connection, IdleStatus status) {
+    if (!connection.containsAttribute(SessionConnector.QF_SESSION)) {
+      close(connection, "no logon within " + LOGON_SECONDS + " s");
+    }
+  }
+
+  @Override
+  public void exceptionCaught(NextFilter next, IoSession connection, Throwable cause) {
+    if (connection.containsAttribute(SessionConnector.QF_SESSION)) {
+      next.exceptionCaught(connection, cause);
+    } else {
+      close(
+          connection,
+          String.valueOf((cause.getCause() == null ? cause : cause.getCause()).getMessage()));
+    }
+  }
+
+  private void closeTooLong(IoSession connection) {
+    close(connection, "a message has more than " + MESSAGE_BYTES_MAX + " bytes");
+  }
+
+  private void close(IoSession connection, String reason) {
+    events.problem(config, "connection closed: " + reason);
+    connection.closeNow();
+  }
+
+  private static Traffic traffic(IoSession connection) {
+    return (Traffic) connection.getAttribute(TRAFFIC);
+  }
+}

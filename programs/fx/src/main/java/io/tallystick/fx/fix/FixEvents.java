@@ -1,0 +1,14 @@
+package io.tallystick.fx.fix;
+
+import io.tallystick.fx.load.FixSession;
+
+/** Receives what happens to sessions, from any thread. */
+public interface FixEvents {
+  /**
+   * @param state {@code listening}, {@code logged on}, {@code logged out} or {@code removed}
+   */
+  void session(FixSession session, String state);
+
+  /** A connection or a message was rejected, or the port cannot be opened. */
+  void problem(FixSession session, String text);
+}

@@ -1,0 +1,111 @@
+package io.tallystick.fx.fix;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.desk.trades.Admission;
+import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.exchange.FileCapture;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.report.ChangeText;
+import io.tallystick.fx.trade.Action;
+import io.tallystick.fx.trade.ChangeState;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeRefusals;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeView;
+import io.tallystick.program.cli.Failures;
+import quickfix.Message;
+import quickfix.field.ExecType;
+import quickfix.field.Symbol;
+import quickfix.field.Text;
+import quickfix.field.TradeReportID;
+import quickfix.field.TradeReportRefID;
+import quickfix.field.TradeReportRejectReason;
+import quickfix.field.TradeReportTransType;
+import quickfix.field.TrdRptStatus;
+import quickfix.fix44.TradeCaptureReportAck;
+
+/** Builds the acknowledgement (AR) of a trade capture report. Pure. */
+final class ReportAcks {
+  /** A value of TradeReportRejectReason (751). */
+  private static final int INVALID_PARTY = 1;
+
+  private ReportAcks() {}
+
+  /** The acknowledgement of a report that the desk has applied or refused. */
+  static Message of(Message report, Action action, Capture capture) {
+    if (!capture.isTaken()) {
+      return refused(report, capture.refusal());
+    }
+    TradeView view = capture.view();
+    if (action == Action.CANCEL && view.state().isEnd() && view.state() != TradeState.CANCELLED) {
+      // A resent request whose trade has ended otherwise.
+      return refused(report, TradeRefusals.ended(view));
+    }
+    Message ack = ack(report, execType(action, view), TrdRptStatus.ACCEPTED);
+    ack.setString(Text.FIELD, state(view));
+    return ack;
+  }
+
+  private static char execType(Action action, TradeView view) {
+    if (action == Action.NEW) {
+      return ExecType.TRADE;
+    }
+    if (view.state() == TradeState.CANCELLED) {
+      return ExecType.TRADE_CANCEL;
+    }
+    if (action == Action.CANCEL) {
+      return view.change().kind() == ChangeState.Kind.CANCEL_REQUESTED
+          ? ExecType.PENDING_CANCEL
+          : ExecType.RESTATED;
+    }
+    return view.change().kind() == ChangeState.Kind.HELD
+        ? ExecType.PENDING_REPLACE
+        : ExecType.TRADE_CORRECT;
+  }
+
+  /** The trade's state, and any change that is pending or has replaced it. */
+  static String state(TradeView view) {
+    String change = ChangeText.of(view);
+    return change.isEmpty() ? view.state().name() : view.state() + ": " + change;
+  }
+
+  static Message refused(Message report, TallystickException refusal) {
+    Message ack = ack(report, ExecType.REJECTED, TrdRptStatus.REJECTED);
+    ack.setInt(TradeReportRejectReason.FIELD, reason(refusal.code()));
+    ack.setString(Text.FIELD, text(refusal.code() + ": " + Failures.text(refusal)));
+    return ack;
+  }
+
+  private static int reason(String code) {
+    return switch (code) {
+      case DeskTables.MEMBER_UNKNOWN, Trade.COUNTERPARTY_IS_PARTY -> INVALID_PARTY;
+      case Admission.CURRENCY_UNKNOWN, CurrencyPair.MALFORMED ->
+          TradeReportRejectReason.UNKNOWN_INSTRUMENT;
+      case FileCapture.PARTY_DIFFERS -> TradeReportRejectReason.UNAUTHORIZED_TO_REPORT_TRADES;
+      case ReportReader.LEGS_UNSUPPORTED -> TradeReportRejectReason.INVALID_TRADE_TYPE;
+      default -> TradeReportRejectReason.OTHER;
+    };
+  }
+
+  /**
+   * Only printable characters of ISO 8859-1: others would break the message's length or its fields.
+   */
+  static String text(String any) {
+    return any.replaceAll("[^\\x20-\\x7E\\xA0-\\xFF]", "?");
+  }
+
+  private static Message ack(Message report, char execType, int status) {
+    Message ack = new TradeCaptureReportAck();
+    ack.setString(Symbol.FIELD, "[N/A]");
+    for (int tag :
+        new int[] {
+          TradeReportID.FIELD, TradeReportTransType.FIELD, TradeReportRefID.FIELD, Symbol.FIELD
+        }) {
+      report.getOptionalString(tag).ifPresent(value -> ack.setString(tag, value));
+    }
+    ack.setChar(ExecType.FIELD, execType);
+    ack.setInt(TrdRptStatus.FIELD, status);
+    return ack;
+  }
+}

@@ -1,0 +1,135 @@
+package io.tallystick.fx.load;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.base.tls.PemFiles;
+import io.tallystick.protocol.hash.Sha256;
+import io.tallystick.tables.Row;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The table {@code fix-sessions}. Certificates are stored as fingerprints, so every desk has them.
+ */
+public final class FixSessionTable {
+  private static final String PREFIX = "sha256:";
+  private static final Pattern FINGERPRINT =
+      Pattern.compile("(?i)(?:sha-?256(?: fingerprint)?[:=])?((?:[0-9a-f]{2}:?){32})");
+
+  /** A CompID is part of the names of the session's files. */
+  private static final Pattern COMP_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+  private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+  private static final int PORT_MAX = 65_535;
+
+  private FixSessionTable() {}
+
+  /**
+   * The sessions; empty without this table. A bank may have several, such as one for each venue.
+   */
+  public static List<FixSession> read(TableFiles files, Set<String> members) throws IOException {
+    Set<Object> seen = new HashSet<>();
+    Map<String, String> owners = new HashMap<>();
+    return files.readIfThere(
+        TableFiles.FIX_SESSIONS,
+        TableColumns.FIX_SESSIONS,
+        row -> {
+          FixSession session =
+              new FixSession(
+                  row.required("member"),
+                  row.required("comp_id"),
+                  port(row),
+                  fingerprint(row, files.file(TableFiles.FIX_SESSIONS)),
+                  sideOf(row));
+          if (!members.contains(session.member())) {
+            throw Lines.invalid(
+                "member",
+                session.member(),
+                files.fileName(TableFiles.MEMBERS) + " has no such member");
+          }
+          if (!isCompId(session.compId())) {
+            throw Lines.invalid("comp_id", session.compId(), "up to 64 of A-Z a-z 0-9 . _ -");
+          }
+          if (!seen.add(session.compId().toUpperCase(Locale.ROOT))) {
+            throw Lines.repeated("comp_id", session.compId());
+          }
+          if (!seen.add(session.port())) {
+            throw Lines.repeated("port", row.text("port"));
+          }
+          String owner = owners.computeIfAbsent(session.certificate(), any -> session.member());
+          if (!owner.equals(session.member())) {
+            throw Lines.invalid(
+                "certificate",
+                row.text("certificate"),
+                owner
+                    + " has the same one, and could report in this bank's name: give each bank its own");
+          }
+          return session;
+        });
+  }
+
+  public static boolean isCompId(String text) {
+    return COMP_ID.matcher(text).matches();
+  }
+
+  private static int port(Row row) {
+    String text = row.required("port");
+    if (!PORT.matcher(text).matches() || Integer.parseInt(text) > PORT_MAX) {
+      throw Lines.invalid("port", text, "a TCP port from 1 to " + PORT_MAX);
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static FixSession.SideOf sideOf(Row row) {
+    String text = row.text("side_of");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "base" -> FixSession.SideOf.BASE;
+      case "currency", "dealt" -> FixSession.SideOf.CURRENCY;
+      default ->
+          throw Lines.invalid(
+              "side_of",
+              text,
+              "base if Side (54) refers to the base currency, or currency if it refers to Currency (15)");
+    };
+  }
+
+  /** The cell is a fingerprint, or names a PEM file relative to the table. */
+  static String fingerprint(Row row, Path table) {
+    String text = row.required("certificate");
+    Matcher stated = FINGERPRINT.matcher(text);
+    if (stated.matches()) {
+      return PREFIX + stated.group(1).replace(":", "").toLowerCase(Locale.ROOT);
+    }
+    if (text.chars().anyMatch(Character::isISOControl)
+        || !Files.isRegularFile(table.resolveSibling(text))) {
+      throw Lines.invalid(
+          "certificate",
+          text,
+          "no such file: name a PEM file relative to the table's folder, or state its SHA-256 fingerprint");
+    }
+    return fingerprint(PemFiles.certificates(table.resolveSibling(text)).get(0));
+  }
+
+  /** {@code sha256:} and 64 hex digits. */
+  public static String fingerprint(X509Certificate certificate) {
+    try {
+      byte[] bytes = certificate.getEncoded();
+      return PREFIX + HexFormat.of().formatHex(Sha256.of(bytes, 0, bytes.length).toBytes());
+    } catch (CertificateEncodingException e) {
+      throw TallystickException.of(
+          ErrorKind.INVALID, "tls_file_malformed", "the certificate cannot be encoded", e);
+    }
+  }
+}

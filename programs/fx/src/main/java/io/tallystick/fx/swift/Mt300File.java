@@ -1,0 +1,75 @@
+package io.tallystick.fx.swift;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.load.Bics;
+import io.tallystick.fx.load.MessageFile;
+import io.tallystick.fx.load.MessageSource;
+import io.tallystick.fx.trade.Action;
+import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.TradeRow;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A file of MT300 confirmations. A message that is refused does not affect the others. */
+public final class Mt300File implements MessageFile {
+  private final MtBlocks blocks;
+  private final MessageSource source;
+  private final TradeRow rows;
+  private final Bics bics;
+  private long number;
+
+  public Mt300File(Path file, TradeRow rows, Bics bics) throws IOException {
+    this.blocks = new MtBlocks(file);
+    this.source = new MessageSource(file);
+    this.rows = rows;
+    this.bics = bics;
+  }
+
+  /** Whether a file holds MT messages, whatever its name. */
+  public static boolean isMt(Path file) throws IOException {
+    return MtBlocks.isMt(file);
+  }
+
+  @Override
+  public TradeMessage next() throws IOException {
+    MtBlocks.Block block = blocks.next();
+    if (block == null) {
+      return null;
+    }
+    number = block.line();
+    Mt300 confirmation = new Mt300(block.text());
+    try {
+      if (!block.defect().isEmpty()) {
+        throw TallystickException.of(ErrorKind.INVALID, Mt300.MALFORMED, block.defect());
+      }
+      if (!block.type().isEmpty() && !block.type().equals("300")) {
+        throw TallystickException.of(
+            ErrorKind.INVALID,
+            "message_unsupported",
+            "this is an MT" + block.type() + ": the desk takes only MT300");
+      }
+      TradeMessage message = confirmation.message(rows, bics);
+      boolean isChange = message.action() == Action.AMEND || message.action() == Action.CANCEL;
+      return isChange ? message.reusingReference(source.at(number)) : message;
+    } catch (TallystickException e) {
+      String reference =
+          confirmation.reference().isEmpty() ? "" : ", message " + confirmation.reference();
+      String field =
+          e.field() == null
+              ? ""
+              : ", " + e.field() + (e.value().isEmpty() ? "" : " \"" + e.value() + "\"");
+      throw e.withMessage("line " + number + reference + field + ": " + e.getMessage());
+    }
+  }
+
+  @Override
+  public long number() {
+    return number;
+  }
+
+  @Override
+  public void close() throws IOException {
+    blocks.close();
+  }
+}

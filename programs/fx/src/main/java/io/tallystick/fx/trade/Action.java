@@ -1,0 +1,19 @@
+package io.tallystick.fx.trade;
+
+import java.util.Locale;
+
+/** What a bank's message does. */
+public enum Action {
+  /** Captures a trade. */
+  NEW,
+  /** Replaces a trade by one with other terms. */
+  AMEND,
+  CANCEL,
+  /** Restates a trade that was captured before; never captures one. */
+  DUPLICATE;
+
+  /** The name in files and notes. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,45 @@
+package io.tallystick.fx.trade;
+
+import io.tallystick.base.Checks;
+
+/**
+ * A row of a file, an MT300 or a FIX report, independent of its format.
+ *
+ * @param bank the sender, whose trades alone it can name
+ * @param reference the bank's reference of this message
+ * @param replaces any earlier reference of the trade; empty for a new one
+ * @param trade the stated trade; null for a cancellation
+ * @param mayReuseReference whether the reference may be that of an earlier message on the same
+ *     trade
+ * @param source a digest of its file and its place in it, in hex digits, or empty. Among equal
+ *     messages with a reused reference, it identifies the one that is read again
+ */
+public record TradeMessage(
+    Action action,
+    String bank,
+    String reference,
+    String replaces,
+    Trade trade,
+    boolean mayReuseReference,
+    String source) {
+  public TradeMessage {
+    Checks.that(
+        (trade == null) == (action == Action.CANCEL), "only a cancellation states no trade");
+    Checks.that(trade == null || trade.party().equals(bank), "a bank states its own trades");
+  }
+
+  /** The capture of a new trade. */
+  public static TradeMessage of(Trade trade) {
+    return new TradeMessage(Action.NEW, trade.party(), trade.reference(), "", trade, false, "");
+  }
+
+  /** The same message in a format that lets it use a reference again. */
+  public TradeMessage reusingReference(String itsSource) {
+    return new TradeMessage(action, bank, reference, replaces, trade, true, itsSource);
+  }
+
+  /** The id that follows from its reference. */
+  public TradeId id() {
+    return TradeId.ofReference(bank, reference);
+  }
+}

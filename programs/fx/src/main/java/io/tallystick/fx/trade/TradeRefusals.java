@@ -1,0 +1,57 @@
+package io.tallystick.fx.trade;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+
+/** Refusals that follow from the trades that the desk already has. */
+public final class TradeRefusals {
+  /** Code of a change to a trade in a final state. */
+  public static final String TRADE_ENDED = "trade_ended";
+
+  private TradeRefusals() {}
+
+  /** An id that belongs to another trade or message. */
+  public static TallystickException idConflict(TradeId id) {
+    return of(
+        ErrorKind.CONFLICT,
+        TradeBook.TRADE_ID_CONFLICT,
+        "trade_id",
+        id.toString(),
+        "another trade has this id: use a new one");
+  }
+
+  /** A UTI that belongs to another trade. */
+  public static TallystickException utiUsed(Trade trade, TradeId holder) {
+    return of(
+        ErrorKind.CONFLICT,
+        TradeBook.UTI_USED,
+        "uti",
+        trade.references().uti(),
+        "it belongs to " + holder + ": cancel that trade first if this one replaces it");
+  }
+
+  /** A change that comes after the end of its trade. */
+  public static TallystickException ended(TradeView view) {
+    return of(
+        ErrorKind.CONFLICT,
+        TRADE_ENDED,
+        "replaces",
+        view.trade().label(),
+        "%s is %s, which is final: %s"
+            .formatted(
+                view.trade().label(),
+                view.state(),
+                view.state() == TradeState.SETTLED
+                    ? "agree an offsetting trade"
+                    : "capture a new trade if one is needed"));
+  }
+
+  static TallystickException notFound(String field, String value, String rule) {
+    return of(ErrorKind.NOT_FOUND, TradeBook.TRADE_NOT_FOUND, field, value, rule);
+  }
+
+  static TallystickException of(
+      ErrorKind kind, String code, String field, String value, String rule) {
+    return TallystickException.field(kind, code, field, value, TallystickException.NO_ROW, rule);
+  }
+}

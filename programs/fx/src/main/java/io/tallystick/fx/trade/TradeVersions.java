@@ -1,0 +1,65 @@
+package io.tallystick.fx.trade;
+
+import io.tallystick.base.ErrorKind;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the current version of a trade from any of its references. */
+public final class TradeVersions {
+  /** Code of a reference that lies too many versions back. */
+  public static final String OUTDATED = "reference_outdated";
+
+  /**
+   * Most versions between a reference and the current one. Old versions are read from the ledger.
+   */
+  static final int STEPS_MAX = 100;
+
+  private final Function<TradeId, Optional<TradeView>> trades;
+  private final Function<TradeId, Optional<TradeReference>> references;
+
+  /**
+   * @param references finds those that are not themselves trades
+   */
+  public TradeVersions(
+      Function<TradeId, Optional<TradeView>> trades,
+      Function<TradeId, Optional<TradeReference>> references) {
+    this.trades = trades;
+    this.references = references;
+  }
+
+  /** The message that has an id. */
+  Optional<TradeReference> message(TradeId id) {
+    return trades
+        .apply(id)
+        .map(view -> TradeReference.of(view.trade()))
+        .or(() -> references.apply(id));
+  }
+
+  /** One version; fails with {@code trade_not_found}. */
+  public TradeView get(TradeId version) {
+    return trades
+        .apply(version)
+        .orElseThrow(
+            () -> TradeRefusals.notFound("trade_id", version.toString(), "no trade has this id"));
+  }
+
+  /** The version that stands, or with which the trade ended. It is never a held replacement. */
+  public TradeView current(TradeId version) {
+    TradeView named = get(version);
+    TradeView view = named.trade().replaces().map(this::get).orElse(named);
+    for (int step = 0; view.change().successor().isPresent(); step++) {
+      if (step > STEPS_MAX) {
+        throw TradeRefusals.of(
+            ErrorKind.UNPROCESSABLE,
+            OUTDATED,
+            "replaces",
+            named.trade().label(),
+            "the trade was replaced more than "
+                + STEPS_MAX
+                + " times since: name a later reference");
+      }
+      view = get(view.change().successor().orElseThrow());
+    }
+    return view;
+  }
+}

@@ -1,0 +1,300 @@
+package io.tallystick.fx.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tallystick.fx.bank.OpenDesk;
+import io.tallystick.fx.calendar.CutOff;
+import io.tallystick.fx.calendar.DayHours;
+import io.tallystick.fx.day.DayContext;
+import io.tallystick.fx.day.DayEvents;
+import io.tallystick.fx.day.ScheduledDay;
+import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.net.Instalments;
+import io.tallystick.fx.trade.References;
+import io.tallystick.fx.trade.Side;
+import io.tallystick.fx.trade.Terms;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.ledger.PlainLedger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A day from 05:00 to 17:00 in UTC, with euro instalments at 08:00, 09:00 and 10:00. */
+class ScheduledDayTest extends DeskCase implements DayEvents {
+  private static final String TRADE = "A/1 buys EUR 10000 from B for USD 11000";
+
+  private final List<String> events = new ArrayList<>();
+  private BankTables banks = Samples.rules("A: all 0", "B: all 0").banks();
+  private Attempts.Work bankFiles = () -> {};
+  private ScheduledDay day;
+
+  @BeforeEach
+  void start() {
+    DeskRules plain = Samples.rules("A: all 0", "B: EUR 5000, all 90000");
+    Map<String, Instalments> instalments = new HashMap<>(plain.tables().instalments());
+    instalments.put(
+        "EUR",
+        instalments
+            .get("EUR")
+            .dueAt(
+                Stream.of(8, 9, 10)
+                    .map(hour -> new CutOff(LocalTime.of(hour, 0), ZoneOffset.UTC))
+                    .toList()));
+    DeskRules rules =
+        new DeskRules(
+            new DeskTables(
+                plain.tables().members(),
+                plain.tables().cutOffs(),
+                instalments,
+                plain.tables().rates()),
+            plain.calendars(),
+            plain.scales(),
+            plain.matching(),
+            plain.versions(),
+            banks,
+            Optional.of(new DayHours(LocalTime.of(5, 0), LocalTime.of(17, 0), ZoneOffset.UTC)),
+            List.of());
+    desk = Desk.open(ledger, rules, folder.resolve("desk"), () -> now);
+    day =
+        new ScheduledDay(
+            new DayContext(
+                ledger,
+                new OpenDesk(desk, rules),
+                () -> now,
+                folder.resolve("bank"),
+                folder.resolve("payments"),
+                folder.resolve("reports"),
+                "test",
+                this),
+            () -> bankFiles.run());
+  }
+
+  /** Runs a round at a time of the value date. Returns its events. */
+  private List<String> at(String time) throws IOException {
+    now = Samples.VALUE_DATE.atTime(LocalTime.parse(time)).toInstant(ZoneOffset.UTC);
+    return round();
+  }
+
+  private List<String> round() throws IOException {
+    events.clear();
+    desk.settle();
+    day.run(now);
+    return List.copyOf(events);
+  }
+
+  private void fund() {
+    payIn("A", "USD", 11_000);
+    payIn("B", "EUR", 10_000);
+  }
+
+  @Test
+  void aDayOpensClosesReportsAndPaysWhatLaterDatesDoNotNeed() throws IOException {
+    capture(TRADE);
+    Trade sale = Samples.trade("A/2 sells EUR 3000 to B for USD 3300");
+    Terms terms = sale.terms();
+    Trade later =
+        new Trade(
+            sale.id(),
+            "B",
+            Side.SELL,
+            new Terms(
+                terms.pair(),
+                3000,
+                3300,
+                terms.rate(),
+                terms.tradeDate(),
+                terms.valueDate().plusDays(1)),
+            References.NONE);
+    desk.capture(List.of(later, Samples.mirrored(later)));
+
+    assertThat(at("04:59")).isEmpty();
+    assertThat(at("05:00")).containsExactly("opened 2026-11-12");
+    // The funding is in a file that only the close loads.
+    bankFiles = this::fund;
+    now = now.plus(Duration.ofHours(12));
+    assertThat(round())
+        .as("files may still be arriving")
+        .allMatch(event -> event.startsWith("instalment_late"));
+    assertThat(at("17:00:03"))
+        .containsExactly(
+            "closed, 0 failed",
+            "report 2026-11-12.html",
+            "day-2026-11-12-A EUR 7000",
+            "day-2026-11-12-B USD 7700");
+    assertThat(desk.schedule().dues()).allMatch(due -> due.amount() == 0);
+
+    payIn("A", "JPY", 500);
+    start();
+    assertThat(at("17:05")).as("after a restart").isEmpty();
+    assertThat(folder.resolve("payments").toFile().list()).hasSize(2);
+  }
+
+  @Test
+  void aCloseThatIsOverFifteenMinutesLateWaitsForAnOperator() throws IOException {
+    capture(TRADE, "A/2 buys JPY 900000 from B for USD 600000");
+    fund();
+    at("05:00");
+    assertThat(at("17:15:01")).singleElement().asString().startsWith("close_overdue");
+    assertThat(at("17:30")).isEmpty();
+    assertThat(desk.book().state(id("A/2"))).contains(TradeState.MATCHED);
+
+    desk.closeDay(Samples.VALUE_DATE);
+    assertThat(round())
+        .containsExactly(
+            "report 2026-11-12.html", "day-2026-11-12-A EUR 10000", "day-2026-11-12-B USD 11000");
+  }
+
+  @Test
+  void noTradeFailsWhileBankFilesCannotBeLoaded() throws IOException {
+    capture(TRADE);
+    at("17:00");
+    bankFiles =
+        () -> {
+          throw new IOException("unreadable");
+        };
+    assertThatThrownBy(() -> at("17:00:03")).hasMessage("unreadable");
+    assertThat(desk.book().state(id("A/1"))).contains(TradeState.MATCHED);
+
+    bankFiles = () -> {};
+    assertThat(at("17:01")).contains("closed, 1 failed");
+  }
+
+  @Test
+  void aShortBankKeepsTheDateOpenUntilItPays() throws IOException {
+    desk.setLimits();
+    ledger.approveAll();
+    desk.setLimits();
+    capture(TRADE);
+    payIn("A", "USD", 11_000);
+    payIn("B", "EUR", 6_000);
+    at("17:00");
+    assertThat(at("17:00:03"))
+        .containsExactly(
+            "bank_short value date 2026-11-12 stays open: B is short and has to pay in EUR 40.00");
+
+    payIn("B", "EUR", 4_000);
+    assertThat(at("17:01")).startsWith("closed, 0 failed");
+  }
+
+  @Test
+  void eachLateInstalmentRaisesOneAlarm() throws IOException {
+    capture(TRADE);
+    payIn("B", "EUR", 4_000);
+    at("05:00");
+    assertThat(desk.schedule().instalments(desk.schedule().dues().get(2)))
+        .containsExactly(0L, 2_700L, 3_300L);
+    assertThat(at("09:00")).isEmpty();
+    assertThat(at("09:01"))
+        .containsExactly(
+            "instalment_late B is late: EUR 27.00 of instalment 2 for value date 2026-11-12 was due at 2026-11-12T09:00:00Z");
+    payIn("B", "EUR", 100);
+    assertThat(at("09:02")).isEmpty();
+  }
+
+  @Test
+  void payOutsThroughANostroWaitForApprovalAndAreNotOrderedAgainNextDay() throws IOException {
+    Nostro euros =
+        new Nostro(
+            "EUR-1",
+            "EUR",
+            Nostro.Use.FX,
+            "DEUTDEFF",
+            "DE89370400440532013000",
+            "TALYDEFF",
+            "swift.cbprplus.04",
+            ZoneOffset.UTC,
+            Samples.VALUE_DATE,
+            1_000_000);
+    banks =
+        new BankTables(
+            List.of(euros),
+            List.of(new Instruction("A", "EUR", "AAAAATWW", "", "AT611904300234573201")),
+            banks.members());
+    start();
+    capture(TRADE);
+    fund();
+    at("17:00");
+    Path arriving =
+        Files.createFile(Files.createDirectories(folder.resolve("bank/in")).resolve("camt.xml"));
+    assertThat(at("17:00:03")).as("while a bank's file is not loaded").isEmpty();
+    Files.delete(arriving);
+    assertThat(at("17:01")).endsWith("day-2026-11-12-A waits", "day-2026-11-12-B USD 11000");
+    assertThat(balance("A", "EUR")).isEqualTo(10_000);
+
+    now = now.plus(Duration.ofDays(1));
+    round();
+    now = now.plusSeconds(5);
+    assertThat(round()).containsExactly("closed, 0 failed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+  void aServerThatIsKilledAfterAnyRequestPaysEachBalanceOnce(int requests) throws IOException {
+    capture(TRADE);
+    fund();
+    at("05:00");
+    at("17:00");
+    ledger.loseAnswerAfter(requests);
+    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(PlainLedger.AnswerLostException.class);
+
+    start();
+    // The plain ledger's clock is ahead, and an order is left to its writer for a minute.
+    now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(61);
+    round();
+    assertThat(List.of(balance("A", "EUR"), balance("B", "USD"))).containsOnly(0L);
+    assertThat(folder.resolve("payments").toFile().list()).hasSize(2);
+    assertThat(folder.resolve("reports/2026-11-12.html")).exists();
+  }
+
+  @Override
+  public void opened(LocalDate valueDate) {
+    events.add("opened " + valueDate);
+  }
+
+  @Override
+  public void closed(DayClose close) {
+    events.add("closed, " + close.failed().size() + " failed");
+  }
+
+  @Override
+  public void reported(LocalDate valueDate, Path page) {
+    events.add("report " + page.getFileName());
+  }
+
+  @Override
+  public void ordered(Payment payment, Path file) {
+    events.add(payment.reference() + ' ' + payment.currency() + ' ' + payment.amount());
+  }
+
+  @Override
+  public void awaitsApproval(Payment payment) {
+    events.add(payment.reference() + " waits");
+  }
+
+  @Override
+  public void alarm(String code, String message) {
+    events.add(code + ' ' + message);
+  }
+}

@@ -1,0 +1,183 @@
+package io.tallystick.fx.fix;
+
+import static org.awaitility.Awaitility.await;
+
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.config.tls.DevCertificates;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import quickfix.ApplicationAdapter;
+import quickfix.CompositeLogFactory;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
+import quickfix.FieldMap;
+import quickfix.FieldNotFound;
+import quickfix.FixVersions;
+import quickfix.InvalidMessage;
+import quickfix.LogFactory;
+import quickfix.MemoryStoreFactory;
+import quickfix.Message;
+import quickfix.Session;
+import quickfix.SessionID;
+import quickfix.SessionSettings;
+import quickfix.SocketInitiator;
+import quickfix.field.MsgType;
+
+/** A bank's QuickFIX/J client. It keeps its messages, so it resends them after a reconnect. */
+public final class FixBank extends ApplicationAdapter implements AutoCloseable {
+  private static final String PASSWORD = "password";
+  private static final DataDictionary DICTIONARY = dictionary();
+
+  private final SessionID id;
+  private final SocketInitiator initiator;
+  private final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
+  private volatile Consumer<Message> receiver = received::add;
+
+  /**
+   * Connects to a port of this machine.
+   *
+   * @param own folder with the bank's {@code tls.crt} and {@code tls.key}, and the desk's {@code
+   *     ca.crt}
+   */
+  public FixBank(String compId, int port, Path own)
+      throws IOException, GeneralSecurityException, ConfigError {
+    id = new SessionID(FixVersions.BEGINSTRING_FIX44, compId, "TALLYSTICK", "client" + port);
+    SessionSettings settings = new SessionSettings();
+    Map.ofEntries(
+            Map.entry("ConnectionType", "initiator"),
+            Map.entry("SocketConnectHost", "127.0.0.1"),
+            Map.entry("SocketConnectPort", Integer.toString(port)),
+            Map.entry("HeartBtInt", "30"),
+            Map.entry("ReconnectInterval", "1"),
+            Map.entry("NonStopSession", "Y"),
+            Map.entry("AllowUnknownMsgFields", "Y"),
+            Map.entry("SocketUseSSL", "Y"),
+            Map.entry(
+                "SocketKeyStore",
+                store(
+                    own.resolve("own.p12"),
+                    KeyStores.pair(
+                        own.resolve("tls.crt"), own.resolve("tls.key"), PASSWORD.toCharArray()))),
+            Map.entry("SocketKeyStorePassword", PASSWORD),
+            Map.entry(
+                "SocketTrustStore",
+                store(own.resolve("trusted.p12"), KeyStores.authorities(own.resolve("ca.crt")))),
+            Map.entry("SocketTrustStorePassword", PASSWORD))
+        .forEach((key, value) -> settings.setString(id, key, value));
+    initiator =
+        new SocketInitiator(
+            this,
+            new MemoryStoreFactory(),
+            settings,
+            new CompositeLogFactory(new LogFactory[0]),
+            new quickfix.fix44.MessageFactory());
+    initiator.start();
+  }
+
+  /** Folders of certificates from one CA. The first is the desk's. */
+  public static List<Path> certificates(Path folder, int banks) {
+    return new DevCertificates().make(folder, banks, List.of());
+  }
+
+  private static String store(Path file, KeyStore keys)
+      throws IOException, GeneralSecurityException {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      keys.store(out, PASSWORD.toCharArray());
+    }
+    return file.toString();
+  }
+
+  private static DataDictionary dictionary() {
+    try {
+      DataDictionary dictionary = new DataDictionary("FIX44.xml");
+      dictionary.setCheckUnorderedGroupFields(false);
+      dictionary.setAllowUnknownMessageFields(true);
+      return dictionary;
+    } catch (ConfigError e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A message from its type and fields, such as {@code 35=AD 568=q 569=0}. */
+  public static Message message(String fields) {
+    try {
+      Message message = new Message();
+      message.fromString(
+          ("8=FIX.4.4 9=0 " + fields.strip().replaceAll(" +", " ") + " 10=000 ")
+              .replace(' ', '\u0001'),
+          DICTIONARY,
+          false);
+      return message;
+    } catch (InvalidMessage e) {
+      throw new IllegalArgumentException(fields, e);
+    }
+  }
+
+  /** The fields of a report in which the sender buys (1) or sells (2) euros for dollars at 1.1. */
+  public static String report(String reference, int side, long euros, String counterparty) {
+    return "35=AE 571=%s 487=0 570=N 55=EUR/USD 32=%d 31=1.1 75=20261110 64=20261112 60=20261110-12:00:00 552=1 54=%d 37=o 453=1 448=%s 447=D 452=17 15=EUR"
+        .formatted(reference, euros, side, counterparty);
+  }
+
+  /** The values of some fields, separated by spaces; {@code -} for a missing one. */
+  public static String fields(FieldMap message, int... tags) {
+    return IntStream.of(tags)
+        .mapToObj(tag -> message.getOptionalString(tag).orElse("-"))
+        .collect(Collectors.joining(" "));
+  }
+
+  public Session session() {
+    return Session.lookupSession(id);
+  }
+
+  public FixBank awaitLogon() {
+    await().atMost(Duration.ofMinutes(1)).until(session()::isLoggedOn);
+    return this;
+  }
+
+  /** Sends a message, or keeps it for a resend while there is no connection. */
+  public void send(String fields) {
+    session().send(message(fields));
+  }
+
+  /** The next application message or rejection. */
+  public Message next() throws InterruptedException {
+    return Objects.requireNonNull(received.poll(1, TimeUnit.MINUTES), "no answer within a minute");
+  }
+
+  /** Passes messages to a consumer instead of {@link #next}. */
+  public void onMessage(Consumer<Message> each) {
+    receiver = each;
+  }
+
+  @Override
+  public void fromApp(Message message, SessionID session) {
+    receiver.accept(message);
+  }
+
+  @Override
+  public void fromAdmin(Message message, SessionID session) throws FieldNotFound {
+    if (message.getHeader().getString(MsgType.FIELD).equals(MsgType.REJECT)) {
+      receiver.accept(message);
+    }
+  }
+
+  @Override
+  public void close() {
+    initiator.stop(/* forceDisconnect= */ true);
+  }
+}

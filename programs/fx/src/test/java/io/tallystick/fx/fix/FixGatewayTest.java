@@ -1,0 +1,230 @@
+package io.tallystick.fx.fix;
+
+import static io.tallystick.fx.fix.FixBank.fields;
+import static io.tallystick.fx.fix.FixBank.report;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.base.tls.PemFiles;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.Samples;
+import io.tallystick.fx.load.FixSession;
+import io.tallystick.fx.load.FixSessionTable;
+import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import quickfix.Message;
+
+/**
+ * Banks' QuickFIX/J clients over TLS, with the plain ledger behind the desk. Each test has its own
+ * trades.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FixGatewayTest implements FixEvents {
+  private final List<String> problems = new CopyOnWriteArrayList<>();
+  private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger answersToLose = new AtomicInteger();
+  private final List<FixSession> sessions = new ArrayList<>();
+  private List<Path> certificates;
+  private FixGateway gateway;
+  private ServerTasks tasks;
+  private FixBank a;
+  private FixBank b;
+
+  @Override
+  public void session(FixSession session, String state) {}
+
+  @Override
+  public void problem(FixSession session, String text) {
+    problems.add(session.member() + ": " + text);
+  }
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws Exception {
+    certificates = FixBank.certificates(folder.resolve("tls"), 3);
+    for (String bank : List.of("A", "B", "C")) {
+      try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        String certificate =
+            FixSessionTable.fingerprint(
+                PemFiles.certificates(certificates.get(sessions.size() + 1).resolve("tls.crt"))
+                    .get(0));
+        sessions.add(
+            new FixSession(
+                bank, "BANK-" + bank, free.getLocalPort(), certificate, FixSession.SideOf.BASE));
+      }
+    }
+    Path own = certificates.get(0);
+    Ledger ledger =
+        new ForwardingLedger(new PlainLedger()) {
+          @Override
+          public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+            requests.incrementAndGet();
+            CompletableFuture<List<RowResult>> results = super.submit(rows);
+            return answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) == 0
+                ? results
+                : CompletableFuture.failedFuture(
+                    TallystickException.of(
+                        ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "no answer"));
+          }
+        };
+    gateway =
+        new FixGateway(
+            new FixSettings(
+                "TALLYSTICK",
+                "127.0.0.1",
+                List.of(KeyStores.presenting(own.resolve("tls.crt"), own.resolve("tls.key"))),
+                folder.resolve("fix")),
+            Samples.withBics(sessions),
+            rules -> Desk.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE),
+            InstantSource.system(),
+            this);
+    gateway.listen();
+    tasks = new ServerTasks(1, problems::add);
+    tasks.every(Duration.ofMillis(1), new Attempts(gateway::serve, problems::add));
+    a = new FixBank("BANK-A", sessions.get(0).port(), certificates.get(1));
+    b = new FixBank("BANK-B", sessions.get(1).port(), certificates.get(2));
+    a.awaitLogon();
+    b.awaitLogon();
+  }
+
+  @AfterAll
+  void stop() throws IOException {
+    a.close();
+    b.close();
+    tasks.close();
+    gateway.close();
+  }
+
+  private static String ack(FixBank bank, String report) throws InterruptedException {
+    bank.send(report);
+    return fields(bank.next(), 571, 150, 939, 58);
+  }
+
+  @Test
+  void banksCaptureAmendCancelAndListTheirOwnTrades() throws InterruptedException {
+    assertThat(ack(a, report("FX/26/001", 1, 10, "B") + " 1903=U1 9001=own"))
+        .isEqualTo("FX/26/001 F 0 ALLEGED");
+    assertThat(ack(b, report("b0", 2, 10, "A").replace("487=0", "487=1 572=FX/26/001")))
+        .startsWith("b0 8 1 trade_not_found: ");
+    assertThat(ack(b, report("b1", 2, 10, "A"))).isEqualTo("b1 F 0 MATCHED");
+    assertThat(ack(a, report("a2", 1, 20, "B").replace("487=0", "487=2 572=FX/26/001")))
+        .startsWith("a2 E 0 ALLEGED: amendment pending");
+    assertThat(ack(b, report("b2", 2, 20, "A").replace("487=0", "487=2 572=b1")))
+        .isEqualTo("b2 G 0 MATCHED");
+    assertThat(ack(b, report("b3", 2, 20, "A").replace("487=0", "487=1 572=b1")))
+        .startsWith("b3 6 0 MATCHED: cancellation pending");
+
+    a.send("35=AD 568=q 569=1");
+    assertThat(fields(a.next(), 568, 749, 750, 748)).isEqualTo("q 0 0 2");
+    assertThat(fields(a.next(), 571, 150, 912)).isEqualTo("FX/26/001 H N");
+    Message last = a.next();
+    assertThat(fields(last, 571, 32, 1903, 912)).isEqualTo("a2 20.00 U1 Y");
+    assertThat(fields(last.getGroups(552).get(0), 54, 119, 58)).isEqualTo("1 22.00 MATCHED");
+
+    assertThat(ack(a, report("a3", 1, 20, "B").replace("487=0", "487=1 572=FX/26/001")))
+        .isEqualTo("a3 H 0 CANCELLED");
+    a.send("35=AD 568=q 569=0 263=1");
+    assertThat(fields(a.next(), 750, 58)).startsWith("2 request_unsupported");
+  }
+
+  @Test
+  void waitingReportsAreCapturedTogetherAndOnceThoughAnAnswerIsLost() throws InterruptedException {
+    int before = requests.get();
+    answersToLose.set(1);
+    for (int number = 0; number < 600; number++) {
+      // The session rejects report 300 for its missing field, so it must not be read ahead.
+      a.send(
+          report("n" + number, 1, 1_000 + number, "C")
+              .replace("20261112", "20261113")
+              .replace("570=N", number == 300 ? "" : "570=N"));
+    }
+    for (int number = 0; number < 600; number++) {
+      assertThat(fields(a.next(), 571, 939, 371))
+          .isEqualTo(number == 300 ? "- - 570" : "n" + number + " 0 -");
+    }
+    assertThat(problems)
+        .anyMatch(problem -> problem.contains("its reports will be requested again"));
+    assertThat(requests.get() - before).isLessThan(300);
+
+    a.send("35=AD 568=q 569=0 715=20261113");
+    assertThat(fields(a.next(), 748)).isEqualTo("599");
+    for (int number = 0; number < 599; number++) {
+      assertThat(fields(a.next(), 571)).isEqualTo("n" + (number < 300 ? number : number + 1));
+    }
+  }
+
+  @Test
+  void aPortTrustsOnlyItsBanksCertificateAndCompId() throws Exception {
+    try (FixBank withOthersCertificate =
+        new FixBank("BANK-C", sessions.get(2).port(), certificates.get(1))) {
+      await()
+          .until(
+              () ->
+                  problems.stream()
+                      .anyMatch(problem -> problem.matches("C: .* is not that of this port.*")));
+      assertThat(withOthersCertificate.session().isLoggedOn()).isFalse();
+    }
+    try (FixBank inOthersName =
+        new FixBank("BANK-A", sessions.get(2).port(), certificates.get(3))) {
+      await()
+          .until(
+              () ->
+                  problems.stream()
+                      .anyMatch(problem -> problem.matches("C: .*from SenderCompID BANK-C.*")));
+      assertThat(inOthersName.session().isLoggedOn()).isFalse();
+    }
+    assertThat(a.session().isLoggedOn()).isTrue();
+  }
+
+  @Test
+  void anEndlessMessageClosesItsConnection() throws Exception {
+    Path own = certificates.get(3);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(
+        KeyStores.presenting(own.resolve("tls.crt"), own.resolve("tls.key")),
+        KeyStores.trusting(own.resolve("ca.crt")),
+        null);
+    try (Socket socket =
+        tls.getSocketFactory()
+            .createSocket(InetAddress.getLoopbackAddress(), sessions.get(2).port())) {
+      assertThatThrownBy(
+              () -> {
+                socket
+                    .getOutputStream()
+                    .write("8=FIX.4.4\u00019=999999999\u0001".getBytes(StandardCharsets.US_ASCII));
+                for (int part = 0; part < 1_000; part++) {
+                  socket.getOutputStream().write(new byte[1 << 16]);
+                }
+              })
+          .isInstanceOf(IOException.class);
+    }
+    assertThat(problems).contains("C: connection closed: a message has more than 16384 bytes");
+  }
+}

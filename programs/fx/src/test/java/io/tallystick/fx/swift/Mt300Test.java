@@ -1,0 +1,188 @@
+package io.tallystick.fx.swift;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.calendar.ValueDates;
+import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.Samples;
+import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.TradeRow;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Confirmations as banks send them, and files as people save them. */
+class Mt300Test {
+  private static final DeskRules RULES = Samples.withBics(List.of());
+  private static final String HEADER =
+      "{1:F01AAAADEFFAXXX0000000000}{2:I300BBBBUS33XXXXN}{3:{108:X}}{4:\n";
+  private static final String FIELDS =
+      """
+      :15A:
+      :20:FX/26/001
+      :22A:NEWT
+      :22C:AAAAFF0011BBBB33
+      :82A:AAAADEFFXXX
+      :87A:/D/12345
+      BBBBUS33
+      :15B:
+      :30T:20261110
+      :30V:20261112
+      :36:1,1
+      :32B:EUR1000,
+      :57A:AAAADEFF
+      :33B:USD1100,00
+      :57A:BBBBUS33
+      """;
+  private static final String MESSAGE = HEADER + FIELDS + "-}";
+  private static final String READ = "NEW A/FX/26/001 buy EUR/USD 100000 110000 B";
+
+  @TempDir Path folder;
+
+  private List<String> read(byte[] content) throws IOException {
+    Path file = Files.write(folder.resolve("confirmations"), content);
+    List<String> read = new ArrayList<>();
+    try (Mt300File messages =
+        new Mt300File(
+            file,
+            new TradeRow(RULES.scales(), new ValueDates(RULES.calendars())),
+            RULES.tables().bics())) {
+      while (true) {
+        try {
+          TradeMessage message = messages.next();
+          if (message == null) {
+            return read;
+          }
+          read.add(Samples.text(message));
+        } catch (TallystickException refused) {
+          assertThat(refused.kind()).isIn(ErrorKind.INVALID, ErrorKind.UNPROCESSABLE);
+          assertThat(refused.getMessage()).startsWith("line ");
+          read.add(refused.code());
+        }
+      }
+    }
+  }
+
+  private List<String> read(String content) throws IOException {
+    return read(content.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A tilde stands for a line break. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      NEWT            | EXOP                         | NEW A/FX/26/001 buy EUR/USD 100000 110000 B
+      :22A:NEWT       | :21:R1~:22A:AMND             | AMEND A/FX/26/001 buy EUR/USD 100000 110000 B R1
+      :22A:NEWT       | :21:R1~:22A:CANC             | CANCEL A/FX/26/001 R1
+      NEWT            | DUPL                         | DUPLICATE A/FX/26/001 buy EUR/USD 100000 110000 B
+      NEWT            | AMND                         | field_missing
+      NEWT            | NEW                          | value_invalid
+      :36:1,1         | :36:0,90909                  | NEW A/FX/26/001 sell USD/EUR 110000 100000 B
+      :36:1,1         | :36:1.1                      | value_invalid
+      :36:1,1         | :36:1,1~:36:1,2              | message_malformed
+      EUR1000,        | EUR1000                      | value_invalid
+      EUR1000,        | EUR0,                        | value_invalid
+      EUR1000,        | EUR1000,001                  | amount_malformed
+      EUR1000,        | CHF1000,                     | ledger_unknown
+      20261112        | 20261131                     | value_invalid
+      :15B:           | :17F:N~:17U:N~:15B:          | NEW A/FX/26/001 buy EUR/USD 100000 110000 B
+      :15B:           | :17F:Y~:15B:                 | non_deliverable
+      :15B:           | :77D:/VALD/20261110~:15B:    | non_deliverable
+      :15B:           | :17U:Y~:15B:                 | split_settlement
+      -}              | :15E:~:22M:NS~:22N:7~:22P:X~-} | NEW A/FX/26/001 buy EUR/USD 100000 110000 B NS7
+      -}              | :15E:~:22N:7~-}              | field_missing
+      -}              | ''                           | message_malformed
+      AAAADEFFXXX~    | AAAADEFF500~                 | NEW A/FX/26/001 buy EUR/USD 100000 110000 B
+      :82A:AAAADEFFXXX | :82J:/ABIC/CCCCJPJT100      | NEW C/FX/26/001 buy EUR/USD 100000 110000 B
+      AAAADEFFXXX~    | CCCCJPJTXXX~                 | member_unknown
+      :82A:           | :82D:                        | field_missing
+      I300            | I320                         | message_unsupported
+      """)
+  void whatAConfirmationMeans(String from, String to, String expected) throws IOException {
+    assertThat(read(MESSAGE.replace(from.replace('~', '\n'), to.replace('~', '\n'))))
+        .containsExactly(expected);
+  }
+
+  @Test
+  void everyFormOfAFileGivesTheSameMessages() throws IOException {
+    String ack = "{1:F21AAAADEFFAXXX0000000000}{4:{177:2611101200}{451:0}}";
+    List<String> forms =
+        List.of(
+            MESSAGE + MESSAGE,
+            MESSAGE + "{5:{CHK:123456789ABC}}\n$\n" + MESSAGE,
+            ack + MESSAGE + "$" + ack + MESSAGE,
+            ("\u0001" + MESSAGE + "\u0003   ").repeat(2),
+            FIELDS + FIELDS,
+            FIELDS + "-\n" + FIELDS,
+            "\uFEFF\n" + (MESSAGE + "\n").replace("\n", " \n\n").repeat(2));
+    for (String form : forms) {
+      for (String lineEnd : List.of("\n", "\r\n", "\r")) {
+        assertThat(read(form.replace("\n", lineEnd))).as(form).containsExactly(READ, READ);
+        assertThat(Mt300File.isMt(folder.resolve("confirmations"))).isTrue();
+      }
+    }
+    for (Charset charset : List.of(StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
+      assertThat(read(MESSAGE.getBytes(charset))).containsExactly(READ);
+    }
+  }
+
+  @Test
+  void aDamagedMessageDoesNotAffectTheNext() throws IOException {
+    assertThat(
+            read(
+                HEADER
+                    + FIELDS
+                    + MESSAGE
+                    + HEADER
+                    + ":72:"
+                    + "x".repeat(100_000)
+                    + "\n-}"
+                    + MESSAGE))
+        .containsExactly("message_malformed", READ, "message_malformed", READ);
+  }
+
+  @Test
+  void changedBytesAreReadOrRefused() throws IOException {
+    Random random = new Random(300);
+    byte[] signs = ":{}-$/,\n\r 0A\u00e4".getBytes(StandardCharsets.UTF_8);
+    for (int round = 0; round < 1_500; round++) {
+      byte[] bytes = MESSAGE.getBytes(StandardCharsets.UTF_8);
+      for (int changes = random.nextInt(6); changes >= 0; changes--) {
+        bytes[4 + random.nextInt(bytes.length - 4)] = signs[random.nextInt(signs.length)];
+      }
+      assertThat(read(new String(bytes, StandardCharsets.UTF_8) + '\n' + MESSAGE))
+          .last()
+          .isEqualTo(READ);
+    }
+  }
+
+  @Test
+  void thePublicSampleBuysNothingAndIsRefused() throws IOException {
+    Path sample = Path.of("../../../shared/data/swift/SWIFTMT300_0000039099_0002.txt");
+    assumeTrue(Files.exists(sample), "the sample is not in ../shared/data/swift");
+    try (Mt300File messages =
+        new Mt300File(
+            sample,
+            new TradeRow(RULES.scales(), new ValueDates(RULES.calendars())),
+            RULES.tables().bics())) {
+      assertThatThrownBy(messages::next)
+          .hasMessage("line 1, message 00039099-120725, field 32B \"EUR0,\": must be above zero");
+      assertThat(messages.next()).isNull();
+    }
+  }
+}
