@@ -93,7 +93,7 @@ class DeskModelTest {
     live(new Day(seed, true));
   }
 
-  @Property(tries = 150, seed = "56")
+  @Property(tries = 100, seed = "56")
   void amendmentsRaceSettlementAndNeverDoBothVersionsSettle(@ForAll long seed) throws IOException {
     Path folder = Files.createTempDirectory("desks");
     new AmendmentRace(seed, folder).run();

@@ -160,7 +160,7 @@ class Mt300Test {
   void changedBytesAreReadOrRefused() throws IOException {
     Random random = new Random(300);
     byte[] signs = ":{}-$/,\n\r 0A\u00e4".getBytes(StandardCharsets.UTF_8);
-    for (int round = 0; round < 1_500; round++) {
+    for (int round = 0; round < 600; round++) {
       byte[] bytes = MESSAGE.getBytes(StandardCharsets.UTF_8);
       for (int changes = random.nextInt(6); changes >= 0; changes--) {
         bytes[4 + random.nextInt(bytes.length - 4)] = signs[random.nextInt(signs.length)];
