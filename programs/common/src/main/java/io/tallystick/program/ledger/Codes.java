@@ -24,6 +24,25 @@ public final class Codes {
   public static final int CARD_CASH = 614;
   public static final int CARD_INTERCHANGE = 620;
   public static final int CARD_SCHEME_FEE = 621;
+
+  /** A hold on a card, and its post or void. */
+  public static final int CARD_HOLD = 650;
+
+  /** A card's expiry date and status; moves no money. */
+  public static final int CARD_STATE = 651;
+
+  public static final int CARD_FUNDING = 652;
+
+  /** Takes the id of an ISO 8583 message that is not itself a hold; moves no money. */
+  public static final int CARD_MESSAGE = 653;
+
+  public static final int CARD_CHARGE = 654;
+  public static final int CARD_CREDIT = 655;
+  public static final int CARD_REPAYMENT = 656;
+
+  /** A file of cards was opened or approved. */
+  public static final int CARD_LOAD = 657;
+
   public static final int CARD_MARK = 700;
   public static final int CARD_WINDOW_STATE = 701;
   public static final int CARD_FILE_TAKEN = 702;
@@ -174,6 +193,11 @@ public final class Codes {
   /** Whether a code is in the range of any program. */
   public static boolean isOfPrograms(int code) {
     return code >= FIRST && code <= LAST;
+  }
+
+  /** Whether a code is used on {@link CardholderAccounts}. */
+  public static boolean isOfCardholders(int code) {
+    return code >= CARD_HOLD && code <= CARD_LOAD;
   }
 
   /** Whether a transfer concerns settlement banks. Each program has its own ids and accounts. */

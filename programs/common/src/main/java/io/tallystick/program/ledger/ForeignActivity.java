@@ -37,7 +37,7 @@ public record ForeignActivity(
     return !needsQuarantine() && !Turnover.isFull(balances);
   }
 
-  /** Whether foreign transfers or holds remain. Programs hold nothing, so every hold is foreign. */
+  /** Whether foreign transfers or holds remain. Programs hold nothing on these accounts. */
   public boolean needsQuarantine() {
     return count > 0 || !holds.isEmpty() || isHeld();
   }

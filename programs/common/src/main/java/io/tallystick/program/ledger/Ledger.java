@@ -9,9 +9,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The ledger's interface for programs. Every method can be retried after any failure: ids prevent
@@ -48,6 +50,12 @@ public interface Ledger {
    * is known.
    */
   CompletableFuture<List<RowResult>> submit(List<Posting> rows);
+
+  /**
+   * The same on the caller's thread. Results of balancing rows contain the amount that moved, which
+   * costs more for long lists.
+   */
+  List<RowResult> submitForAmounts(List<Posting> rows);
 
   /**
    * Whether the ledger was restored from an archive, and no operator has confirmed that yet. A bank
@@ -98,6 +106,20 @@ public interface Ledger {
 
   /** Whether a refusal has used up an id, so that it can never settle. */
   boolean isRefused(Id id);
+
+  /** The amount that was requested under an id that a refusal has used up. */
+  OptionalLong refusedAmount(Id id);
+
+  /** The current balances of those {@link CardholderAccounts} that exist, by name. */
+  Map<String, Balances> cardholderBalances(Collection<String> accounts);
+
+  /**
+   * Passes on the program's transfers of one account, newest first, and whatever ended its holds.
+   *
+   * @param fromNs not before, in nanoseconds since 1970
+   * @param wantsMore returns false to end the reading
+   */
+  void history(String account, long fromNs, Predicate<Settled> wantsMore);
 
   /** A settled transfer by the id under which the ledger stores it. */
   Optional<Settled> find(PublicId id);

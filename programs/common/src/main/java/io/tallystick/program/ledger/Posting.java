@@ -8,12 +8,12 @@ import io.tallystick.protocol.Id;
  *
  * @param id derived from the business event
  * @param code kind of transfer
- * @param movement accounts and amount
+ * @param movement accounts and amount; a post or void inherits the accounts of its hold
  * @param linked whether it settles only together with the next one
  * @param data numbers for searches
  * @param note text, up to 1,024 bytes of UTF-8; empty for none
  * @param levels whether it moves at most the amount that brings the credit account to zero
- * @param voids the hold that it releases instead of moving money, or {@link PublicId#NONE}
+ * @param balancesDebit whether it moves at most the debit account's available balance
  */
 public record Posting(
     Id id,
@@ -23,13 +23,15 @@ public record Posting(
     UserData data,
     String note,
     boolean levels,
-    PublicId voids) {
+    boolean balancesDebit,
+    Phase phase) {
+
   /** Maximum size of a note in bytes. */
   public static final int NOTE_BYTES_MAX = 1_024;
 
   /** A transfer of exactly its amount. */
   public Posting(Id id, int code, Movement movement, boolean linked, UserData data, String note) {
-    this(id, code, movement, linked, data, note, false, PublicId.NONE);
+    this(id, code, movement, linked, data, note, false, false, Phase.SINGLE);
   }
 
   /** A single transfer without numbers or a note. */
@@ -39,23 +41,27 @@ public record Posting(
 
   /** The void of a hold. */
   public static Posting voiding(Id id, ForeignTransfer hold) {
-    return new Posting(
-        id, hold.code(), hold.movement(), false, UserData.NONE, "", false, hold.id());
+    return of(id, hold.code(), hold.movement()).with(Phase.voiding(hold.id()));
   }
 
   /** Returns a copy linked to the next transfer. */
   public Posting withLink() {
-    return new Posting(id, code, movement, true, data, note, levels, voids);
+    return new Posting(id, code, movement, true, data, note, levels, balancesDebit, phase);
   }
 
   /** Returns a copy with these numbers. */
   public Posting with(UserData userData) {
-    return new Posting(id, code, movement, linked, userData, note, levels, voids);
+    return new Posting(id, code, movement, linked, userData, note, levels, balancesDebit, phase);
   }
 
   /** Returns a copy with a note. */
   public Posting with(String text) {
-    return new Posting(id, code, movement, linked, data, text, levels, voids);
+    return new Posting(id, code, movement, linked, data, text, levels, balancesDebit, phase);
+  }
+
+  /** Returns a copy that is a hold, or ends one. */
+  public Posting with(Phase part) {
+    return new Posting(id, code, movement, linked, data, note, levels, balancesDebit, part);
   }
 
   /**
@@ -64,6 +70,11 @@ public record Posting(
    * amount is 0.
    */
   public Posting asProbe() {
-    return new Posting(id, code, movement, linked, data, note, true, voids);
+    return new Posting(id, code, movement, linked, data, note, true, balancesDebit, phase);
+  }
+
+  /** Returns a copy that moves or holds at most what is available ({@code balancing_debit}). */
+  public Posting upToAvailable() {
+    return new Posting(id, code, movement, linked, data, note, levels, true, phase);
   }
 }

@@ -14,7 +14,20 @@ import java.time.Instant;
  * @param timestampNs when it settled, in nanoseconds since 1970; unique and ascending
  */
 public record Settled(
-    PublicId id, int code, Movement movement, UserData data, String note, long timestampNs) {
+    PublicId id,
+    int code,
+    Movement movement,
+    UserData data,
+    String note,
+    long timestampNs,
+    Phase phase) {
+
+  /** A transfer that is no part of a hold. */
+  public Settled(
+      PublicId id, int code, Movement movement, UserData data, String note, long timestampNs) {
+    this(id, code, movement, data, note, timestampNs, Phase.SINGLE);
+  }
+
   /**
    * Creates the settled form of a posting.
    *
@@ -22,7 +35,13 @@ public record Settled(
    */
   public static Settled of(Posting posting, PublicId id, long timestampNs) {
     return new Settled(
-        id, posting.code(), posting.movement(), posting.data(), posting.note(), timestampNs);
+        id,
+        posting.code(),
+        posting.movement(),
+        posting.data(),
+        posting.note(),
+        timestampNs,
+        posting.phase());
   }
 
   /** When it settled. */

@@ -4,6 +4,7 @@ import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferFlag;
 import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Quarantine;
@@ -16,7 +17,7 @@ import java.util.Set;
  * can debit it, and the ledger records which of them did.
  */
 final class Authorship {
-  /** Programs hold no money, and their voids move none. */
+  /** Programs hold money only on cards, and their other voids move none. */
   private static final Set<TransferFlag> OF_HOLDS =
       Set.of(
           TransferFlag.PENDING,
@@ -31,10 +32,11 @@ final class Authorship {
 
   boolean isOwn(SettledTransfer settled) {
     Transfer transfer = settled.transfer();
-    if (!settled.isCreated()
-        || !Codes.isOfPrograms(transfer.code())
-        || !Collections.disjoint(transfer.flags(), OF_HOLDS)
-        || !hasOwnAccounts(transfer)) {
+    if (!settled.isCreated() || !Codes.isOfPrograms(transfer.code())) {
+      return false;
+    }
+    if (!isOfCardholder(transfer)
+        && !(Collections.disjoint(transfer.flags(), OF_HOLDS) && hasOwnAccounts(transfer))) {
       return false;
     }
     String owner = accounts.owner(transfer.debitAccount());
@@ -43,6 +45,12 @@ final class Authorship {
         || owner.equals(settled.submitter())
         // An operator requests the approval when it voids holds for the program.
         || (transfer.code() == Codes.QUARANTINE_CONTROL && transfer.ledger().equals(Ops.LEDGER));
+  }
+
+  private static boolean isOfCardholder(Transfer transfer) {
+    return Codes.isOfCardholders(transfer.code())
+        && CardholderAccounts.includes(transfer.debitAccount())
+        && CardholderAccounts.includes(transfer.creditAccount());
   }
 
   private static boolean hasOwnAccounts(Transfer transfer) {

@@ -20,6 +20,7 @@ import io.tallystick.client.TransferQuery;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.Ledger;
@@ -36,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +60,7 @@ public final class RemoteLedger implements Ledger {
   private final OwnAccounts own;
   private final Authorship authorship;
   private final ForeignMoney foreign;
+  private final CardholderReads cardholders;
 
   /** The last restore when it was first asked for; negative before. */
   private final AtomicLong knownRestore = new AtomicLong(-1);
@@ -86,6 +89,7 @@ public final class RemoteLedger implements Ledger {
     this.own = new OwnAccounts(client, warnings);
     this.authorship = new Authorship(own);
     this.foreign = new ForeignMoney(client, own, authorship);
+    this.cardholders = new CardholderReads(client, authorship);
   }
 
   @Override
@@ -127,7 +131,9 @@ public final class RemoteLedger implements Ledger {
 
   private static NewAccount account(AccountDraft draft) {
     Checks.that(
-        AccountKind.isOfProgram(draft.name(), draft.kind()) || Quarantine.isAccount(draft.name()),
+        AccountKind.isOfProgram(draft.name(), draft.kind())
+            || Quarantine.isAccount(draft.name())
+            || CardholderAccounts.includes(draft.name()),
         "AccountKind lists every account that a program opens");
     return new NewAccount(
         draft.name(),
@@ -148,6 +154,30 @@ public final class RemoteLedger implements Ledger {
     return rows.size() < BULK_ROWS_MIN || isQuarantine
         ? client.submitAsync(transfers).thenApply(Submission::rows)
         : client.submitBulk(transfers);
+  }
+
+  @Override
+  public List<RowResult> submitForAmounts(List<Posting> rows) {
+    own.requireOpen(rows);
+    return client.submit(rows.stream().map(Translation::transfer).toList()).rows();
+  }
+
+  @Override
+  public OptionalLong refusedAmount(Id id) {
+    return client.transfer(TransferId.of(id)).stream()
+        .filter(found -> !found.isCreated())
+        .mapToLong(found -> found.transfer().amount())
+        .findFirst();
+  }
+
+  @Override
+  public Map<String, Balances> cardholderBalances(Collection<String> accounts) {
+    return cardholders.balances(List.copyOf(accounts));
+  }
+
+  @Override
+  public void history(String account, long fromNs, Predicate<Settled> wantsMore) {
+    cardholders.history(account, from(fromNs), wantsMore);
   }
 
   /** Fails for good if the ledger went back while this program ran: its caches are then wrong. */

@@ -6,10 +6,13 @@ import io.tallystick.client.TransferFlag;
 import io.tallystick.client.TransferId;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferFlags;
+import java.time.Duration;
 
 /** Converts transfers between the forms of programs and of the client. */
 final class Translation {
@@ -29,13 +32,41 @@ final class Translation {
     if (posting.levels()) {
       transfer.flag(TransferFlag.BALANCING_CREDIT);
     }
-    if (!posting.voids().equals(PublicId.NONE)) {
-      // A void inherits its accounts, whose names depend on the caller.
-      transfer =
-          Transfer.withId(TransferId.of(posting.id()))
-              .voids(TransferId.named(posting.voids().toReference()));
+    if (posting.balancesDebit()) {
+      transfer.flag(TransferFlag.BALANCING_DEBIT);
+    }
+    if (posting.phase().type() == Phase.Type.HOLD) {
+      transfer.pending(Duration.ofSeconds(posting.phase().timeoutSeconds()));
+    } else if (posting.phase().endsHold()) {
+      transfer = ending(posting);
     }
     return posting.linked() ? transfer.linked().build() : transfer.build();
+  }
+
+  /** A post or void inherits its accounts, whose names depend on the caller. */
+  private static Transfer.Builder ending(Posting posting) {
+    TransferId hold = TransferId.named(posting.phase().hold().toReference());
+    Transfer.Builder transfer =
+        Transfer.withId(TransferId.of(posting.id())).userData(posting.data()).note(posting.note());
+    return posting.phase().type() == Phase.Type.POST
+        ? transfer.posts(hold).amount(posting.movement().amount())
+        : transfer.voids(hold);
+  }
+
+  static Phase phase(SettledTransfer settled) {
+    Transfer transfer = settled.transfer();
+    if (transfer.pendingId().equals(TransferId.NONE)) {
+      return (transfer.flagBits() & TransferFlags.PENDING) == 0
+          ? Phase.SINGLE
+          : new Phase(Phase.Type.HOLD, PublicId.NONE, transfer.timeoutSeconds());
+    }
+    PublicId hold = new PublicId(Id.parse(transfer.pendingId().text(), Id.OPERATOR));
+    if (!settled.isCreated()) {
+      return new Phase(Phase.Type.EXPIRY, hold, 0);
+    }
+    return (transfer.flagBits() & TransferFlags.POST_PENDING_TRANSFER) == 0
+        ? Phase.voiding(hold)
+        : Phase.posting(hold);
   }
 
   static ForeignTransfer foreign(SettledTransfer foreign) {
@@ -51,7 +82,9 @@ final class Translation {
   static Settled settled(SettledTransfer settled) {
     Transfer transfer = settled.transfer();
     return new Settled(
-        new PublicId(Id.parse(settled.internalId(), Id.OPERATOR)),
+        settled.internalId().isEmpty()
+            ? PublicId.NONE
+            : new PublicId(Id.parse(settled.internalId(), Id.OPERATOR)),
         transfer.code(),
         new Movement(
             transfer.debitAccount(),
@@ -60,6 +93,7 @@ final class Translation {
             transfer.ledger()),
         transfer.userData(),
         transfer.note(),
-        settled.timestampNs());
+        settled.timestampNs(),
+        phase(settled));
   }
 }

@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Delegates every call to another ledger; tests override single methods. */
 public class ForwardingLedger implements Ledger {
@@ -22,6 +24,26 @@ public class ForwardingLedger implements Ledger {
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     return ledger.submit(rows);
+  }
+
+  @Override
+  public List<RowResult> submitForAmounts(List<Posting> rows) {
+    return ledger.submitForAmounts(rows);
+  }
+
+  @Override
+  public OptionalLong refusedAmount(Id id) {
+    return ledger.refusedAmount(id);
+  }
+
+  @Override
+  public Map<String, Balances> cardholderBalances(Collection<String> accounts) {
+    return ledger.cardholderBalances(accounts);
+  }
+
+  @Override
+  public void history(String account, long fromNs, Predicate<Settled> wantsMore) {
+    ledger.history(account, fromNs, wantsMore);
   }
 
   @Override

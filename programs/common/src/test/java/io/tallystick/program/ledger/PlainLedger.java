@@ -6,20 +6,24 @@ import io.tallystick.client.Transfer;
 import io.tallystick.protocol.Id;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Currency;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -32,9 +36,15 @@ public final class PlainLedger implements Ledger {
   public static final long BEGIN_NS = 1_766_340_000_000_000_000L + 365L * 86_400_000_000_000L;
 
   private final Map<Id, Stored> settled = new LinkedHashMap<>();
-  private final Set<Id> burnt = new HashSet<>();
+  private final Map<Id, Long> burnt = new HashMap<>();
+  private final PlainHolds holds = new PlainHolds();
+
+  /** By debit and by credit account, oldest first, with expiries. */
+  private final Map<String, List<Settled>> transfers = new HashMap<>();
+
   private final Set<String> limited = new HashSet<>();
   private final Set<String> capped = new HashSet<>();
+  private final Map<String, String> cardLedgers = new HashMap<>();
   private final Map<String, TreeMap<Long, Balances>> accounts = new HashMap<>();
   private final Map<Id, List<Posting>> waiting = new LinkedHashMap<>();
   private final ForeignBook foreign = new ForeignBook();
@@ -45,7 +55,11 @@ public final class PlainLedger implements Ledger {
   private RuntimeException failure;
   private final long scope;
 
-  private record Stored(Posting posting, long timestampNs) {}
+  private record Stored(Posting posting, Settled shown) {
+    long timestampNs() {
+      return shown.timestampNs();
+    }
+  }
 
   /** A ledger without signed requests, where ids in the API equal the client's. */
   public PlainLedger() {
@@ -62,17 +76,30 @@ public final class PlainLedger implements Ledger {
   }
 
   /** Advances the clock. */
-  public void pass(Duration time) {
+  public synchronized void pass(Duration time) {
     timeNs += time.toNanos();
+    for (Settled hold : holds.expiredBy(timeNs)) {
+      Phase expiry = new Phase(Phase.Type.EXPIRY, hold.id(), 0);
+      Settled row =
+          new Settled(
+              PublicId.NONE, hold.code(), hold.movement(), hold.data(), "", ++timeNs, expiry);
+      move(row.movement(), 0, holds.apply(row, new ArrayDeque<>()));
+      list(row);
+    }
+  }
+
+  /** Refuses holds beyond this number. */
+  public synchronized void limitHolds(int open) {
+    holds.limit(open);
   }
 
   /** Loses the response to a body after this many, although the body takes effect. */
-  public void loseAnswerAfter(int bodies) {
+  public synchronized void loseAnswerAfter(int bodies) {
     answersUntilLoss = bodies;
   }
 
   /** Lets every body fail from now on, as if the server were unreachable. */
-  public void failWith(RuntimeException problem) {
+  public synchronized void failWith(RuntimeException problem) {
     failure = problem;
   }
 
@@ -87,7 +114,7 @@ public final class PlainLedger implements Ledger {
   }
 
   @Override
-  public Map<String, Integer> scales(Set<String> ledgers) {
+  public synchronized Map<String, Integer> scales(Set<String> ledgers) {
     return ledgers.stream()
         .collect(
             Collectors.toMap(
@@ -95,9 +122,12 @@ public final class PlainLedger implements Ledger {
   }
 
   @Override
-  public void open(List<AccountDraft> drafts) {
+  public synchronized void open(List<AccountDraft> drafts) {
     for (AccountDraft draft : drafts) {
       history(draft.name());
+      if (CardholderAccounts.includes(draft.name())) {
+        cardLedgers.putIfAbsent(draft.name(), draft.ledger());
+      }
       if (draft.flags().contains("debits_must_not_exceed_credits")) {
         limited.add(draft.name());
       }
@@ -108,7 +138,7 @@ public final class PlainLedger implements Ledger {
   }
 
   @Override
-  public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+  public synchronized CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }
@@ -128,6 +158,19 @@ public final class PlainLedger implements Ledger {
       throw new AnswerLostException();
     }
     return CompletableFuture.completedFuture(results);
+  }
+
+  @Override
+  public synchronized List<RowResult> submitForAmounts(List<Posting> rows) {
+    List<RowResult> results = new ArrayList<>(submit(rows).join());
+    for (int at = 0; at < rows.size(); at++) {
+      RowResult row = results.get(at);
+      if (row.isSettled() && rows.get(at).balancesDebit()) {
+        long moved = settled.get(rows.get(at).id()).shown().movement().amount();
+        results.set(at, new RowResult(row.result(), row.timestampNs(), moved, ""));
+      }
+    }
+    return results;
   }
 
   /** The server's limits for a body: rows, and bytes of notes plus 7 for each. */
@@ -158,7 +201,7 @@ public final class PlainLedger implements Ledger {
   }
 
   /** A second person approves all waiting requests. Returns the results of the first rows. */
-  public List<String> approveAll() {
+  public synchronized List<String> approveAll() {
     List<List<Posting>> chains = new ArrayList<>(waiting.values());
     waiting.clear();
     return chains.stream().map(rows -> apply(rows).get(0).result()).toList();
@@ -166,14 +209,17 @@ public final class PlainLedger implements Ledger {
 
   private List<RowResult> apply(List<Posting> rows) {
     Map<String, Balances> before = new HashMap<>();
+    Deque<Runnable> undo = new ArrayDeque<>();
+    List<Stored> made = new ArrayList<>();
     for (int at = 0; at < rows.size(); at++) {
       Posting row = rows.get(at);
       String refusal = refusal(row);
       if (refusal != null) {
         before.forEach((account, balance) -> history(account).put(timeNs, balance));
+        undo.forEach(Runnable::run);
         List<RowResult> results = same(rows, RowResult.LINKED_EVENT_FAILED);
         if (RowResult.of(refusal).isBurnt()) {
-          burnt.add(row.id());
+          burnt.putIfAbsent(row.id(), row.movement().amount());
         }
         Stored first = settled.get(row.id());
         results.set(at, result(refusal, first == null ? timeNs : first.timestampNs()));
@@ -183,18 +229,34 @@ public final class PlainLedger implements Ledger {
       for (String account : List.of(row.movement().debit(), row.movement().credit())) {
         before.putIfAbsent(account, balance(account, timeNs));
       }
-      move(row.movement(), amount(row));
+      made.add(new Stored(row, execute(row, undo)));
     }
-    List<RowResult> results = new ArrayList<>();
-    long firstNs = timeNs - rows.size() + 1;
-    for (int at = 0; at < rows.size(); at++) {
-      settled.put(rows.get(at).id(), new Stored(rows.get(at), firstNs + at));
-      if (rows.get(at).code() == Codes.QUARANTINE) {
-        foreign.addQuarantine(shown(settled.get(rows.get(at).id())));
+    for (Stored one : made) {
+      settled.put(one.posting().id(), one);
+      list(one.shown());
+      if (one.posting().code() == Codes.QUARANTINE) {
+        foreign.addQuarantine(one.shown());
       }
-      results.add(result(RowResult.CREATED, firstNs + at));
     }
-    return results;
+    return made.stream().map(one -> result(RowResult.CREATED, one.timestampNs())).toList();
+  }
+
+  private Settled execute(Posting row, Deque<Runnable> undo) {
+    Movement asked = row.movement();
+    Movement moved = new Movement(asked.debit(), asked.credit(), amount(row), asked.ledger());
+    Settled shown =
+        new Settled(
+            publicId(row.id()), row.code(), moved, row.data(), row.note(), timeNs, row.phase());
+    boolean posts =
+        row.phase().type() == Phase.Type.SINGLE || row.phase().type() == Phase.Type.POST;
+    move(moved, posts ? moved.amount() : 0, holds.apply(shown, undo));
+    return shown;
+  }
+
+  private void list(Settled row) {
+    for (String account : List.of(row.movement().debit(), row.movement().credit())) {
+      transfers.computeIfAbsent(account, name -> new ArrayList<>()).add(row);
+    }
   }
 
   private static List<RowResult> same(List<Posting> rows, String result) {
@@ -212,8 +274,11 @@ public final class PlainLedger implements Ledger {
       }
       return first.data().equals(row.data()) ? "exists" : "exists_with_different_user_data_64";
     }
-    if (burnt.contains(row.id())) {
+    if (burnt.containsKey(row.id())) {
       return RowResult.ID_ALREADY_FAILED;
+    }
+    if (row.phase().endsHold()) {
+      return holds.refusal(row);
     }
     if (!accounts.containsKey(row.movement().debit())) {
       return "debit_account_not_found";
@@ -222,6 +287,9 @@ public final class PlainLedger implements Ledger {
       return "credit_account_not_found";
     }
     String debit = row.movement().debit();
+    if (!row.movement().ledger().equals(cardLedgers.getOrDefault(debit, row.movement().ledger()))) {
+      return "accounts_must_have_the_same_ledger";
+    }
     if (amount(row) > Long.MAX_VALUE - balance(debit, timeNs).debitsPosted()) {
       return "overflows_debits_posted";
     }
@@ -234,30 +302,39 @@ public final class PlainLedger implements Ledger {
     String credit = row.movement().credit();
     return capped.contains(credit) && balance(credit, timeNs).net() + amount(row) > 0
         ? "exceeds_debits"
-        : null;
+        : holds.refusal(row);
   }
 
   private long amount(Posting row) {
     long lacks = Math.max(0, -balance(row.movement().credit(), timeNs).net());
-    return row.levels() ? Math.min(row.movement().amount(), lacks) : row.movement().amount();
+    long amount = row.levels() ? Math.min(row.movement().amount(), lacks) : row.movement().amount();
+    long available = Math.max(0, balance(row.movement().debit(), timeNs).available());
+    return row.balancesDebit() ? Math.min(amount, available) : amount;
   }
 
-  private void move(Movement movement, long amount) {
+  private void move(Movement movement, long amount, long pending) {
     Balances debit = balance(movement.debit(), timeNs);
     history(movement.debit())
         .put(
             timeNs,
-            balance(debit.debitsPosted() + amount, debit.creditsPosted(), debit.debitsPending()));
+            new Balances(
+                debit.debitsPending() + pending,
+                debit.debitsPosted() + amount,
+                debit.creditsPending(),
+                debit.creditsPosted()));
     Balances credit = balance(movement.credit(), timeNs);
     history(movement.credit())
         .put(
             timeNs,
-            balance(
-                credit.debitsPosted(), credit.creditsPosted() + amount, credit.debitsPending()));
+            new Balances(
+                credit.debitsPending(),
+                credit.debitsPosted(),
+                credit.creditsPending() + pending,
+                credit.creditsPosted() + amount));
   }
 
   /** Another program holds an amount on an account; a negative amount releases a hold. */
-  public void hold(String account, long amount) {
+  public synchronized void hold(String account, long amount) {
     timeNs++;
     Balances now = balance(account, timeNs);
     history(account)
@@ -266,9 +343,9 @@ public final class PlainLedger implements Ledger {
   }
 
   /** Another participant submits a transfer. It moves money, but no search returns it. */
-  public void submitForeign(String submitter, int code, Movement movement) {
+  public synchronized void submitForeign(String submitter, int code, Movement movement) {
     timeNs++;
-    move(movement, movement.amount());
+    move(movement, movement.amount(), 0);
     PublicId id = new PublicId(new Id(1, timeNs));
     for (String account : List.of(movement.debit(), movement.credit())) {
       if (AccountKind.of(account).isPresent()) {
@@ -279,7 +356,7 @@ public final class PlainLedger implements Ledger {
   }
 
   @Override
-  public List<ForeignActivity> foreign(Search search) {
+  public synchronized List<ForeignActivity> foreign(Search search) {
     return foreignLedgers.entrySet().stream()
         .map(
             one ->
@@ -306,26 +383,41 @@ public final class PlainLedger implements Ledger {
   }
 
   /** An account's credits minus its debits. */
-  public long net(String account) {
+  public synchronized long net(String account) {
     return balance(account, Long.MAX_VALUE).net();
   }
 
   /** Number of transfers. */
-  public int size() {
+  public synchronized int size() {
     return settled.size();
   }
 
   @Override
-  public PublicId publicId(Id id) {
+  public synchronized PublicId publicId(Id id) {
     return new PublicId(new Id(id.high() ^ scope, id.low()));
   }
 
-  private Settled shown(Stored one) {
-    return Settled.of(one.posting(), publicId(one.posting().id()), one.timestampNs());
+  @Override
+  public synchronized OptionalLong refusedAmount(Id id) {
+    return burnt.containsKey(id) ? OptionalLong.of(burnt.get(id)) : OptionalLong.empty();
   }
 
   @Override
-  public Map<String, Balances> balances(Collection<String> names, long atNs) {
+  public synchronized Map<String, Balances> cardholderBalances(Collection<String> names) {
+    return balances(names.stream().filter(accounts::containsKey).toList(), NOW);
+  }
+
+  @Override
+  public synchronized void history(String account, long fromNs, Predicate<Settled> wantsMore) {
+    List<Settled> rows = transfers.getOrDefault(account, List.of());
+    int at = rows.size() - 1;
+    while (at >= 0 && rows.get(at).timestampNs() >= fromNs && wantsMore.test(rows.get(at))) {
+      at--;
+    }
+  }
+
+  @Override
+  public synchronized Map<String, Balances> balances(Collection<String> names, long atNs) {
     Map<String, Balances> balances = new HashMap<>();
     long ns = atNs == NOW ? Long.MAX_VALUE : atNs;
     names.forEach(name -> balances.put(name, foreign.own(name, balance(name, ns), ns)));
@@ -333,47 +425,48 @@ public final class PlainLedger implements Ledger {
   }
 
   @Override
-  public long newestNs() {
+  public synchronized long newestNs() {
     return timeNs;
   }
 
   @Override
-  public Optional<Settled> find(Id id) {
-    return Optional.ofNullable(settled.get(id)).map(this::shown);
+  public synchronized Optional<Settled> find(Id id) {
+    return Optional.ofNullable(settled.get(id)).map(Stored::shown);
   }
 
   @Override
-  public boolean isRefused(Id id) {
-    return burnt.contains(id);
+  public synchronized boolean isRefused(Id id) {
+    return burnt.containsKey(id);
   }
 
   @Override
-  public Optional<Settled> find(PublicId id) {
+  public synchronized Optional<Settled> find(PublicId id) {
     return find(new Id(id.number().high() ^ scope, id.number().low()));
   }
 
   @Override
-  public List<Settled> find(Query query) {
+  public synchronized List<Settled> find(Query query) {
     return settled.values().stream()
         .filter(one -> one.posting().code() == query.code())
         .filter(one -> query.wide() == null || query.wide().equals(one.posting().data().data128()))
         .filter(
             one -> query.number() == Query.ANY || query.number() == one.posting().data().data64())
         .filter(one -> one.timestampNs() >= query.fromNs() && one.timestampNs() <= query.toNs())
-        .map(this::shown)
+        .map(Stored::shown)
         .toList();
   }
 
   @Override
-  public void transfers(long fromNs, long toNs, Consumer<Settled> each) {
+  public synchronized void transfers(long fromNs, long toNs, Consumer<Settled> each) {
     settled.values().stream()
         .filter(one -> one.timestampNs() >= fromNs && one.timestampNs() <= toNs)
-        .map(this::shown)
+        .map(Stored::shown)
         .forEach(each);
   }
 
   @Override
-  public void transfersOf(String account, long fromNs, long toNs, Consumer<Settled> each) {
+  public synchronized void transfersOf(
+      String account, long fromNs, long toNs, Consumer<Settled> each) {
     transfers(
         fromNs,
         toNs,
@@ -385,14 +478,14 @@ public final class PlainLedger implements Ledger {
   }
 
   @Override
-  public void forEach(Query query, Consumer<Settled> each) {
+  public synchronized void forEach(Query query, Consumer<Settled> each) {
     List<Settled> found = new ArrayList<>(find(query));
     Collections.reverse(found);
     found.forEach(each);
   }
 
   @Override
-  public Optional<Settled> latest(Query query) {
+  public synchronized Optional<Settled> latest(Query query) {
     return find(query).stream().reduce((one, other) -> other);
   }
 
