@@ -78,6 +78,7 @@
     <uplot.version>1.6.30</uplot.version>
     <errorprone.version>2.42.0</errorprone.version>
     <google.java.format.version>1.28.0</google.java.format.version>
+    <j8583.version>2.0.0</j8583.version>
     <netty.version>4.1.141.Final</netty.version>
     <spotless.version>2.46.1</spotless.version>
     <!-- What gatling/ runs with: Gatling brings newer logging, JSON and settings than the engine has. -->
@@ -189,6 +190,7 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>net.sf.j8583</groupId><artifactId>j8583</artifactId><version>${j8583.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-iso20022</artifactId><version>${prowide.iso20022.version}</version></dependency>
       <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-swift-core</artifactId><version>${prowide.core.version}</version></dependency>

@@ -4,6 +4,11 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-programs-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>tallystick-cards</artifactId>
   <name>Tallystick: card clearing</name>
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
@@ -15,6 +20,13 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <!-- Netty's own log could quote received bytes. Optional, so that modules with a logger do not inherit it. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>runtime</scope><optional>true</optional></dependency>
+    <!-- LGPL: an independent client for tests, never in the package. -->
+    <dependency><groupId>net.sf.j8583</groupId><artifactId>j8583</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-iso20022</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>

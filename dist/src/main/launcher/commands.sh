@@ -152,6 +152,7 @@ run_command() {
       shift
       case "${1:-} ${2:-}" in
         "file submit" | demo* | serve* | report*) ;;
+        acceptor* | drive* | "card load") ;;
         *) program_options="$brief_options $(archive_option "$cards_archive")" ;;
       esac
       run_program cards io.tallystick.cards.cli.CardsMain "$@"

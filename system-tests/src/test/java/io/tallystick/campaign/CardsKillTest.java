@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A short run of {@code load-tests/cards-kill} on the package. Requires Python. */
+/** Short runs of {@code cards-kill} and {@code authorise-kill} on the package. Requires Python. */
 @EnabledOnOs(OS.LINUX)
 final class CardsKillTest {
   @Test
@@ -22,6 +22,19 @@ final class CardsKillTest {
             .with("CARDS_KILL_PORT", Integer.toString(FreePorts.range(2)))
             .startProgram(Launcher.ROOT.resolve("load-tests/cards-kill"), 2, 2000)) {
       assertThat(rounds.awaitEnd().ok().out()).contains("round 2: 2000 records once, settled once");
+    }
+  }
+
+  @Test
+  void everyCardAgreesWithTheModelWhenTheAcceptorOrItsNodeIsKilled(@TempDir Path folder) {
+    try (Running rounds =
+        Launcher.in(folder)
+            .with("TALLYSTICK_LAUNCHER", Launcher.PACKAGE.resolve("bin/tallystick").toString())
+            .with("AUTHORISE_KILL_PORT", Integer.toString(FreePorts.range(3)))
+            .with("TALLYSTICK_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
+            .startProgram(Launcher.ROOT.resolve("load-tests/authorise-kill"), 1)) {
+      assertThat(rounds.awaitEnd().ok().out())
+          .contains("authorised: 400 cards agree", "cleared: 400 cards agree");
     }
   }
 }

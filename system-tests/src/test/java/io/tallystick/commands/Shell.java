@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 final class Shell implements AutoCloseable {
   /** The docs' ports: 8080 to 8109 are those of a node, a cluster and the programs' pages. */
   private static final Pattern PORT =
-      Pattern.compile("(?<=:|--port |--console )(80[89]\\d|810\\d|8443|7380)\\b");
+      Pattern.compile("(?<=:|--port |--console )(80[89]\\d|810\\d|8443|7380|8583)\\b");
 
   private static final int DEFAULT_PORT = 8080;
   private static final int CONSECUTIVE_PORTS = 30;
-  private static final List<Integer> OTHER_PORTS = List.of(8443, 7380);
+  private static final List<Integer> OTHER_PORTS = List.of(8443, 7380, 8583);
   private static final Duration START_MAX = Duration.ofMinutes(5);
 
   private final int firstPort = FreePorts.range(CONSECUTIVE_PORTS + OTHER_PORTS.size());

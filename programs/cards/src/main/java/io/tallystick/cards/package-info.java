@@ -1,15 +1,15 @@
 /**
- * Card clearing beside the ledger: files in, windows netted, members settled. Keeps no records of
- * its own: each step is a transfer whose id is derived from the business event.
+ * Card clearing beside the ledger: authorisations and files in, windows netted, members settled.
+ * Keeps no records of its own: each step is a transfer whose id is derived from the business event.
  *
- * <p>Packages use each other in one direction: {@code cli} → {@code exchange} → {@code flow} →
- * those that decide: {@code clearing} → {@code fee} → {@code table} → {@code file}, {@code window},
- * {@code statement}, {@code token}; and {@code ledger}, the names. Decisions perform no input or
- * output except on given streams, and do not use the clock.
+ * <p>Packages use each other in one direction: {@code cli} → {@code exchange}, {@code acceptor},
+ * {@code drive} → {@code flow} → those that decide: {@code clearing} → {@code card}, {@code fee} →
+ * {@code table} → {@code file}, {@code window}, {@code statement}, {@code token}; {@code ledger},
+ * the names; and {@code iso}, the wire format. Decisions perform no input or output except on given
+ * streams, and do not use the clock.
  *
- * <p>Authorisations over ISO 8583 will be a package beside {@code clearing}: an authorisation is a
- * hold between the same position accounts, and a presentment that names it in {@link
- * io.tallystick.cards.file.Field#AUTHORISATION} posts the hold. {@link
- * io.tallystick.cards.file.Field#MORE} states that further parts of one authorisation follow.
+ * <p>An authorisation is a hold between a card's account and its issuer's {@code iss:} account. It
+ * never touches a position, whose every transfer appears on statements. The presentment posts it in
+ * the chain that moves the positions.
  */
 package io.tallystick.cards;

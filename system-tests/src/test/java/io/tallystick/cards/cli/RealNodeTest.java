@@ -1,7 +1,9 @@
 package io.tallystick.cards.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.FileHeader;
@@ -13,6 +15,7 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.system.TestNode;
@@ -25,6 +28,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -58,12 +62,14 @@ class RealNodeTest {
     try (TestNode node = TestNode.in(folder.resolve("ledger")).embed()) {
       url = node.url().toString();
       Path data = folder.resolve("demo");
-      assertThat(run("demo", "--presentments", "2000", "--data", data.toString()))
+      assertThat(run("demo", "--presentments", "2000", "--authorise", "--data", data.toString()))
           .as(text)
           .isZero();
       assertThat(text)
           .containsPattern("window 1 SETTLED")
           .containsPattern("chargeback: [1-9][0-9]* accepted")
+          .containsPattern(
+              "(?s)file BRAVO/[0-9]+: ([1-9][0-9,]*) accepted, 0 rejected\\R\\1 matched")
           .containsPattern("window 2 SETTLED: settled by schedule")
           .containsPattern("nostro account EUR-1: [0-9]+ payments match, .*; everything matches");
       assertThat(data.resolve("cards/reports/index.html")).content().contains("Net by member");
@@ -75,6 +81,31 @@ class RealNodeTest {
       theSameFileAgainGivesTheSameResult();
       aWindowInWhichNobodyOwesAnythingSettles();
       anIdThatARefusalUsedUpIsKnown();
+      aCardsHistoryShowsAnExpiry();
+    }
+  }
+
+  private void aCardsHistoryShowsAnExpiry() {
+    try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
+      RemoteLedger ledger = new RemoteLedger(client, Code::isOurs);
+      CardAccounts card = new CardAccounts("tok:test", "ALPHA", "EUR");
+      ledger.open(card.drafts());
+      Posting hold =
+          Posting.of(new Ids().of("test/hold"), Code.HOLD, card.debit(5))
+              .with(Phase.holding(1))
+              .upToAvailable();
+      assertThat(ledger.submitForAmounts(List.of(hold)).get(0).amount()).isZero();
+      List<Phase> newestFirst = new ArrayList<>();
+      await()
+          .until(
+              () -> {
+                newestFirst.clear();
+                ledger.history(card.token(), 0, row -> newestFirst.add(row.phase()));
+                return newestFirst.size() == 2;
+              });
+      assertThat(newestFirst)
+          .containsExactly(
+              new Phase(Phase.Type.EXPIRY, ledger.publicId(hold.id()), 0), hold.phase());
     }
   }
 

@@ -36,6 +36,13 @@ public final class CardsCommandLine {
       synopsisSubcommandLabel = "COMMAND")
   static final class Files {}
 
+  @Command(
+      name = "card",
+      description = "Open, fund, show and block cards.",
+      mixinStandardHelpOptions = true,
+      synopsisSubcommandLabel = "COMMAND")
+  static final class Card {}
+
   /**
    * Creates the command line; {@code execute} returns the exit code.
    *
@@ -50,6 +57,10 @@ public final class CardsCommandLine {
             .with("tables", () -> new TablesCommand(context))
             .with("file", () -> files(context).below(new CommandLine(new Files()), second))
             .with("window", () -> windows(context).below(new CommandLine(new Window()), second))
+            .with("card", () -> cards(context).below(new CommandLine(new Card()), second))
+            .with("acceptor", () -> new AcceptorCommand(context))
+            .with("authorisation", () -> new AuthorisationCommand(context))
+            .with("drive", () -> new DriveCommand(context))
             .with("demo", () -> new DemoCommand(context))
             .with("serve", () -> new ServeCommand(context))
             .with("position", () -> new PositionCommand(context))
@@ -71,6 +82,14 @@ public final class CardsCommandLine {
     root.setUsageHelpAutoWidth(true);
     Failures.install(root, "cards", context.err());
     return root;
+  }
+
+  private static Subcommands cards(ProgramContext context) {
+    return new Subcommands()
+        .with("load", () -> new CardLoadCommand(context))
+        .with("show", () -> new CardCommands.Show(context))
+        .with("block", () -> new CardCommands.Block(context))
+        .with("unblock", () -> new CardCommands.Unblock(context));
   }
 
   private static Subcommands files(ProgramContext context) {

@@ -53,6 +53,12 @@ final class DemoCommand extends ServerDemo {
   Integer disputes;
 
   @Option(
+      names = "--authorise",
+      description =
+          "Also open 20,000 cards, authorise purchases over ISO 8583, and clear those that were approved.")
+  boolean authorise;
+
+  @Option(
       names = "--data",
       paramLabel = "DIR",
       defaultValue = "data",
@@ -85,6 +91,9 @@ final class DemoCommand extends ServerDemo {
       }
       parameters.put("disputes", disputes.toString());
     }
+    if (authorise) {
+      parameters.put("authorise", "true");
+    }
     return runOn(data, new Kind("cards demo", parameters));
   }
 
@@ -109,6 +118,10 @@ final class DemoCommand extends ServerDemo {
           run.dispute(Objects.requireNonNullElse(disputes, 1 + presentments / SALES_PER_DISPUTE));
       // The default is too few for a steady rate.
       figures.put(Metric.rate("disputes_per_s", disputes != null), disputesPerSecond);
+      if (authorise) {
+        figures.put(
+            Metric.rate("matched_per_s", true), run.authorise(presentments, new Random(seed)));
+      }
       run.settle();
     }
   }

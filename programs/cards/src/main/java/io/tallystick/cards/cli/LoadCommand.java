@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     name = "load",
     description = {
       "Put tables in force: members, bins, interchange, scheme-fees, caps, days, reasons, closes,"
-          + " funding (.csv or .xlsx).",
+          + " funding, links, holds (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. Creates the members' accounts.",
       "If control has approvers, a change of nostros needs them; load again once it is approved."
     })

@@ -277,6 +277,32 @@ public final class DemoRun {
   }
 
   /**
+   * Authorises purchases with cards whose balances are on the ledger, and clears them. Follows
+   * {@link #dispute}.
+   *
+   * @param requestsMax limits a short demonstration
+   * @return matched presentments per second
+   */
+  public double authorise(int requestsMax, RandomGenerator random) throws IOException {
+    DemoCards cards = new DemoCards(ledger, place.keys(), clock, screen);
+    cards.open();
+    cards.authorise(requestsMax, random);
+    int sequence = sequence(DemoCards.ACQUIRER, FILES + DemoDisputes.STAGES.size());
+    int records =
+        cards.present(file(DemoCards.ACQUIRER, sequence), sequence, sequence * ARNS_OF_A_FILE);
+    long begunMs = clock.millis();
+    clear(DemoCards.ACQUIRER, sequence);
+    double perSecond = records * MS_PER_SECOND / Math.max(1, clock.millis() - begunMs);
+    screen.accept(
+        String.format(
+            Locale.ROOT,
+            "%,d matched their holds: %,d a second",
+            cards.matched(place.out(), sequence),
+            (long) perSecond));
+    return perSecond;
+  }
+
+  /**
    * Closes the last window. Then members pay in, the windows settle, and creditors are paid out.
    */
   public void settle() throws IOException {

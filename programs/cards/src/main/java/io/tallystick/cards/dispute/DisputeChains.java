@@ -1,5 +1,7 @@
 package io.tallystick.cards.dispute;
 
+import io.tallystick.cards.card.CardAccounts;
+import io.tallystick.cards.card.RecordRows;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.DisputeRecord;
@@ -50,9 +52,14 @@ public final class DisputeChains {
     return step.stage() == Stage.DECISION ? key + '/' + step.party() + '/' + step.number() : key;
   }
 
-  /** The chain of a member's step. */
-  public List<Posting> of(DisputeStep step, Sale sale, TakenFile file) {
-    List<Posting> rows = rows(step, sale, file.userData(step.record().line()));
+  /**
+   * The chain of a member's step.
+   *
+   * @param card of the sale, if its balance is on the ledger
+   */
+  public List<Posting> of(
+      DisputeStep step, Sale sale, Optional<CardAccounts> card, TakenFile file) {
+    List<Posting> rows = rows(step, sale, card, file.userData(step.record().line()));
     rows.add(mark(lineId(file, step.record().line())));
     if (step.number() == 1) {
       // Both legs, since a refusal of either has moved the reversal to its next attempt.
@@ -66,15 +73,16 @@ public final class DisputeChains {
   }
 
   /** The chain of a decision, which waits for approval at {@code control}. */
-  public List<Posting> ofDecision(DisputeStep step, Sale sale) {
-    List<Posting> rows = rows(step, sale, UserData.NONE);
+  public List<Posting> ofDecision(DisputeStep step, Sale sale, Optional<CardAccounts> card) {
+    List<Posting> rows = rows(step, sale, card, UserData.NONE);
     String control = "control/" + key(step);
     rows.add(
         Posting.of(ids.of(control, step.attempt()), Code.CONTROL, Ops.approval(Accounts.MARKED)));
     return Ops.chain(rows);
   }
 
-  private List<Posting> rows(DisputeStep step, Sale sale, UserData data) {
+  private List<Posting> rows(
+      DisputeStep step, Sale sale, Optional<CardAccounts> card, UserData data) {
     Movement principal = sale.original().principal().movement();
     long toIssuer = step.withIssuer() - sale.withIssuer(step.record().reference());
     List<Posting> rows = new ArrayList<>();
@@ -93,6 +101,9 @@ public final class DisputeChains {
               step.feeCharged(),
               currency);
       rows.add(money(step, "/fee", Code.DISPUTE_FEE, fee).with(data));
+    }
+    if (card.isPresent() && toIssuer != 0) {
+      rows.addAll(RecordRows.ofDispute(key(step) + "/card", card.get(), toIssuer, ids));
     }
     return rows;
   }

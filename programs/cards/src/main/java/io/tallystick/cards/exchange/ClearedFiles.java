@@ -1,5 +1,6 @@
 package io.tallystick.cards.exchange;
 
+import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.FileHeader;
@@ -34,6 +35,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private final ResultWriter result;
   private final Map<String, RecordSpool> issuers = new TreeMap<>();
   private final Map<String, RecordSpool> parties = new TreeMap<>();
+  private final Map<String, RecordSpool> matches = new TreeMap<>();
   private final SortedMap<String, Long> rejects = new TreeMap<>();
   private final boolean repeated;
   private long accepted;
@@ -70,6 +72,14 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   }
 
   @Override
+  public void matched(RecordTransfers chain, PresentmentNote note) throws IOException {
+    if (!matches.containsKey(chain.issuer())) {
+      matches.put(chain.issuer(), RecordSpool.ofMatches(out));
+    }
+    matches.get(chain.issuer()).add(chain.presentment(), note);
+  }
+
+  @Override
   public void disputed(DisputeStep step, PublicId transfer, int window, long fees)
       throws IOException {
     accepted++;
@@ -80,7 +90,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private FileWriter writer(Map<String, RecordSpool> spools, String member) throws IOException {
     RecordSpool spool = spools.get(member);
     if (spool == null) {
-      spool = new RecordSpool(out, header);
+      spool = RecordSpool.ofRecords(out, header);
       spools.put(member, spool);
     }
     return spool.writer();
@@ -94,6 +104,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
 
   /** Publishes all files under their names, the result last. */
   ClearedFile finish(Outboxes.Delivery delivery) throws IOException {
+    deliver(matches, name("matches.csv"), delivery);
     deliver(issuers, name("tcf"), delivery);
     deliver(parties, name("disputes"), delivery);
     result.finish();
@@ -106,7 +117,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private static void deliver(
       Map<String, RecordSpool> spools, String name, Outboxes.Delivery delivery) throws IOException {
     for (Map.Entry<String, RecordSpool> spool : spools.entrySet()) {
-      spool.getValue().writer().close();
+      spool.getValue().finish();
       delivery.deliver(spool.getKey(), name, spool.getValue()::copyTo);
     }
   }
@@ -114,6 +125,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   @Override
   public void close() {
     parties.values().forEach(ClearedFiles::discard);
+    matches.values().forEach(ClearedFiles::discard);
     issuers.values().forEach(ClearedFiles::discard);
     if (!finished) {
       discard(resultStream);

@@ -44,14 +44,24 @@ final class OpenStatements implements AutoCloseable {
   }
 
   void add(Settled settled) {
-    attempt(settled.movement().debit(), files -> files.add(settled));
-    attempt(settled.movement().credit(), files -> files.add(settled));
+    add(settled.movement().debit(), settled);
+    add(settled.movement().credit(), settled);
+  }
+
+  /** The positions whose statements are being written. */
+  List<String> accounts() {
+    return List.copyOf(byAccount.keySet());
+  }
+
+  /** Adds a transfer to the statement of one of its two accounts. */
+  void add(String account, Settled settled) {
+    attempt(account, files -> files.add(settled));
   }
 
   /** Publishes all statements that it can, and then throws the first failure. */
   List<Written> finish() throws IOException {
     List<Written> written = new ArrayList<>();
-    for (String account : List.copyOf(byAccount.keySet())) {
+    for (String account : accounts()) {
       attempt(
           account,
           files -> written.add(new Written(files.head(), files.entries(), files.finish())));

@@ -1,46 +1,87 @@
 package io.tallystick.cards.exchange;
 
+import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileWriter;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.WireNames;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** Records for a member in a temporary file, where the member cannot disturb their writing. */
 final class RecordSpool implements Closeable {
+  private static final String MATCH_COLUMNS =
+      "arn,kind,reversal,amount,currency,match,network_id,authorised\n";
+
   private final FileChannel channel;
-  private final FileWriter writer;
+  private final OutputStream out;
+
+  /** Null in a table of matches. */
+  private FileWriter writer;
 
   /**
+   * A clearing file.
+   *
    * @param folder of the temporary file; no member may write to it
    */
-  RecordSpool(Path folder, FileHeader header) throws IOException {
+  static RecordSpool ofRecords(Path folder, FileHeader header) throws IOException {
+    RecordSpool spool = new RecordSpool(folder);
+    spool.writer = new FileWriter(spool.out, header);
+    return spool;
+  }
+
+  /** A CSV file that marks each record against its authorisation. */
+  static RecordSpool ofMatches(Path folder) throws IOException {
+    RecordSpool spool = new RecordSpool(folder);
+    spool.out.write(MATCH_COLUMNS.getBytes(StandardCharsets.US_ASCII));
+    return spool;
+  }
+
+  private RecordSpool(Path folder) throws IOException {
     channel =
         FileChannel.open(
             Files.createTempFile(folder, ".spool-", ""),
             StandardOpenOption.READ,
             StandardOpenOption.WRITE,
             StandardOpenOption.DELETE_ON_CLOSE);
-    writer =
-        new FileWriter(
-            new BufferedOutputStream(Channels.newOutputStream(channel)) {
-              @Override
-              public void close() throws IOException {
-                flush();
-              }
-            },
-            header);
+    out =
+        new BufferedOutputStream(Channels.newOutputStream(channel)) {
+          @Override
+          public void close() throws IOException {
+            flush();
+          }
+        };
   }
 
-  /** Closing it writes the trailer, and leaves this spool open. */
   FileWriter writer() {
     return writer;
+  }
+
+  void add(Presentment record, PresentmentNote note) throws IOException {
+    String line =
+        String.join(
+            ",",
+            record.arn(),
+            WireNames.of(record.kind()),
+            record.reversal() ? "R" : "",
+            Long.toString(record.amount()),
+            record.currency(),
+            WireNames.of(note.match()),
+            note.networkId() == 0 ? "," : note.networkId() + "," + note.authorised());
+    out.write((line + '\n').getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Writes the rest, with any trailer, and leaves this spool open. */
+  void finish() throws IOException {
+    (writer == null ? out : writer).close();
   }
 
   void copyTo(OutputStream out) throws IOException {

@@ -3,6 +3,7 @@ package io.tallystick.cards.exchange;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.KeptCards;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.statement.Entry;
@@ -68,7 +69,7 @@ public final class Statements {
   }
 
   /**
-   * Writes the statements of all members. The window's transfers are read once.
+   * Writes the statements of all members.
    *
    * @throws IOException the first failure in a member's folder, after all others were written
    */
@@ -91,9 +92,20 @@ public final class Statements {
     try (OpenStatements open = new OpenStatements(out, spreadsheet)) {
       begin(window, beganNs, mark.timestampNs(), isWanted, open);
       if (!open.isEmpty()) {
-        ledger.transfers(beganNs + 1, mark.timestampNs(), open::add);
+        read(beganNs + 1, mark.timestampNs(), open);
       }
       return open.finish();
+    }
+  }
+
+  private void read(long fromNs, long toNs, OpenStatements open) {
+    if (new KeptCards(ledger, catalogue.membersAsOf(toNs)).isEmpty()) {
+      ledger.transfers(fromNs, toNs, open::add);
+      return;
+    }
+    // Authorisations fill a window with small batches, each of which would cost a request.
+    for (String account : open.accounts()) {
+      ledger.transfersOf(account, fromNs, toNs, settled -> open.add(account, settled));
     }
   }
 

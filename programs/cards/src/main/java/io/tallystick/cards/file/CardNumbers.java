@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /** Finds card numbers outside their field. */
-final class CardNumbers {
+public final class CardNumbers {
   private static final int DIGITS_MIN = 13;
   private static final int DIGITS_MAX = 19;
   private static final int SHOWN_FIRST = 6;
@@ -42,7 +42,7 @@ final class CardNumbers {
    * Masks the middle of every possible card number, whatever signs and spaces separate its groups.
    * Candidates may overlap, so all are found before any is masked.
    */
-  static String maskAll(String text) {
+  public static String maskAll(String text) {
     int[] places =
         IntStream.range(0, text.length())
             .filter(at -> Character.isDigit(text.charAt(at)))

@@ -1,6 +1,7 @@
 package io.tallystick.cards.file;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** The form of a card's token, {@code tok:FIRST:HMAC:LAST}. */
 public final class CardTokenForm {
@@ -26,6 +27,12 @@ public final class CardTokenForm {
   /** Composes a token. */
   public static String write(String first, String hmac, String last) {
     return PREFIX + first + ':' + hmac + ':' + last;
+  }
+
+  /** Parses a token. */
+  public static Optional<SealedCard> read(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+    return Optional.ofNullable(read(bytes, 0, bytes.length));
   }
 
   /** Parses a field with a token; null if it is not a token. */

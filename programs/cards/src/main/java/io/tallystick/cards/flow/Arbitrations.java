@@ -2,6 +2,7 @@ package io.tallystick.cards.flow;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeChains;
 import io.tallystick.cards.dispute.DisputeRules;
@@ -13,6 +14,7 @@ import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;
+import java.util.Optional;
 
 /** The network's decisions on arbitrations. Not thread-safe. */
 public final class Arbitrations {
@@ -53,11 +55,14 @@ public final class Arbitrations {
           "the case's latest step is the " + latest.stage().wireName() + party + latest.party());
     }
     DisputeStep decision = DisputeRules.decision(sale, state, winner, who);
+    Optional<CardAccounts> card =
+        new KeptCards(ledger, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE))
+            .of(sale.original());
     return new Decided(
         decision,
         outcome(
             new ChainAttempts(ledger)
-                .request(attempt -> chains.ofDecision(decision.withAttempt(attempt), sale))));
+                .request(attempt -> chains.ofDecision(decision.withAttempt(attempt), sale, card))));
   }
 
   private static PaymentOutcome outcome(List<RowResult> results) {

@@ -1,6 +1,7 @@
 package io.tallystick.cards.flow;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.clearing.ChainOutcome;
 import io.tallystick.cards.clearing.Decision;
 import io.tallystick.cards.clearing.RecordTransfers;
@@ -18,8 +19,11 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Sends the accepted records' transfers in full requests, several at once, and passes on the
@@ -33,6 +37,7 @@ final class ChainSender {
   private final Ids ids = new Ids();
   private final Deque<Sent> inFlight = new ArrayDeque<>();
   private List<Decision> decisions = new ArrayList<>();
+  private Map<Integer, Done> done = new HashMap<>();
   private Body body = new Body();
 
   /** Receives the result of each decision. */
@@ -42,11 +47,25 @@ final class ChainSender {
 
     void accepted(RecordTransfers chain, Posting principal, RowResult result) throws IOException;
 
+    /** Follows {@link #accepted} for a card whose balance is on the ledger. */
+    void matched(RecordTransfers chain, PresentmentNote note) throws IOException;
+
     void rejected(Rejection rejection) throws IOException;
   }
 
+  /**
+   * The result of a chain that has been submitted.
+   *
+   * @param result of its principal
+   * @param note null unless the card's balance is on the ledger
+   */
+  record Done(ChainOutcome outcome, Posting principal, RowResult result, PresentmentNote note) {}
+
   private record Sent(
-      List<Decision> decisions, List<Posting> rows, CompletableFuture<List<RowResult>> answer) {}
+      List<Decision> decisions,
+      Map<Integer, Done> done,
+      List<Posting> rows,
+      CompletableFuture<List<RowResult>> answer) {}
 
   ChainSender(Ledger ledger, TakenFile file, int bodiesInFlightMax, Results results) {
     this.ledger = ledger;
@@ -70,6 +89,15 @@ final class ChainSender {
     decisions.add(decision);
   }
 
+  /** Adds a record that only has to take its place among the results. */
+  void add(Decision decision, Done result) throws IOException {
+    if (decisions.size() >= Ledger.ROWS_MAX) {
+      send();
+    }
+    done.put(decision.chain().presentment().line(), result);
+    decisions.add(decision);
+  }
+
   /** Sends the rest and waits for all responses. */
   void finish() throws IOException {
     send();
@@ -86,30 +114,38 @@ final class ChainSender {
     inFlight.add(
         new Sent(
             decisions,
+            done,
             rows,
             rows.isEmpty() ? CompletableFuture.completedFuture(List.of()) : ledger.submit(rows)));
     decisions = new ArrayList<>();
     body = new Body();
+    done = new HashMap<>();
   }
 
   private void takeOldest() throws IOException {
     Sent sent = inFlight.remove();
     List<RowResult> answer = sent.answer().join();
     Checks.equal(answer.size(), sent.rows().size(), "results of a body");
-    results.settledUntil(answer.stream().mapToLong(RowResult::timestampNs).max().orElse(0));
+    results.settledUntil(
+        Stream.concat(answer.stream(), sent.done().values().stream().map(Done::result))
+            .mapToLong(RowResult::timestampNs)
+            .max()
+            .orElse(0));
     int row = 0;
     for (Decision decision : sent.decisions()) {
-      if (decision.isAccepted()) {
-        take(decision.chain(), sent.rows().get(row), answer.get(row), answer.get(row + 1));
-        row += RecordTransfers.LEGS;
-      } else {
+      RecordTransfers chain = decision.chain();
+      if (!decision.isAccepted()) {
         results.rejected(decision.rejection());
+      } else if (sent.done().containsKey(chain.presentment().line())) {
+        report(chain, sent.done().get(chain.presentment().line()));
+      } else {
+        report(chain, take(chain, sent.rows().get(row), answer.get(row), answer.get(row + 1)));
+        row += RecordTransfers.LEGS;
       }
     }
   }
 
-  private void take(RecordTransfers chain, Posting principal, RowResult first, RowResult second)
-      throws IOException {
+  private Done take(RecordTransfers chain, Posting principal, RowResult first, RowResult second) {
     Posting sent = principal;
     RowResult result = first;
     ChainOutcome outcome = ChainOutcome.of(first, second);
@@ -121,9 +157,18 @@ final class ChainSender {
       result = answer.get(0);
       outcome = ChainOutcome.of(answer.get(0), answer.get(1));
     }
-    switch (outcome) {
-      case CLEARED -> results.accepted(chain, sent, result);
-      case DUPLICATE -> results.rejected(duplicate(chain.presentment(), sent));
+    return new Done(outcome, sent, result, null);
+  }
+
+  private void report(RecordTransfers chain, Done one) throws IOException {
+    switch (one.outcome()) {
+      case CLEARED -> {
+        results.accepted(chain, one.principal(), one.result());
+        if (one.note() != null) {
+          results.matched(chain, one.note());
+        }
+      }
+      case DUPLICATE -> results.rejected(duplicate(chain.presentment(), one.principal()));
       case ACCOUNT_CLOSED ->
           results.rejected(
               Rejection.of(

@@ -1,5 +1,6 @@
 package io.tallystick.cards.flow;
 
+import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.Rejection;
@@ -19,6 +20,9 @@ public interface ClearedRecords {
    * @param window the window that it is netted in
    */
   void accepted(RecordTransfers chain, PublicId transfer, int window) throws IOException;
+
+  /** Follows {@link #accepted} for a card whose balance is on the ledger. */
+  void matched(RecordTransfers chain, PresentmentNote note) throws IOException;
 
   /**
    * A step of a dispute that was booked.

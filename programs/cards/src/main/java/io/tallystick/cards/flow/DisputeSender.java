@@ -1,6 +1,7 @@
 package io.tallystick.cards.flow;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.clearing.ChainOutcome;
 import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.dispute.CaseState;
@@ -14,7 +15,9 @@ import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Books some records of a file's disputes, in rounds. A round sends at most one step of each sale,
@@ -44,6 +48,7 @@ final class DisputeSender {
   private final Ledger ledger;
   private final Originals originals;
   private final Sales sales;
+  private final KeptCards kept;
   private final TakenFile file;
   private final DisputeRules rules;
   private final DisputeChains chains = new DisputeChains();
@@ -54,6 +59,9 @@ final class DisputeSender {
 
   /** By ARN. */
   private final Map<String, Optional<Sale>> known = new HashMap<>();
+
+  /** By ARN, the card that its steps credit and charge. Filled by several threads. */
+  private final Map<String, Optional<CardAccounts>> cards = new ConcurrentHashMap<>();
 
   /** ARNs whose entry in {@link #known} was overtaken. */
   private final Set<String> stale = new HashSet<>();
@@ -70,7 +78,9 @@ final class DisputeSender {
 
   private record Planned(DisputeRecord record, Verdict verdict, List<Posting> chain) {}
 
-  DisputeSender(Ledger ledger, Originals originals, TakenFile file, DisputeRules rules) {
+  DisputeSender(
+      Ledger ledger, Originals originals, KeptCards kept, TakenFile file, DisputeRules rules) {
+    this.kept = kept;
     this.ledger = ledger;
     this.originals = originals;
     this.sales = new Sales(ledger);
@@ -117,6 +127,7 @@ final class DisputeSender {
         .find(first.arn())
         .map(
             original -> {
+              cards.put(first.arn(), kept.of(original));
               Sale assumed = Sale.untouched(original);
               return rules.judge(first, Optional.of(assumed)).isAccepted()
                   ? assumed
@@ -191,7 +202,10 @@ final class DisputeSender {
       return new Planned(record, verdict, List.of(chains.ofRejection(verdict.rejection(), file)));
     }
     DisputeStep step = verdict.step().withAttempt(attempts.getOrDefault(record.line(), 0));
-    return new Planned(record, new Verdict(step, null), chains.of(step, sale.orElseThrow(), file));
+    Optional<CardAccounts> card =
+        cards.computeIfAbsent(record.arn(), arn -> kept.of(sale.orElseThrow().original()));
+    return new Planned(
+        record, new Verdict(step, null), chains.of(step, sale.orElseThrow(), card, file));
   }
 
   private void submit(List<Planned> round) {
@@ -235,6 +249,11 @@ final class DisputeSender {
     stale.add(record.arn());
     if (results.stream().anyMatch(DisputeSender::isTaken)) {
       isRepeated = true;
+      return;
+    }
+    if (Codes.isOfCardholders(planned.chain().get(results.indexOf(Ops.decisive(results))).code())) {
+      // A card never stops a step.
+      cards.put(record.arn(), Optional.empty());
       return;
     }
     switch (ChainOutcome.ofRefused(results)) {

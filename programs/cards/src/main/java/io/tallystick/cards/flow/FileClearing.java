@@ -1,5 +1,6 @@
 package io.tallystick.cards.flow;
 
+import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.clearing.Clearing;
 import io.tallystick.cards.clearing.Decision;
 import io.tallystick.cards.clearing.FileTally;
@@ -75,20 +76,23 @@ public final class FileClearing {
     Collector collector = new Collector(results, fees);
     RecordRules rules =
         new RecordRules(new CardTokens(keys, first -> issuer(tables, first)), file.taken());
+    KeptCards kept = new KeptCards(ledger, tables.members().values());
     for (Part part : List.of(Part.PRESENTMENTS, Part.REVERSALS)) {
-      ChainSender sender = new ChainSender(ledger, file, bodiesInFlightMax, collector);
-      try (SecondPass pass = new SecondPass(source.open(), rules, part)) {
+      try (Originals originals = new Originals(ledger);
+          SecondPass pass = new SecondPass(source.open(), rules, part)) {
+        ChainSender chains = new ChainSender(ledger, file, bodiesInFlightMax, collector);
+        CardClearing sender = new CardClearing(ledger, file, kept, originals, chains);
         if (part == Part.REVERSALS) {
-          reverse(pass, clearing, sender);
+          reverse(pass, clearing, originals, sender);
         } else {
           clear(pass, clearing, sender);
         }
+        sender.finish();
       }
-      sender.finish();
     }
     if (file.hasDisputes()) {
       try (SecondPass pass = new SecondPass(source.open(), rules, Part.DISPUTES)) {
-        dispute(pass, file, new DisputeRules(file, tables.reasons()), collector);
+        dispute(pass, file, kept, new DisputeRules(file, tables.reasons()), collector);
       }
     }
     new FeeSender(ledger, catalogue).send(file, fees.total());
@@ -106,7 +110,7 @@ public final class FileClearing {
     return intake.take(summary);
   }
 
-  private void clear(SecondPass pass, Clearing clearing, ChainSender sender) throws IOException {
+  private void clear(SecondPass pass, Clearing clearing, CardClearing sender) throws IOException {
     for (Judged next = pass.next(); next != null; next = pass.next()) {
       sender.add(
           next instanceof Rejection rejection
@@ -115,25 +119,25 @@ public final class FileClearing {
     }
   }
 
-  private void reverse(SecondPass pass, Clearing clearing, ChainSender sender) throws IOException {
-    try (Originals originals = new Originals(ledger)) {
-      for (List<Judged> some = some(pass); !some.isEmpty(); some = some(pass)) {
-        Iterator<Optional<Original>> found = originals.find(reversedArns(some)).iterator();
-        for (Judged next : some) {
-          sender.add(
-              next instanceof Rejection rejection
-                  ? Decision.of(rejection)
-                  : clearing.judgeReversal((Presentment) next, found.next()));
-        }
+  private void reverse(SecondPass pass, Clearing clearing, Originals originals, CardClearing sender)
+      throws IOException {
+    for (List<Judged> some = some(pass); !some.isEmpty(); some = some(pass)) {
+      Iterator<Optional<Original>> found = originals.find(reversedArns(some)).iterator();
+      for (Judged next : some) {
+        sender.add(
+            next instanceof Rejection rejection
+                ? Decision.of(rejection)
+                : clearing.judgeReversal((Presentment) next, found.next()));
       }
     }
   }
 
-  private void dispute(SecondPass pass, TakenFile file, DisputeRules rules, Collector collector)
+  private void dispute(
+      SecondPass pass, TakenFile file, KeptCards kept, DisputeRules rules, Collector collector)
       throws IOException {
     try (Originals originals = new Originals(ledger)) {
       for (List<Judged> some = some(pass); !some.isEmpty(); some = some(pass)) {
-        collector.disputed(new DisputeSender(ledger, originals, file, rules).send(some));
+        collector.disputed(new DisputeSender(ledger, originals, kept, file, rules).send(some));
       }
     }
   }
@@ -185,6 +189,11 @@ public final class FileClearing {
       }
       results.accepted(
           chain, ledger.publicId(principal.id()), windows.windowOf(result.timestampNs()));
+    }
+
+    @Override
+    public void matched(RecordTransfers chain, PresentmentNote note) throws IOException {
+      results.matched(chain, note);
     }
 
     private void disputed(List<DisputeSender.Outcome> outcomes) throws IOException {

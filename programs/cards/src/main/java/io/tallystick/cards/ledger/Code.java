@@ -9,6 +9,17 @@ import java.util.Map;
 public final class Code {
   public static final int INTERCHANGE = Codes.CARD_INTERCHANGE;
   public static final int SCHEME_FEE = Codes.CARD_SCHEME_FEE;
+  public static final int HOLD = Codes.CARD_HOLD;
+  public static final int CARD_STATE = Codes.CARD_STATE;
+  public static final int CARD_FUNDING = Codes.CARD_FUNDING;
+  public static final int MESSAGE = Codes.CARD_MESSAGE;
+
+  /** The part of a presentment that no hold covers; 0 if there is none. */
+  public static final int CHARGE = Codes.CARD_CHARGE;
+
+  public static final int CREDIT = Codes.CARD_CREDIT;
+  public static final int REPAYMENT = Codes.CARD_REPAYMENT;
+  public static final int CARD_LOAD = Codes.CARD_LOAD;
   public static final int MARK = Codes.CARD_MARK;
   public static final int WINDOW_STATE = Codes.CARD_WINDOW_STATE;
   public static final int FILE_TAKEN = Codes.CARD_FILE_TAKEN;
@@ -69,6 +80,14 @@ public final class Code {
       Map.ofEntries(
           Map.entry(INTERCHANGE, "INTERCHANGE"),
           Map.entry(SCHEME_FEE, "SCHEME_FEE"),
+          Map.entry(HOLD, "HOLD"),
+          Map.entry(CARD_STATE, "CARD_STATE"),
+          Map.entry(CARD_FUNDING, "CARD_FUNDING"),
+          Map.entry(MESSAGE, "MESSAGE"),
+          Map.entry(CHARGE, "CHARGE"),
+          Map.entry(CREDIT, "CREDIT"),
+          Map.entry(REPAYMENT, "REPAYMENT"),
+          Map.entry(CARD_LOAD, "CARD_LOAD"),
           Map.entry(MARK, "MARK"),
           Map.entry(WINDOW_STATE, "WINDOW_STATE"),
           Map.entry(FILE_TAKEN, "FILE_TAKEN"),

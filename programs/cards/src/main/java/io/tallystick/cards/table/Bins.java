@@ -68,6 +68,14 @@ public final class Bins {
     return false;
   }
 
+  /** The first digits of a member's first range. */
+  public Optional<String> firstOf(String member) {
+    return ranges().stream()
+        .filter(range -> range.member().equals(member))
+        .map(range -> range.texts()[0])
+        .findFirst();
+  }
+
   List<BinRange> ranges() {
     return byDigits.stream().flatMap(ranges -> ranges.values().stream()).toList();
   }

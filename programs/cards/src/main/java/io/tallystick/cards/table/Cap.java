@@ -1,15 +1,17 @@
 package io.tallystick.cards.table;
 
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /**
- * Net debit cap of a member. It raises alarms but refuses nothing.
+ * Net debit cap of a member. It raises alarms, but never stops clearing.
  *
  * @param member short name
  * @param currency three letters
  * @param cap minor units
+ * @param stopAt minor units of exposure at which its cards get no further holds
  */
-public record Cap(String member, String currency, long cap) {
+public record Cap(String member, String currency, long cap, OptionalLong stopAt) {
   /** Alarm thresholds in percent of the cap. */
   private static final int[] ALARMS = {95, 80, 50};
 
@@ -17,7 +19,11 @@ public record Cap(String member, String currency, long cap) {
 
   static Cap of(Row row) {
     String currency = row.currency("currency", row.required("currency").toUpperCase(Locale.ROOT));
-    return new Cap(row.member("member"), currency, row.minorUnits("cap", 1, CAP_MAX));
+    OptionalLong stopAt =
+        row.text("stop_at").isEmpty()
+            ? OptionalLong.empty()
+            : OptionalLong.of(row.minorUnits("stop_at", 0, CAP_MAX));
+    return new Cap(row.member("member"), currency, row.minorUnits("cap", 1, CAP_MAX), stopAt);
   }
 
   /**
@@ -36,6 +42,7 @@ public record Cap(String member, String currency, long cap) {
   }
 
   String[] texts() {
-    return new String[] {member, currency, Long.toString(cap)};
+    String stop = stopAt.isPresent() ? Long.toString(stopAt.getAsLong()) : "";
+    return new String[] {member, currency, Long.toString(cap), stop};
   }
 }

@@ -26,12 +26,7 @@ public record FundingRow(
 
   static FundingRow of(Row row) {
     String currency = row.currency("currency", row.required("currency").toUpperCase(Locale.ROOT));
-    boolean paysOut =
-        switch (row.text("pay_out").toLowerCase(Locale.ROOT)) {
-          case "yes", "y", "true", "on", "1" -> true;
-          case "no", "n", "false", "off", "0", "" -> false;
-          default -> throw row.malformed("pay_out", "yes, no, or empty for no");
-        };
+    boolean paysOut = row.isYes("pay_out");
     return new FundingRow(
         currency,
         (int) row.number("days", 0, DAYS_MAX),

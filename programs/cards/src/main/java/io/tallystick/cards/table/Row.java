@@ -81,6 +81,15 @@ public record Row(String file, int line, Map<String, String> texts) {
     return number;
   }
 
+  /** Yes or no; empty means no. */
+  boolean isYes(String column) {
+    return switch (text(column).toLowerCase(Locale.ROOT)) {
+      case "yes", "y", "true", "on", "1" -> true;
+      case "no", "n", "false", "off", "0", "" -> false;
+      default -> throw malformed(column, "yes, no, or empty for no");
+    };
+  }
+
   /** A member's name, in capitals. */
   String member(String column) {
     String member = required(column).toUpperCase(Locale.ROOT);

@@ -20,8 +20,10 @@ import java.util.function.Consumer;
 
 /** Reads tables from CSV files and spreadsheets. */
 public final class TableFiles {
-  private static final Set<String> NUMBERS = Set.of("ppm", "fixed", "min", "max", "cap", "fee");
-  private static final Set<String> CODES = Set.of("from", "to", "mcc", "reason", "days", "pay_out");
+  private static final Set<String> NUMBERS =
+      Set.of("ppm", "fixed", "min", "max", "cap", "fee", "stop_at", "seconds", "tolerance_ppm");
+  private static final Set<String> CODES =
+      Set.of("from", "to", "mcc", "reason", "days", "pay_out", "verified");
   private static final Set<String> DAYS = Set.of("valid_from", "settlement_day");
 
   private static final Set<TableName> NEEDED =
@@ -29,7 +31,12 @@ public final class TableFiles {
 
   /** Tables of fees: an empty field means any, so a row with only a rate is the default. */
   private static final Set<TableName> CONDITIONAL =
-      Set.of(TableName.INTERCHANGE, TableName.SCHEME_FEES, TableName.REASONS, TableName.CLOSES);
+      Set.of(
+          TableName.INTERCHANGE,
+          TableName.SCHEME_FEES,
+          TableName.REASONS,
+          TableName.CLOSES,
+          TableName.HOLDS);
 
   /** Columns that a file may lack: an empty field means any, or nothing. */
   private static final Set<String> OPTIONAL =
@@ -45,7 +52,10 @@ public final class TableFiles {
           "valid_from",
           "fixed",
           "min",
-          "max");
+          "max",
+          "stop_at",
+          "verified",
+          "tolerance_ppm");
 
   private TableFiles() {}
 

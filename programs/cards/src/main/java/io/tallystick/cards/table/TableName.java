@@ -22,13 +22,15 @@ public enum TableName {
       "min",
       "max"),
   SCHEME_FEES(4, "scheme-fees", "rule", "kind", "currency", "region", "payer", "valid_from", "ppm"),
-  CAPS(5, "caps", "member", "currency", "cap"),
+  CAPS(5, "caps", "member", "currency", "cap", "stop_at"),
   DAYS(6, "days", "currency", "settlement_day", "funding_until"),
   SETTLEMENT_INSTRUCTIONS(7, "settlement-instructions", BankRow.INSTRUCTION_COLUMNS),
   NOSTROS(8, "nostros", BankRow.NOSTRO_COLUMNS),
   REASONS(9, "reasons", "reason", "stage", "days", "fee", "currency"),
   CLOSES(10, "closes", "weekdays", "at", "zone"),
-  FUNDING(11, "funding", "currency", "days", "at", "pay_out");
+  FUNDING(11, "funding", "currency", "days", "at", "pay_out"),
+  LINKS(12, "links", "member", "certificate", "verified"),
+  HOLDS(13, "holds", "mcc", "entry", "seconds", "tolerance_ppm");
 
   private final int number;
   private final String wireName;

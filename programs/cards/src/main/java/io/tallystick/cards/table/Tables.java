@@ -7,6 +7,7 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Money;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,6 +40,8 @@ public final class Tables {
   private final Reasons reasons = new Reasons();
   private final Set<CloseRow> closes = new HashSet<>();
   private final Map<String, FundingRow> funding = new TreeMap<>();
+  private final List<LinkRow> links = new ArrayList<>();
+  private final HoldRules holds;
   private final List<Nostro> nostros;
   private final List<Instruction> instructions;
 
@@ -82,8 +85,19 @@ public final class Tables {
         throw row.malformed("currency", "each currency has one row");
       }
     }
+    known(rows, TableName.LINKS).forEach(this::addLink);
+    holds = new HoldRules(rows(rows, TableName.HOLDS));
     nostros = BankRows.nostros(rows(rows, TableName.NOSTROS));
     instructions = BankRows.instructions(known(rows, TableName.SETTLEMENT_INSTRUCTIONS));
+  }
+
+  private void addLink(Row row) {
+    LinkRow link = LinkRow.of(row);
+    if (links(link.certificate()).stream()
+        .anyMatch(other -> other.member().equals(link.member()))) {
+      throw row.malformed("certificate", "a member has one row for each certificate");
+    }
+    links.add(link);
   }
 
   /** The network is a member like any other, and clears all currencies of the members. */
@@ -213,6 +227,23 @@ public final class Tables {
     return reasons;
   }
 
+  /**
+   * The acquirers that a connection speaks for.
+   *
+   * @param certificate as in {@link LinkRow}
+   */
+  public List<LinkRow> links(String certificate) {
+    return links.stream().filter(link -> link.certificate().equals(certificate)).toList();
+  }
+
+  public List<LinkRow> links() {
+    return Collections.unmodifiableList(links);
+  }
+
+  public HoldRules holds() {
+    return holds;
+  }
+
   /** All caps. */
   public Collection<Cap> caps() {
     return Collections.unmodifiableCollection(caps.values());
@@ -305,6 +336,8 @@ public final class Tables {
     texts.put(
         TableName.FUNDING,
         Plain.table(TableName.FUNDING, funding.values().stream().map(FundingRow::texts)));
+    texts.put(TableName.LINKS, Plain.table(TableName.LINKS, links.stream().map(LinkRow::texts)));
+    texts.put(TableName.HOLDS, Plain.table(TableName.HOLDS, holds.texts()));
     return texts;
   }
 

@@ -29,11 +29,12 @@ class PackagesTest {
         .layer("demo")
         .definedBy("..cards.demo..")
         .layer("exchange")
-        .definedBy("..cards.exchange..")
+        .definedBy("..cards.exchange..", "..cards.acceptor..", "..cards.drive..")
         .layer("flow")
         .definedBy("..cards.flow..")
         .layer("decisions")
         .definedBy(
+            "..cards.card..",
             "..cards.clearing..",
             "..cards.dispute..",
             "..cards.fee..",
@@ -42,7 +43,7 @@ class PackagesTest {
             "..cards.statement..",
             "..cards.token..")
         .layer("forms")
-        .definedBy("..cards.file..", "..cards.ledger..")
+        .definedBy("..cards.file..", "..cards.iso..", "..cards.ledger..")
         .whereLayer("cli")
         .mayNotBeAccessedByAnyLayer()
         .whereLayer("exchange")

@@ -1,15 +1,22 @@
 package io.tallystick.cards.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.tallystick.cards.acceptor.Issuing;
+import io.tallystick.cards.acceptor.Switch;
+import io.tallystick.cards.card.CardFile;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.flow.CardLoading;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.FileClearing;
 import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.token.CardTokens;
 import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -18,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,16 +60,53 @@ class CardNumbersNowhereTest {
     assertThat(cleared).hasSize(FILES);
     assertThat(cleared).filteredOn(file -> file.refused().isEmpty()).hasSize(1);
     assertThat(cleared.toString()).doesNotContain(number());
-    assertNowhere();
-    Path dump = folder.resolve("heap.hprof");
-    ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-        .dumpHeap(dump.toString(), true);
-    assertThat(occurrences(dump, NUMBER_BACKWARDS)).as("the search finds texts").isPositive();
-    assertThat(occurrences(dump, number())).isZero();
+    try (Issuing issuing = new Issuing()) {
+      loadAndAuthorise(issuing);
+      assertNowhere();
+      Path dump = folder.resolve("heap.hprof");
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+          .dumpHeap(dump.toString(), true);
+      assertThat(occurrences(dump, NUMBER_BACKWARDS)).as("the search finds texts").isPositive();
+      assertThat(occurrences(dump, number())).isZero();
+    }
     // Keeps the searched data reachable, so that it is in the dump.
     exchange.clearArrived("A", cleared::add);
     assertThat(cleared).hasSize(FILES);
     assertThat(ledger.size()).isPositive();
+  }
+
+  /** The acceptor and its links stay open, and its log and its ledger stay in the heap. */
+  private void loadAndAuthorise(Issuing issuing) throws IOException {
+    String number = number();
+    issuing.play("table BINS 541333,541333,A,,AT/411111,411113,B,,AT");
+    Path file = folder.resolve("cards.csv");
+    Files.writeString(file, "card,currency,expiry,amount,reference\n" + number + ",EUR,2912,0,\n");
+    CardTokens tokens = new CardTokens(Clearer.KEYS, first -> "");
+    new CardLoading(issuing.ledger, issuing.log::add)
+        .load(CardFile.read(file, ReadOptions.AUTOMATIC, tokens, issuing.log::add), "test");
+    Files.delete(file);
+    issuing.fund(number, "EUR", 500);
+    issuing.play("a 0100 1 -> 00");
+    Switch link = issuing.signOn(issuing.ledger);
+    List<String> codes = new ArrayList<>();
+    for (int element : new int[] {35, 43, 48, 63, 32, 102}) {
+      Map<Integer, String> request = Switch.purchase(element, 150);
+      request.putAll(Map.of(2, number, element, number));
+      Map<Integer, String> response = link.send("0100", request);
+      codes.add(response.get(39));
+      assertThat(response.toString()).doesNotContain(number);
+    }
+    assertThat(codes).containsExactly("00", "00", "00", "30", "30", "51");
+    issuing.log.addAll(
+        Issuing.clear(
+            issuing.ledger,
+            issuing.file(Samples.sale(1, "150").set(Field.CARD, number).set(Field.RRN, "RRN35"))));
+    assertThat(issuing.log).contains("matched");
+    Map<Integer, String> last = Switch.purchase(1, 1);
+    last.put(2, number);
+    link.write(Arrays.copyOf(link.frame("0100", last), 60));
+    link.close();
+    await().until(() -> issuing.log.contains("closed by the peer"));
   }
 
   private static String number() {

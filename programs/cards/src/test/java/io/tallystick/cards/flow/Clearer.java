@@ -1,5 +1,6 @@
 package io.tallystick.cards.flow;
 
+import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.FileSummary;
@@ -24,6 +25,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /** Clears files for tests, each like a newly started program. */
 public final class Clearer {
@@ -35,7 +37,7 @@ public final class Clearer {
       cash,EUR,,,,,,0,100,,
       """;
 
-  private static final CardKeys KEYS = CardKeys.create(new Random(30));
+  public static final CardKeys KEYS = CardKeys.create(new Random(30));
 
   private Clearer() {}
 
@@ -80,6 +82,11 @@ public final class Clearer {
 
   /** Clears a file and returns the text of its result. */
   public static String clear(Ledger ledger, byte[] file) {
+    return clear(ledger, file, note -> {});
+  }
+
+  /** The same, passing on the marks for issuers that keep their cards on the ledger. */
+  public static String clear(Ledger ledger, byte[] file, Consumer<PresentmentNote> matches) {
     try {
       FileClearing clearing = new FileClearing(ledger, KEYS, 3);
       FileClearing.Source source = () -> Samples.stream(file);
@@ -95,6 +102,11 @@ public final class Clearer {
                 throws IOException {
               writer.accepted(
                   chain.presentment().arn(), transfer.toString(), window, chain.feeOfSender());
+            }
+
+            @Override
+            public void matched(RecordTransfers chain, PresentmentNote note) {
+              matches.accept(note);
             }
 
             @Override

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,6 +205,6 @@ class TablesTest {
   @ParameterizedTest(name = "position {0} of a cap of 100000: {1} %")
   @CsvSource({"-49999, 0", "-50000, 50", "-80000, 80", "-94999, 80", "-95000, 95", "95000, 0"})
   void capsRaiseAlarms(long position, int alarm) {
-    assertThat(new Cap("A", "EUR", 100_000).alarm(position)).isEqualTo(alarm);
+    assertThat(new Cap("A", "EUR", 100_000, OptionalLong.empty()).alarm(position)).isEqualTo(alarm);
   }
 }

@@ -1,0 +1,159 @@
+package io.tallystick.cards.acceptor;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import io.tallystick.base.Checks;
+import io.tallystick.base.DaemonThreads;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.iso.FrameDecoder;
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.program.ledger.Ledger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+
+/** Listens for acquirers' links. */
+public final class Acceptor implements AutoCloseable {
+  /** How long the ledger may take before a request gets 91. */
+  public static final Duration DEADLINE = Duration.ofSeconds(5);
+
+  public static final int ECHO_SECONDS = 30;
+
+  private static final int LINKS_MAX = 1_024;
+
+  private final Authoriser authoriser;
+  private final Deadlines deadlines;
+  private final EventLoopGroup threads;
+  private final ChannelGroup links = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final Channel listener;
+
+  /**
+   * How an acceptor listens.
+   *
+   * @param tls creates engines that require a client certificate; empty only on loopback
+   * @param echoAfter the silence after which a link gets an echo request
+   */
+  public record Settings(
+      InetSocketAddress address,
+      Optional<Supplier<SSLEngine>> tls,
+      Duration echoAfter,
+      Duration deadline) {
+    public Settings {
+      Checks.that(
+          tls.isPresent() || address.getAddress().isLoopbackAddress(),
+          "plain TCP stays on loopback");
+    }
+
+    /** Plain TCP on a free port. */
+    public static Settings onLoopback() {
+      return new Settings(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+          Optional.empty(),
+          Duration.ofSeconds(ECHO_SECONDS),
+          DEADLINE);
+    }
+  }
+
+  /** Receives what an operator should know, on any thread. No text has a card number. */
+  public interface Events {
+    void link(String peer, String what);
+
+    void failure(String text);
+  }
+
+  /**
+   * Starts listening. The caller keeps refreshing the directory.
+   *
+   * @throws TallystickException {@code port_in_use} (INVALID)
+   */
+  public Acceptor(
+      Ledger ledger,
+      CardDirectory directory,
+      CardKeys keys,
+      Settings settings,
+      InstantSource clock,
+      Events events) {
+    authoriser = new Authoriser(ledger, directory, clock);
+    deadlines = new Deadlines(authoriser::respond, settings.deadline(), events::failure);
+    int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    threads = new NioEventLoopGroup(count, new DaemonThreads("card-links"));
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(threads)
+            .channel(NioServerSocketChannel.class)
+            // Pooled buffers would keep decrypted messages in the heap.
+            .childOption(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(false))
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    accept(
+                        channel,
+                        settings,
+                        new Link(directory, deadlines, keys, clock, events),
+                        events);
+                  }
+                })
+            .bind(settings.address())
+            .awaitUninterruptibly();
+    listener = bound.channel();
+    if (!bound.isSuccess()) {
+      close();
+      throw TallystickException.of(
+          ErrorKind.INVALID,
+          "port_in_use",
+          "cannot listen on port %d (%s): choose another with --port"
+              .formatted(settings.address().getPort(), bound.cause().getMessage()));
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Nothing follows the close.
+  private void accept(Channel channel, Settings settings, Link link, Events events) {
+    if (links.size() >= LINKS_MAX) {
+      events.link(
+          String.valueOf(channel.remoteAddress()), "refused: " + LINKS_MAX + " links are open");
+      channel.close();
+      return;
+    }
+    links.add(channel);
+    settings.tls().ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
+    // After the decoder, so that a frame that never ends counts as silence.
+    IdleStateHandler silence =
+        new IdleStateHandler(settings.echoAfter().toMillis(), 0, 0, TimeUnit.MILLISECONDS);
+    channel.pipeline().addLast(new FrameDecoder(), silence, link);
+  }
+
+  public InetSocketAddress address() {
+    return (InetSocketAddress) listener.localAddress();
+  }
+
+  /** Stops reading, answers what it has read, and closes the links. */
+  @Override
+  public void close() {
+    listener.close().awaitUninterruptibly();
+    links.forEach(link -> link.config().setAutoRead(false));
+    deadlines.close();
+    links.close().awaitUninterruptibly();
+    threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    authoriser.close();
+  }
+}

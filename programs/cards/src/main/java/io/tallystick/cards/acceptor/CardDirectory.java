@@ -1,0 +1,123 @@
+package io.tallystick.cards.acceptor;
+
+import io.tallystick.cards.card.CardAccounts;
+import io.tallystick.cards.card.CardRequest;
+import io.tallystick.cards.card.CardState;
+import io.tallystick.cards.card.ResponseCode;
+import io.tallystick.cards.card.Screening;
+import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.table.Tables;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Query;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * An acceptor's copy of the tables and of all cards' states, so that a request reads nothing from
+ * the ledger. One thread refreshes it; any may read.
+ */
+public final class CardDirectory {
+  /** Pause between refreshes, so that a block takes effect within a second. */
+  public static final Duration REFRESH = Duration.ofMillis(250);
+
+  /** An older copy may lack blocks, so it approves nothing. */
+  private static final Duration AGE_MAX = Duration.ofSeconds(30);
+
+  private static final Set<TableName> TABLES =
+      Set.of(TableName.MEMBERS, TableName.BINS, TableName.CAPS, TableName.LINKS, TableName.HOLDS);
+
+  private final Ledger ledger;
+  private final InstantSource clock;
+  private final Catalogue catalogue;
+  private final IssuerLimits limits;
+  private final Map<String, CardState> cards = new ConcurrentHashMap<>();
+  private volatile Tables tables;
+  private volatile Instant refreshed;
+  private long readToNs;
+
+  /** Reads the tables and all cards. Fails with {@code tables_missing} before the first load. */
+  public CardDirectory(Ledger ledger, InstantSource clock) {
+    this.ledger = ledger;
+    this.clock = clock;
+    this.catalogue = new Catalogue(ledger);
+    this.limits = new IssuerLimits(ledger);
+    catalogue.membersAsOf(Long.MAX_VALUE);
+    refresh();
+  }
+
+  /** Reads what has changed. */
+  public void refresh() {
+    long toNs = ledger.newestNs();
+    if (toNs > readToNs) {
+      if (tables == null || ledger.latest(since(Code.TABLE, toNs)).isPresent()) {
+        tables = catalogue.latest(TABLES);
+      }
+      Map<String, CardState> changed = new HashMap<>();
+      ledger.forEach(
+          since(Code.CARD_STATE, toNs),
+          newestFirst -> addIfAbsent(changed, CardState.of(newestFirst)));
+      cards.putAll(changed);
+      limits.refresh(tables.caps());
+      readToNs = toNs;
+    }
+    refreshed = clock.instant();
+  }
+
+  private Query since(int code, long toNs) {
+    return Query.of(code).between(readToNs + 1, toNs);
+  }
+
+  private static void addIfAbsent(Map<String, CardState> states, CardState read) {
+    CardAccounts own = read.accounts();
+    // Saves a third of the memory.
+    CardAccounts shared =
+        new CardAccounts(own.token(), own.issuer().intern(), own.currency().intern());
+    states.putIfAbsent(
+        read.token(), new CardState(shared, read.number(), read.expiry(), read.status()));
+  }
+
+  public Tables tables() {
+    return tables;
+  }
+
+  public int size() {
+    return cards.size();
+  }
+
+  IssuerLimits limits() {
+    return limits;
+  }
+
+  /** The accounts of a card that has passed {@link #screen}. */
+  CardAccounts accounts(String token) {
+    return cards.get(token).accounts();
+  }
+
+  /** The reason to decline a request without asking the ledger; {@code APPROVED} for none. */
+  ResponseCode screen(CardRequest request) {
+    Instant now = clock.instant();
+    CardState card = cards.get(request.key().token());
+    ResponseCode code =
+        Screening.of(request, tables, card, YearMonth.from(now.atOffset(ZoneOffset.UTC)));
+    if (request.type().isAdvice()) {
+      return code;
+    }
+    if (now.isAfter(refreshed.plus(AGE_MAX))) {
+      return ResponseCode.LEDGER_UNAVAILABLE;
+    }
+    return code == ResponseCode.APPROVED
+            && !request.holdsNothing()
+            && limits.isReached(card.accounts())
+        ? ResponseCode.ISSUER_OVER_LIMIT
+        : code;
+  }
+}

@@ -1,0 +1,76 @@
+package io.tallystick.cards.acceptor;
+
+import io.tallystick.cards.card.CardAccounts;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Cap;
+import io.tallystick.client.Balances;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Whether issuers have reached their {@code stop_at}. It reads their exposure from the ledger, and
+ * adds this acceptor's own holds in between. Thread-safe.
+ */
+final class IssuerLimits {
+  private final Ledger ledger;
+
+  /** By issuer's account: the sum of this acceptor's changes of holds. */
+  private final Map<String, AtomicLong> changes = new ConcurrentHashMap<>();
+
+  /** By issuer's account: the value of that sum at which the limit is reached. */
+  private volatile Map<String, Long> thresholds = Map.of();
+
+  IssuerLimits(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  void refresh(Collection<Cap> caps) {
+    List<Cap> limited = caps.stream().filter(cap -> cap.stopAt().isPresent()).toList();
+    Map<String, Long> next = new HashMap<>();
+    List<String> funds = new ArrayList<>();
+    for (Cap cap : limited) {
+      String issuer = CardholderAccounts.issuer(cap.member(), cap.currency());
+      next.put(issuer, cap.stopAt().getAsLong() + changes(issuer).get());
+      funds.add(Accounts.position(cap.member(), cap.currency()));
+      funds.add(Accounts.settlement(cap.member(), cap.currency()));
+    }
+    // In this order a hold that clears in between counts twice, rather than not at all.
+    Map<String, Balances> holds = ledger.cardholderBalances(next.keySet());
+    Map<String, Balances> balances = ledger.balances(funds, Ledger.NOW);
+    for (Cap cap : limited) {
+      String issuer = CardholderAccounts.issuer(cap.member(), cap.currency());
+      long exposure =
+          holds.getOrDefault(issuer, Balances.ZERO).creditsPending()
+              + Math.max(0, -balances.get(Accounts.position(cap.member(), cap.currency())).net())
+              - balances.get(Accounts.settlement(cap.member(), cap.currency())).available();
+      next.merge(issuer, -exposure, Long::sum);
+    }
+    thresholds = next;
+  }
+
+  private AtomicLong changes(String issuer) {
+    return changes.computeIfAbsent(issuer, any -> new AtomicLong());
+  }
+
+  /**
+   * Counts a settled change of holds.
+   *
+   * @param amount minor units; negative if released
+   */
+  void held(CardAccounts card, long amount) {
+    changes(card.issuerAccount()).addAndGet(amount);
+  }
+
+  boolean isReached(CardAccounts card) {
+    String issuer = card.issuerAccount();
+    Long threshold = thresholds.get(issuer);
+    return threshold != null && changes(issuer).get() >= threshold;
+  }
+}

@@ -1,0 +1,153 @@
+package io.tallystick.cards.acceptor;
+
+import io.tallystick.cards.card.Acceptance;
+import io.tallystick.cards.card.CardRequest;
+import io.tallystick.cards.card.MessageKey;
+import io.tallystick.cards.card.MessageType;
+import io.tallystick.cards.file.CardNumbers;
+import io.tallystick.cards.file.Entry;
+import io.tallystick.cards.file.Kind;
+import io.tallystick.cards.file.Luhn;
+import io.tallystick.cards.file.SealedCard;
+import io.tallystick.cards.file.WireNames;
+import io.tallystick.cards.iso.Elements;
+import io.tallystick.cards.iso.ReceivedMessage;
+import io.tallystick.cards.table.BinRange;
+import io.tallystick.cards.table.Bins;
+import io.tallystick.cards.table.LinkRow;
+import io.tallystick.cards.table.Member;
+import io.tallystick.cards.table.Tables;
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.token.CardTokens;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Turns a well-formed message into a request without the card number. Not thread-safe. */
+final class RequestReader {
+  private static final String PARTIAL_APPROVAL = "PA";
+
+  /** A withdrawn currency may share its number with its successor. */
+  private static final Map<Integer, List<String>> CURRENCIES =
+      Currency.getAvailableCurrencies().stream()
+          .collect(
+              Collectors.groupingBy(
+                  Currency::getNumericCode,
+                  Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
+
+  private final CardTokens tokens;
+
+  RequestReader(CardKeys keys) {
+    this.tokens = new CardTokens(keys, first -> "");
+  }
+
+  /** The row of {@code links} whose member has the BIN in element 32. */
+  static Optional<LinkRow> acquirer(ReceivedMessage message, List<LinkRow> links, Bins bins) {
+    String bin = message.text(Elements.ACQUIRER);
+    if (bin.length() < BinRange.DIGITS_MIN || bin.length() > BinRange.DIGITS_MAX) {
+      return Optional.empty();
+    }
+    String owner = bins.find(bin).map(BinRange::member).orElse("");
+    // As in an ARN, six digits also stand for a longer BIN.
+    Predicate<LinkRow> hasBin =
+        owner.isEmpty() && bin.length() == BinRange.DIGITS_MIN
+            ? link -> bins.acquires(link.member(), bin)
+            : link -> link.member().equals(owner);
+    return links.stream().filter(hasBin).findFirst();
+  }
+
+  CardRequest read(ReceivedMessage message, LinkRow link, Tables tables, LocalDate today) {
+    SealedCard card = message.cardNumber(tokens::seal);
+    MessageKey key =
+        new MessageKey(
+            card.token(),
+            message.text(Elements.ACQUIRER),
+            printable(message, Elements.RRN),
+            printable(message, Elements.TERMINAL),
+            message.text(Elements.STAN),
+            MessageKey.day(RequestRules.localDate(message).orElseThrow(), today));
+    Kind kind = RequestRules.kind(message).orElseThrow();
+    MessageType type = type(message, kind);
+    long remains =
+        Math.max(0, message.number(Elements.REPLACEMENT_AMOUNTS, 0, RequestRules.AMOUNT_DIGITS));
+    return new CardRequest(
+        type,
+        key,
+        message.cardNumber(Luhn::holds) ? card.first() : "",
+        link.member(),
+        kind,
+        type.isReversal() ? remains : message.number(Elements.AMOUNT),
+        currency(message, tables.members().get(link.member())),
+        RequestRules.refersByNetworkId(message) ? message.number(Elements.NETWORK_ID) : 0,
+        type == MessageType.ADVICE ? printable(message, Elements.AUTHORISATION_CODE) : "",
+        type.isReversal()
+            ? message
+                .text(Elements.ORIGINAL)
+                .substring(RequestRules.ORIGINAL_STAN_FROM, RequestRules.ORIGINAL_STAN_TO)
+            : "",
+        acceptance(message, link));
+  }
+
+  private static MessageType type(ReceivedMessage message, Kind kind) {
+    return switch (RequestRules.type(message)) {
+      case RequestRules.ADVICE -> MessageType.ADVICE;
+      case RequestRules.REVERSAL -> MessageType.REVERSAL;
+      case RequestRules.REVERSAL_ADVICE -> MessageType.REVERSAL_ADVICE;
+      default -> {
+        if (RequestRules.refersByNetworkId(message)) {
+          yield MessageType.INCREMENT;
+        }
+        if (kind == Kind.REFUND || message.number(Elements.AMOUNT) == 0) {
+          yield MessageType.CHECK;
+        }
+        boolean allowsPartial =
+            message.text(Elements.PRIVATE_DATA).strip().equals(PARTIAL_APPROVAL);
+        yield allowsPartial && kind == Kind.SALE ? MessageType.PARTIAL : MessageType.REQUEST;
+      }
+    };
+  }
+
+  private static String currency(ReceivedMessage message, Member acquirer) {
+    List<String> codes =
+        CURRENCIES.getOrDefault((int) message.number(Elements.CURRENCY), List.of(""));
+    return codes.stream()
+        .filter(acquirer.currencies()::contains)
+        .findFirst()
+        .orElse(Collections.min(codes));
+  }
+
+  private static Acceptance acceptance(ReceivedMessage message, LinkRow link) {
+    return new Acceptance(
+        (int) message.number(Elements.MCC),
+        entry(message).map(WireNames::of).orElse(""),
+        message.text(Elements.EXPIRY),
+        printable(message, Elements.MERCHANT),
+        CardNumbers.maskAll(printable(message, Elements.MERCHANT_NAME).strip()),
+        !link.isVerified() && (message.has(Elements.PIN_BLOCK) || message.has(Elements.CHIP_DATA)));
+  }
+
+  private static Optional<Entry> entry(ReceivedMessage message) {
+    return switch ((int) message.number(Elements.ENTRY_MODE, 0, 2)) {
+      case 5, 95 -> Optional.of(Entry.CHIP);
+      case 7, 91 -> Optional.of(Entry.CONTACTLESS);
+      case 2, 80, 90 -> Optional.of(Entry.SWIPE);
+      case 10, 81 -> Optional.of(Entry.ECOM);
+      case 1 -> Optional.of(Entry.MOTO);
+      default -> Optional.empty();
+    };
+  }
+
+  /** The ledger would refuse a whole request for one control character in a note. */
+  private static String printable(ReceivedMessage message, int element) {
+    char[] text = message.text(element).toCharArray();
+    for (int at = 0; at < text.length; at++) {
+      text[at] = Character.isISOControl(text[at]) ? ' ' : text[at];
+    }
+    return new String(text);
+  }
+}

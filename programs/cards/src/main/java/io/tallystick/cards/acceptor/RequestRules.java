@@ -1,0 +1,149 @@
+package io.tallystick.cards.acceptor;
+
+import io.tallystick.cards.file.Kind;
+import io.tallystick.cards.iso.Elements;
+import io.tallystick.cards.iso.Management;
+import io.tallystick.cards.iso.ReceivedMessage;
+import java.time.Month;
+import java.time.MonthDay;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** The format of the messages that acquirers send. */
+final class RequestRules {
+  static final int AUTHORISATION = 100;
+  static final int ADVICE = 120;
+  static final int REVERSAL = 400;
+  static final int REVERSAL_ADVICE = 420;
+
+  /** Digits of an amount, and where the original's trace number is in element 90. */
+  static final int AMOUNT_DIGITS = 12;
+
+  static final int ORIGINAL_STAN_FROM = 4;
+  static final int ORIGINAL_STAN_TO = 10;
+
+  private static final int CARD_DIGITS_MIN = 12;
+  private static final int CARD_DIGITS_MAX = 19;
+  private static final int ACQUIRER_DIGITS_MAX = 11;
+  private static final int NETWORK_ID_DIGITS = 15;
+
+  private static final List<Integer> OF_AUTHORISATION =
+      List.of(2, 3, 4, 7, 11, 12, 13, 14, 18, 22, 32, 37, 41, 42, 43, 49);
+
+  private static final Map<Integer, List<Integer>> MANDATORY =
+      Map.of(
+          AUTHORISATION,
+          OF_AUTHORISATION,
+          ADVICE,
+          Stream.concat(OF_AUTHORISATION.stream(), Stream.of(38)).sorted().toList(),
+          REVERSAL,
+          List.of(2, 3, 4, 7, 11, 13, 32, 37, 41, 49, 90),
+          REVERSAL_ADVICE,
+          List.of(2, 3, 4, 7, 11, 13, 32, 37, 41, 49, 90),
+          Management.REQUEST,
+          List.of(7, 11, 70));
+
+  /** Elements that are stored or returned. */
+  private static final List<Integer> TEXTS =
+      List.of(
+          Elements.ACQUIRER,
+          Elements.RRN,
+          Elements.MERCHANT,
+          Elements.MERCHANT_NAME,
+          Elements.NETWORK_ID);
+
+  private RequestRules() {}
+
+  /** The type of a message, with a repeat counted as its original. */
+  static int type(ReceivedMessage message) {
+    return message.type() % 10 == 1 ? message.type() - 1 : message.type();
+  }
+
+  static boolean isReversal(ReceivedMessage message) {
+    return type(message) == REVERSAL || type(message) == REVERSAL_ADVICE;
+  }
+
+  /** Removes copies of the card number from the elements that outlive the message. */
+  static void hideCardNumber(ReceivedMessage message) {
+    if (message.length(Elements.CARD_NUMBER) >= CARD_DIGITS_MIN) {
+      TEXTS.forEach(message::hideCardNumberIn);
+    }
+  }
+
+  /** The first element that is missing or malformed. */
+  static OptionalInt fault(ReceivedMessage message) {
+    List<Integer> mandatory = MANDATORY.get(type(message));
+    if (mandatory == null) {
+      return OptionalInt.of(Elements.TYPE);
+    }
+    if (message.fault().isPresent()) {
+      return message.fault();
+    }
+    for (int element : mandatory) {
+      if (!message.has(element) || !isValid(message, element)) {
+        return OptionalInt.of(element);
+      }
+    }
+    if (refersByNetworkId(message)
+        && (message.length(Elements.NETWORK_ID) != NETWORK_ID_DIGITS
+            || message.number(Elements.NETWORK_ID) <= 0)) {
+      return OptionalInt.of(Elements.NETWORK_ID);
+    }
+    boolean hasRemainder = isReversal(message) && message.has(Elements.REPLACEMENT_AMOUNTS);
+    return hasRemainder && message.number(Elements.REPLACEMENT_AMOUNTS, 0, AMOUNT_DIGITS) < 0
+        ? OptionalInt.of(Elements.REPLACEMENT_AMOUNTS)
+        : OptionalInt.empty();
+  }
+
+  /** Whether element 63 is used: by an increment, or by a reversal without the original's STAN. */
+  static boolean refersByNetworkId(ReceivedMessage message) {
+    if (message.length(Elements.NETWORK_ID) == 0) {
+      return false;
+    }
+    return isReversal(message)
+        ? message.number(Elements.ORIGINAL, ORIGINAL_STAN_FROM, ORIGINAL_STAN_TO) == 0
+        : type(message) == AUTHORISATION && kind(message).filter(Kind::isDebit).isPresent();
+  }
+
+  private static boolean isValid(ReceivedMessage message, int element) {
+    int length = message.length(element);
+    return switch (element) {
+      case Elements.CARD_NUMBER ->
+          message.isDigits(element) && length >= CARD_DIGITS_MIN && length <= CARD_DIGITS_MAX;
+      case Elements.PROCESSING_CODE -> message.isDigits(element) && kind(message).isPresent();
+      case Elements.LOCAL_DATE -> localDate(message).isPresent();
+      case Elements.ACQUIRER -> message.isDigits(element) && length <= ACQUIRER_DIGITS_MAX;
+      case Elements.ORIGINAL -> message.number(element, 0, ORIGINAL_STAN_TO) >= 0;
+      case Elements.MANAGEMENT_CODE ->
+          List.of(Management.SIGN_ON, Management.SIGN_OFF, Management.ECHO)
+              .contains((int) message.number(element));
+      case Elements.RRN,
+          Elements.AUTHORISATION_CODE,
+          Elements.TERMINAL,
+          Elements.MERCHANT,
+          Elements.MERCHANT_NAME ->
+          true;
+      default -> message.isDigits(element);
+    };
+  }
+
+  static Optional<Kind> kind(ReceivedMessage message) {
+    return switch ((int) message.number(Elements.PROCESSING_CODE, 0, 2)) {
+      case 0 -> Optional.of(Kind.SALE);
+      case 1 -> Optional.of(Kind.CASH);
+      case 20 -> Optional.of(Kind.REFUND);
+      default -> Optional.empty();
+    };
+  }
+
+  static Optional<MonthDay> localDate(ReceivedMessage message) {
+    int month = (int) message.number(Elements.LOCAL_DATE, 0, 2);
+    int day = (int) message.number(Elements.LOCAL_DATE, 2, 4);
+    return month >= 1 && month <= 12 && day >= 1 && day <= Month.of(month).maxLength()
+        ? Optional.of(MonthDay.of(month, day))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,78 @@
+package io.tallystick.cards.acceptor;
+
+import io.tallystick.base.DaemonThreads;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Lets the chains of concurrent messages share requests. A lone chain is not delayed. */
+final class RowBatcher implements AutoCloseable {
+  /** More requests in flight make them smaller, which costs processor time on both sides. */
+  private static final int SENDERS = 2;
+
+  /** A chain has at most four rows and one note, so these fit into a request. */
+  private static final int CHAINS_MAX = 1_000;
+
+  private final Ledger ledger;
+
+  /** Bounded by {@link Deadlines#UNFINISHED_MAX}. */
+  private final BlockingQueue<Queued> queue = new LinkedBlockingQueue<>();
+
+  private final ExecutorService senders =
+      Executors.newFixedThreadPool(SENDERS, new DaemonThreads("card-sender"));
+
+  private record Queued(List<Posting> chain, CompletableFuture<List<RowResult>> results) {}
+
+  RowBatcher(Ledger ledger) {
+    this.ledger = ledger;
+    for (int sender = 0; sender < SENDERS; sender++) {
+      senders.execute(this::run);
+    }
+  }
+
+  /** The results complete on a sender's thread, which dependent stages must not block. */
+  CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
+    Queued queued = new Queued(chain, new CompletableFuture<>());
+    queue.add(queued);
+    return queued.results();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        List<Queued> body = new ArrayList<>(List.of(queue.take()));
+        queue.drainTo(body, CHAINS_MAX - 1);
+        send(body);
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void send(List<Queued> body) {
+    try {
+      List<Posting> rows = new ArrayList<>();
+      body.forEach(queued -> rows.addAll(queued.chain()));
+      List<RowResult> results = ledger.submitForAmounts(rows);
+      int from = 0;
+      for (Queued queued : body) {
+        queued.results().complete(results.subList(from, from + queued.chain().size()));
+        from += queued.chain().size();
+      }
+    } catch (RuntimeException failure) {
+      body.forEach(queued -> queued.results().completeExceptionally(failure));
+    }
+  }
+
+  @Override
+  public void close() {
+    senders.shutdownNow();
+  }
+}

@@ -1,0 +1,67 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.file.CardNumbers;
+import io.tallystick.cards.file.SealedCard;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.time.YearMonth;
+import java.util.List;
+
+/**
+ * A row of a file of cards.
+ *
+ * @param line in the file, from 1
+ * @param isToken whether the file names the card by its token
+ * @param expiry null to keep that of an existing card
+ * @param amount minor units; negative for a withdrawal
+ * @param reference makes the amount happen once for this card; empty if the amount is 0
+ */
+public record CardEntry(
+    long line,
+    SealedCard card,
+    boolean isToken,
+    String currency,
+    YearMonth expiry,
+    long amount,
+    String reference) {
+
+  public String token() {
+    return card.token();
+  }
+
+  /** The reference, with whatever may be another card's number masked. */
+  public String shownReference() {
+    return CardNumbers.maskAll(reference);
+  }
+
+  /** What a file's digest covers of this row. */
+  public String text() {
+    return String.join(
+        "|", token(), currency, String.valueOf(expiry), Long.toString(amount), reference);
+  }
+
+  /** Its chain. Both rows carry the amount's digest, so the first result shows any conflict. */
+  public List<Posting> funding(CardAccounts accounts, String who, Ids ids) {
+    String key = "card-funding/" + token() + '/';
+    UserData data = new UserData(ids.digest(Long.toString(amount)), 0, 0);
+    Movement out = accounts.debit(Math.abs(amount));
+    Posting money =
+        Posting.of(
+                ids.of(key + "move/" + reference), Code.CARD_FUNDING, amount > 0 ? out.back() : out)
+            .with(data)
+            .with((amount > 0 ? "funding " : "withdrawal ") + shownReference() + " by " + who);
+    Posting repayment = accounts.repayment(ids.of(key + "repay/" + reference)).with(data);
+    return Ops.chain(amount > 0 ? List.of(money, repayment) : List.of(repayment, money));
+  }
+
+  /** The refusal of its file. */
+  public TallystickException refused(String code, String rule) {
+    return TallystickException.of(ErrorKind.INVALID, code, "line " + line + ": " + rule);
+  }
+}

@@ -1,0 +1,108 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.table.HoldTerms;
+import io.tallystick.program.ledger.Phase;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The authorisations in a part of a card's history. Not thread-safe. */
+public final class CardHistory {
+  /** An authorisation that is older than this has no open hold. */
+  public static final Duration REACH = Duration.ofSeconds(HoldTerms.SECONDS_MAX).plusDays(2);
+
+  private final Map<Long, Authorisation> byNetworkId = new LinkedHashMap<>();
+
+  /**
+   * Rebuilds the authorisations whose requests are among these transfers.
+   *
+   * @param newestFirst without gaps, up to the present
+   */
+  public CardHistory(List<Settled> newestFirst) {
+    for (int at = newestFirst.size() - 1; at >= 0; at--) {
+      apply(newestFirst.get(at));
+    }
+  }
+
+  /** Whether a transfer is the first hold of an authorisation. */
+  public static boolean isOrigin(Settled row) {
+    return row.phase().type() == Phase.Type.HOLD && !row.note().isEmpty();
+  }
+
+  /** Adds the next transfer. */
+  public void apply(Settled row) {
+    long networkId = row.data().data64();
+    if (isOrigin(row)) {
+      MessageNote.of(row)
+          .ifPresent(note -> byNetworkId.put(networkId, new Authorisation(row, note)));
+    } else if (byNetworkId.containsKey(networkId)) {
+      byNetworkId.get(networkId).apply(row);
+    }
+  }
+
+  /** An acquirer's authorisation by its network id. */
+  public Optional<Authorisation> find(String acquirer, long networkId) {
+    return Optional.ofNullable(byNetworkId.get(networkId))
+        .filter(one -> one.request().acquirer().equals(acquirer));
+  }
+
+  /** An acquirer's authorisation by the id of its request, or of one of its increments. */
+  public Optional<Authorisation> find(String acquirer, Id message) {
+    return of(acquirer)
+        .filter(one -> one.id().equals(message) || one.increment(message).isPresent())
+        .findFirst();
+  }
+
+  /** The authorisation of a presentment: by network id, else by code, else by RRN. */
+  public Optional<Authorisation> match(String acquirer, References references) {
+    return find(acquirer, references.networkId())
+        .or(
+            () ->
+                only(acquirer, references.code(), one -> Set.of(one.request().authorisationCode())))
+        .or(() -> only(acquirer, references.rrn(), Authorisation::rrns))
+        .filter(one -> !one.isDeclined());
+  }
+
+  /** The only open candidate; if none is open, the only expired one. */
+  private Optional<Authorisation> only(
+      String acquirer, String reference, Function<Authorisation, Set<String>> references) {
+    if (reference.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Authorisation> named =
+        of(acquirer)
+            .filter(one -> !one.isDeclined() && references.apply(one).contains(reference))
+            .toList();
+    Authorisation.Status wanted =
+        named.stream().anyMatch(Authorisation::isOpen)
+            ? Authorisation.Status.OPEN
+            : Authorisation.Status.EXPIRED;
+    List<Authorisation> candidates = named.stream().filter(one -> one.status() == wanted).toList();
+    return candidates.size() == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
+  }
+
+  private Stream<Authorisation> of(String acquirer) {
+    return byNetworkId.values().stream().filter(one -> one.request().acquirer().equals(acquirer));
+  }
+
+  /** Oldest first. */
+  public List<Authorisation> all() {
+    return List.copyOf(byNetworkId.values());
+  }
+
+  /**
+   * Records that a hold's time is up. The ledger refuses to post or void it from then on, but may
+   * write its expiry later.
+   */
+  public void expire(PublicId hold) {
+    byNetworkId.values().forEach(one -> one.end(hold, Phase.Type.EXPIRY));
+  }
+}

@@ -1,0 +1,15 @@
+package io.tallystick.cards.card;
+
+/**
+ * The response to a request.
+ *
+ * @param networkId 0 for none
+ * @param authorisationCode empty for none
+ * @param amount minor units that a partial approval has approved
+ */
+public record CardResponse(
+    ResponseCode code, long networkId, String authorisationCode, long amount) {
+  public static CardResponse of(ResponseCode code) {
+    return new CardResponse(code, 0, "", 0);
+  }
+}

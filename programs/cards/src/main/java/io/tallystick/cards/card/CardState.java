@@ -1,0 +1,68 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.file.WireNames;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.time.YearMonth;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A card as of its latest change. Each change is a transfer of 0 on its account.
+ *
+ * @param number of the change, from 1 without gaps; of two concurrent changes, one succeeds
+ * @param expiry the last month in which the card is valid, in UTC
+ */
+public record CardState(CardAccounts accounts, int number, YearMonth expiry, CardStatus status) {
+  private static final int CENTURY = 2000;
+  private static final Pattern EXPIRY = Pattern.compile("[0-9]{2}(0[1-9]|1[0-2])");
+
+  /** The id of a card's number-th state. */
+  public static Id id(String token, int number, Ids ids) {
+    return ids.of("card-state/" + token + '/' + number);
+  }
+
+  public static CardState of(Settled change) {
+    // STATUS YYYY-MM by WHO
+    String[] words = change.note().split(" ", 3);
+    return new CardState(
+        CardAccounts.of(change.movement()),
+        change.data().data32(),
+        YearMonth.parse(words[1]),
+        CardStatus.NAMES.find(words[0]).orElseThrow());
+  }
+
+  /** Parses YYMM. */
+  public static Optional<YearMonth> expiry(String text) {
+    if (!EXPIRY.matcher(text).matches()) {
+      return Optional.empty();
+    }
+    int digits = Integer.parseInt(text);
+    return Optional.of(YearMonth.of(CENTURY + digits / 100, digits % 100));
+  }
+
+  /** Writes YYMM. */
+  public static String text(YearMonth expiry) {
+    // The century supplies the leading zero.
+    return Integer.toString(expiry.getYear() * 100 + expiry.getMonthValue()).substring(2);
+  }
+
+  public String token() {
+    return accounts.token();
+  }
+
+  /** The next state, with another status. */
+  public CardState with(CardStatus next) {
+    return new CardState(accounts, number + 1, expiry, next);
+  }
+
+  public Posting posting(String who, Ids ids) {
+    return Posting.of(id(token(), number, ids), Code.CARD_STATE, accounts.debit(0))
+        .with(new UserData(Id.ZERO, 0, number))
+        .with(WireNames.of(status) + ' ' + expiry + " by " + who);
+  }
+}

@@ -1,0 +1,223 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.HoldTerms;
+import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Phase;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The chain of each message. One of its rows takes the message's id, so a repeat changes nothing.
+ * Not thread-safe.
+ */
+public final class MessageRows {
+  /** The ledger's result for a post or void of a hold whose time is up. */
+  public static final String HOLD_EXPIRED = "pending_transfer_expired";
+
+  private final Ids ids = new Ids();
+
+  /**
+   * A chain, and the response if it settles.
+   *
+   * @param id the id that the message takes
+   * @param note is stored under that id
+   * @param heldChange minor units by which the card's holds rise; for a balancing hold, at most
+   */
+  public record Plan(
+      Id id, long networkId, MessageNote note, List<Posting> rows, long heldChange) {}
+
+  public Id id(MessageKey key) {
+    return key.id(ids);
+  }
+
+  /** The first hold of an authorisation. It is the last row. */
+  public Plan hold(CardRequest request, CardAccounts accounts, HoldTerms terms) {
+    Id id = id(request.key());
+    long networkId = MessageKey.networkId(id);
+    MessageNote note =
+        MessageNote.of(request, ResponseCode.APPROVED, code(request, id))
+            .changing(0, "", terms.tolerancePpm());
+    Posting hold =
+        accounts
+            .hold(id, request.amount(), terms.seconds())
+            .with(new UserData(id, networkId, 0))
+            .with(note.text());
+    List<Posting> rows =
+        List.of(
+            accounts.repayment(part(id, "repay")),
+            request.type() == MessageType.REQUEST ? hold : hold.upToAvailable());
+    return new Plan(id, networkId, note, Ops.chain(rows), request.amount());
+  }
+
+  private static String code(CardRequest request, Id id) {
+    return request.authorisationCode().isBlank()
+        ? MessageKey.authorisationCode(id)
+        : request.authorisationCode();
+  }
+
+  /** Takes the id of a request that holds nothing. It stays out of the card's history. */
+  public Plan withoutHold(CardRequest request, ResponseCode response) {
+    Id id = id(request.key());
+    boolean isIncrement = request.type() == MessageType.INCREMENT;
+    long networkId = isIncrement ? request.networkId() : MessageKey.networkId(id);
+    return mark(id, networkId, MessageNote.of(request, response, code(request, id)));
+  }
+
+  /** Takes the id of a reversal's original, which has not arrived. */
+  public Plan withoutOriginal(CardRequest reversal, Id original) {
+    return mark(
+        original,
+        MessageKey.networkId(original),
+        MessageNote.of(reversal, ResponseCode.NO_ORIGINAL, ""));
+  }
+
+  private static Plan mark(Id id, long networkId, MessageNote note) {
+    return new Plan(id, networkId, note, List.of(message(id, networkId, note, Accounts.none())), 0);
+  }
+
+  private static Posting message(Id id, long networkId, MessageNote note, Movement none) {
+    return Posting.of(id, Code.MESSAGE, none)
+        .with(new UserData(id, networkId, 0))
+        .with(note.text());
+  }
+
+  /** Replaces the open hold by a higher one. That is the last row; without funds the old stays. */
+  public Plan increment(CardRequest request, Authorisation open, long nowNs) {
+    Id id = id(request.key());
+    MessageNote note =
+        MessageNote.of(request, ResponseCode.APPROVED, open.request().authorisationCode())
+            .changing(request.amount(), "", 0);
+    List<Posting> rows =
+        List.of(
+            message(id, open.networkId(), note, open.accounts().debit(0)),
+            open.accounts().repayment(part(id, "repay")),
+            release(id, open),
+            renewal(id, open, open.held() + request.amount(), nowNs));
+    return new Plan(id, open.networkId(), note, Ops.chain(rows), request.amount());
+  }
+
+  /**
+   * Lowers or ends a hold.
+   *
+   * @param original the id of the authorisation's request, or of one of its increments
+   */
+  public Plan reversal(CardRequest request, Authorisation found, Id original, long nowNs) {
+    Optional<Long> increment = found.increment(original);
+    long remains = request.amount();
+    boolean isWhole = increment.isEmpty() && remains == 0;
+    // An increment between two partial reversals can make the same amount a new one.
+    String own = increment.isPresent() || isWhole ? "" : "/" + request.key().stan();
+    Id id = part(original, "reverse/" + remains + own);
+    ResponseCode response =
+        found.isOpen() || found.isDeclined() ? ResponseCode.APPROVED : ResponseCode.ALREADY_ENDED;
+    long before = increment.orElse(found.authorised() - found.presented());
+    long removed = found.isOpen() ? Math.max(0, before - remains) : 0;
+    long held =
+        increment.isPresent()
+            ? Math.max(0, found.held() - removed)
+            : Math.min(found.held(), remains);
+    MessageNote note =
+        MessageNote.of(request, response, "")
+            .changing(-removed, increment.isPresent() ? KeyedIds.hex(original) : "", 0);
+    List<Posting> rows = new ArrayList<>();
+    rows.add(message(id, found.networkId(), note, found.accounts().debit(0)));
+    if (found.isOpen() && (isWhole || removed > 0 || held < found.held())) {
+      rows.add(release(id, found));
+      if (!isWhole && (held > 0 || removed < found.authorised() - found.presented())) {
+        rows.add(renewal(id, found, held, nowNs));
+      }
+      // Last, so that a debt cannot take what must stay on hold.
+      rows.add(found.accounts().repayment(part(id, "repay")));
+    }
+    return new Plan(id, found.networkId(), note, Ops.chain(rows), held - found.held());
+  }
+
+  /** Voids a partial approval that found nothing to hold. */
+  public Posting releaseEmpty(Id id, CardAccounts accounts, PublicId hold) {
+    return Posting.of(part(id, "void"), Code.HOLD, accounts.debit(0)).with(Phase.voiding(hold));
+  }
+
+  private Posting release(Id id, Authorisation open) {
+    return Posting.of(part(id, "void"), Code.HOLD, open.hold().movement())
+        .with(Phase.voiding(open.hold().id()))
+        .with(new UserData(id, open.networkId(), 0));
+  }
+
+  private Posting renewal(Id id, Authorisation open, long amount, long nowNs) {
+    return open.accounts()
+        .hold(part(id, "hold"), amount, open.secondsLeft(nowNs))
+        .with(new UserData(id, open.networkId(), 0));
+  }
+
+  private Id part(Id message, String name) {
+    return ids.of("message/" + KeyedIds.hex(message) + '/' + name);
+  }
+
+  /**
+   * The response that a stored message has had.
+   *
+   * @param held minor units of the transfer that took its id
+   */
+  public static CardResponse response(MessageNote note, long networkId, long held) {
+    ResponseCode code = note.response();
+    if (note.type() == MessageType.PARTIAL && code.isApproval() && held < note.amount()) {
+      code = held == 0 ? ResponseCode.INSUFFICIENT_FUNDS : ResponseCode.PARTIALLY_APPROVED;
+    }
+    return code.isApproval()
+        ? new CardResponse(code, networkId, note.authorisationCode(), held)
+        : CardResponse.of(code);
+  }
+
+  /**
+   * The response to a request whose id is taken.
+   *
+   * @param found the authorisation that the stored transfer began or raised
+   */
+  public static CardResponse repeated(
+      CardRequest request, Settled stored, Optional<Authorisation> found) {
+    MessageNote note = MessageNote.of(stored).orElseThrow();
+    if (note.type().isReversal()) {
+      return CardResponse.of(ResponseCode.ALREADY_ENDED);
+    }
+    if (!note.isRepeatedBy(request)) {
+      return CardResponse.of(ResponseCode.DUPLICATE_KEY);
+    }
+    CardResponse before = response(note, stored.data().data64(), stored.movement().amount());
+    boolean hasEnded =
+        found
+            .filter(
+                one ->
+                    one.status() == Authorisation.Status.REVERSED
+                        || one.status() == Authorisation.Status.EXPIRED
+                        || one.increment(stored.data().data128()).equals(Optional.of(0L)))
+            .isPresent();
+    return hasEnded && before.code().isApproval()
+        ? CardResponse.of(ResponseCode.ALREADY_ENDED)
+        : before;
+  }
+
+  /** An advice is acknowledged whatever it has changed, unless its outcome is unknown. */
+  public CardResponse acknowledged(CardRequest advice, CardResponse outcome) {
+    if (outcome.code() == ResponseCode.APPROVED) {
+      return outcome;
+    }
+    return advice.type().isReversal()
+        ? CardResponse.of(ResponseCode.APPROVED)
+        : new CardResponse(
+            ResponseCode.APPROVED,
+            MessageKey.networkId(id(advice.key())),
+            advice.authorisationCode(),
+            0);
+  }
+}

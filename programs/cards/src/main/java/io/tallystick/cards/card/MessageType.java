@@ -1,0 +1,30 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.file.WireNames;
+
+/** What a message asks for. */
+public enum MessageType {
+  /** A hold of exactly its amount. */
+  REQUEST,
+  /** A hold of up to its amount. */
+  PARTIAL,
+  /** Approved elsewhere: holds what is available, and is never declined. */
+  ADVICE,
+  /** A refund or an amount of 0: checks the card and holds nothing. */
+  CHECK,
+  INCREMENT,
+  REVERSAL,
+  /** A reversal that is always acknowledged. */
+  REVERSAL_ADVICE;
+
+  static final WireNames<MessageType> NAMES = new WireNames<>(MessageType.class);
+
+  public boolean isReversal() {
+    return this == REVERSAL || this == REVERSAL_ADVICE;
+  }
+
+  /** Whether the response is 00 whatever the message has changed. */
+  public boolean isAdvice() {
+    return this == ADVICE || this == REVERSAL_ADVICE;
+  }
+}

@@ -1,0 +1,68 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.WireNames;
+import io.tallystick.cards.table.HoldTerms;
+import io.tallystick.program.ledger.Settled;
+import java.util.Optional;
+
+/**
+ * How a record compares with its authorisation. It is stored with the card's charge or credit, so
+ * that a repeated file reports the same.
+ *
+ * @param amount of the record, in minor units
+ * @param networkId of its authorisation; 0 for none
+ * @param authorised minor units
+ */
+public record PresentmentNote(
+    Match match, String arn, long amount, long networkId, long authorised) {
+  private static final int FIELDS = 4;
+
+  /** The marks in the issuer's file. */
+  public enum Match {
+    MATCHED,
+    /** Its authorisation's presentments exceed the authorised amount and the tolerance. */
+    OVER,
+    /** The hold had expired. */
+    LATE,
+    UNMATCHED;
+
+    private static final WireNames<Match> NAMES = new WireNames<>(Match.class);
+  }
+
+  /** A record without an authorisation. */
+  public static PresentmentNote unmatched(Presentment record) {
+    return new PresentmentNote(Match.UNMATCHED, record.arn(), record.amount(), 0, 0);
+  }
+
+  static PresentmentNote of(Presentment record, Authorisation found) {
+    long authorised = found.authorised();
+    long tolerated = authorised + authorised * found.request().tolerancePpm() / HoldTerms.PPM_MAX;
+    Match match =
+        switch (found.status()) {
+          case OPEN -> found.presented() + record.amount() > tolerated ? Match.OVER : Match.MATCHED;
+          case EXPIRED -> Match.LATE;
+          case REVERSED, PRESENTED -> Match.UNMATCHED;
+        };
+    return new PresentmentNote(match, record.arn(), record.amount(), found.networkId(), authorised);
+  }
+
+  /** The note of a record's transfer on a card. */
+  public static Optional<PresentmentNote> of(Settled row) {
+    String[] fields = row.note().split("\\|", -1);
+    return Match.NAMES
+        .find(fields.length == FIELDS ? fields[0] : "")
+        .map(
+            match ->
+                new PresentmentNote(
+                    match,
+                    fields[1],
+                    Long.parseLong(fields[2]),
+                    row.data().data64(),
+                    Long.parseLong(fields[3])));
+  }
+
+  String text() {
+    return WireNames.of(match) + '|' + arn + '|' + amount + '|' + authorised;
+  }
+}

@@ -1,0 +1,108 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Phase;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rows on a card that follow the principal and interchange of a record in its chain. No balance
+ * refuses them, so their ids need no attempt number.
+ *
+ * @param note is stored with the charge or credit
+ * @param rows not yet linked; a renewed hold is the last
+ */
+public record RecordRows(PresentmentNote note, List<Posting> rows) {
+
+  private static String key(String arn, boolean isReversal) {
+    return "card/" + arn + (isReversal ? "/reversal" : "/first");
+  }
+
+  private static String key(Presentment record) {
+    return key(record.reversal() ? record.reversedArn() : record.arn(), record.reversal());
+  }
+
+  /** The id of a record's charge or credit. */
+  public static Id id(Presentment record, Ids ids) {
+    return ids.of(key(record));
+  }
+
+  /** The id of the charge or credit that a reversal undoes. */
+  public static Id originalId(Presentment reversal, Ids ids) {
+    return ids.of(key(reversal.reversedArn(), false));
+  }
+
+  /** A record without an authorisation: it charges or credits all of its amount. */
+  public static RecordRows unmatched(Presentment record, CardAccounts accounts, Ids ids) {
+    PresentmentNote note = PresentmentNote.unmatched(record);
+    Posting row =
+        record.kind().isDebit() != record.reversal()
+            ? accounts.charge(id(record, ids), record.amount())
+            : accounts.credit(id(record, ids), record.amount());
+    return new RecordRows(
+        note, List.of(row.with(note.text()), accounts.repayment(ids.of(key(record) + "/repay"))));
+  }
+
+  /**
+   * Credits or charges a card for a step of a dispute. Approvers of a decision see these rows, so
+   * the repayment is limited to the step's amount.
+   *
+   * @param key names the step
+   * @param credit minor units; negative for a charge
+   */
+  public static List<Posting> ofDispute(String key, CardAccounts accounts, long credit, Ids ids) {
+    Id id = ids.of(key);
+    Posting row = credit > 0 ? accounts.credit(id, credit) : accounts.charge(id, -credit);
+    return List.of(row.with(key), accounts.repayment(ids.of(key + "/repay"), Math.abs(credit)));
+  }
+
+  /** A presentment of an authorisation: it posts what is held and charges the rest. */
+  public static RecordRows matched(Presentment record, Authorisation found, long nowNs, Ids ids) {
+    String key = key(record);
+    PresentmentNote note = PresentmentNote.of(record, found);
+    CardAccounts accounts = found.accounts();
+    UserData data = new UserData(Id.ZERO, found.networkId(), 0);
+    long posted = Math.min(found.held(), record.amount());
+    List<Posting> rows = new ArrayList<>();
+    if (found.isOpen()) {
+      rows.add(
+          Posting.of(ids.of(key + "/post"), Code.HOLD, accounts.debit(posted))
+              .with(Phase.posting(found.hold().id()))
+              .with(data));
+    }
+    rows.add(accounts.charge(ids.of(key), record.amount() - posted).with(data).with(note.text()));
+    // The charge is on the debt's account; this note is the one in the card's own history.
+    rows.add(accounts.repayment(ids.of(key + "/repay")).with(data).with(note.text()));
+    boolean hasMore = !RecordNote.field(record.note(), Field.MORE).isEmpty();
+    if (hasMore && found.held() > posted) {
+      rows.add(
+          accounts
+              .hold(ids.of(key + "/hold"), found.held() - posted, found.secondsLeft(nowNs))
+              .upToAvailable()
+              .with(data));
+    }
+    return new RecordRows(note, rows);
+  }
+
+  /** The hold that it posts. */
+  public Optional<PublicId> posted() {
+    return rows.stream().map(Posting::phase).filter(Phase::endsHold).map(Phase::hold).findFirst();
+  }
+
+  public boolean renewsHold() {
+    return !rows.isEmpty() && rows.get(rows.size() - 1).phase().type() == Phase.Type.HOLD;
+  }
+
+  public RecordRows withoutRenewal() {
+    return renewsHold() ? new RecordRows(note, rows.subList(0, rows.size() - 1)) : this;
+  }
+}

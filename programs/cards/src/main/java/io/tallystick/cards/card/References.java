@@ -1,0 +1,34 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.RecordNote;
+import java.util.regex.Pattern;
+
+/**
+ * The fields by which a presentment names its authorisation.
+ *
+ * @param networkId 0 if the field is not 15 digits
+ * @param code the authorisation code; may be empty
+ * @param rrn may be empty
+ */
+public record References(long networkId, String code, String rrn) {
+  private static final Pattern NETWORK_ID = Pattern.compile("[0-9]{15}");
+
+  /** Whether a text has the form of a network id. */
+  public static boolean isNetworkId(String text) {
+    return NETWORK_ID.matcher(text).matches();
+  }
+
+  public static References of(Presentment record) {
+    String networkId = RecordNote.field(record.note(), Field.NETWORK_ID);
+    return new References(
+        isNetworkId(networkId) ? Long.parseLong(networkId) : 0,
+        RecordNote.field(record.note(), Field.AUTHORISATION).strip(),
+        RecordNote.field(record.note(), Field.RRN).strip());
+  }
+
+  public boolean isEmpty() {
+    return networkId == 0 && code.isEmpty() && rrn.isEmpty();
+  }
+}

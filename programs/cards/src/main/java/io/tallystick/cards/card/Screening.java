@@ -1,0 +1,60 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.table.Member;
+import io.tallystick.cards.table.Tables;
+import java.time.YearMonth;
+import java.util.Optional;
+
+/** The checks of a request that need no balance, in their order. */
+public final class Screening {
+  private Screening() {}
+
+  /**
+   * The first reason to decline a request; {@code APPROVED} if there is none. An advice is checked
+   * only for what a hold on the ledger requires.
+   *
+   * @param card null if it is unknown
+   * @param month the current one in UTC
+   */
+  public static ResponseCode of(
+      CardRequest request, Tables tables, CardState card, YearMonth month) {
+    if (request.first().isEmpty()) {
+      return ResponseCode.UNKNOWN_CARD;
+    }
+    Optional<Member> issuer =
+        tables.bins().find(request.first()).map(range -> tables.members().get(range.member()));
+    if (issuer.isEmpty() || issuer.get().left()) {
+      return ResponseCode.UNKNOWN_BIN;
+    }
+    if (card == null || !card.accounts().issuer().equals(issuer.get().code())) {
+      return ResponseCode.UNKNOWN_CARD;
+    }
+    // Clearing would reject the presentment, and the hold would return to the card.
+    Member acquirer = tables.members().get(request.acquirer());
+    if (acquirer.left() || acquirer.code().equals(issuer.get().code())) {
+      return ResponseCode.ACQUIRER_NOT_PERMITTED;
+    }
+    ResponseCode usable =
+        request.type().isAdvice() ? ResponseCode.APPROVED : usable(request, card, month);
+    if (usable != ResponseCode.APPROVED) {
+      return usable;
+    }
+    return request.currency().equals(card.accounts().currency())
+            && acquirer.currencies().contains(request.currency())
+        ? ResponseCode.APPROVED
+        : ResponseCode.OTHER_CURRENCY;
+  }
+
+  private static ResponseCode usable(CardRequest request, CardState card, YearMonth month) {
+    if (request.acceptance().hasUnverifiedData()) {
+      return ResponseCode.UNVERIFIED_DATA;
+    }
+    if (card.status() != CardStatus.ACTIVE) {
+      return card.status().response();
+    }
+    boolean isValid =
+        !card.expiry().isBefore(month)
+            && CardState.expiry(request.acceptance().expiry()).equals(Optional.of(card.expiry()));
+    return isValid ? ResponseCode.APPROVED : ResponseCode.EXPIRED_CARD;
+  }
+}

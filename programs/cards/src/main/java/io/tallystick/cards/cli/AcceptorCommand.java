@@ -1,0 +1,84 @@
+package io.tallystick.cards.cli;
+
+import io.tallystick.cards.acceptor.Acceptor;
+import io.tallystick.cards.acceptor.CardDirectory;
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code acceptor}. */
+@Command(
+    name = "acceptor",
+    description = {
+      "Authorise cards over ISO 8583, until Ctrl-C. Each approval is a hold on the ledger.",
+      "Several acceptors may run. The table links admits acquirers."
+    })
+final class AcceptorCommand extends LedgerCommand {
+  private static final int ECHO_SECONDS_MAX = 3_600;
+
+  @Mixin final LinkOptions link = new LinkOptions();
+  @Mixin final CardKeyOptions cardKeys = new CardKeyOptions();
+
+  @Option(
+      names = "--echo-every",
+      paramLabel = "SECONDS",
+      description = "Silence after which a link gets an echo request (default: ${DEFAULT-VALUE}).")
+  int echoSeconds = Acceptor.ECHO_SECONDS;
+
+  AcceptorCommand(ProgramContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run(Ledger ledger) throws IOException, InterruptedException {
+    if (echoSeconds < 1 || echoSeconds > ECHO_SECONDS_MAX) {
+      throw usage("--echo-every takes 1 to " + ECHO_SECONDS_MAX);
+    }
+    Acceptor.Settings settings =
+        new Acceptor.Settings(
+            link.address(), link.serverTls(), Duration.ofSeconds(echoSeconds), Acceptor.DEADLINE);
+    CardKeys keys = cardKeys.keys(context);
+    ServerLog log = new ServerLog(context, "cards", connection.isJson());
+    log.log("reading the cards", log.event("starting"));
+    CardDirectory directory = new CardDirectory(ledger, context.clock());
+    Acceptor acceptor =
+        new Acceptor(ledger, directory, keys, settings, context.clock(), events(log));
+    Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
+    try (ServerTasks tasks = new ServerTasks(1, log::failure)) {
+      tasks.every(CardDirectory.REFRESH, new Attempts(directory::refresh, log::failure));
+      int port = acceptor.address().getPort();
+      log.log(
+          "listening on %s:%d%s; cards: %d"
+              .formatted(link.host, port, link.tls == null ? "" : " with TLS", directory.size()),
+          log.event("listening")
+              .put("host", link.host)
+              .put("port", port)
+              .put("cards", directory.size()));
+      return tasks.await();
+    }
+  }
+
+  private static Acceptor.Events events(ServerLog log) {
+    return new Acceptor.Events() {
+      @Override
+      public void link(String peer, String what) {
+        log.log(
+            "link " + peer + ' ' + what, log.event("link").put("peer", peer).put("message", what));
+      }
+
+      @Override
+      public void failure(String text) {
+        log.failure(text);
+      }
+    };
+  }
+}

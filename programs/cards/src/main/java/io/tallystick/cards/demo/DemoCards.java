@@ -1,0 +1,175 @@
+package io.tallystick.cards.demo;
+
+import io.tallystick.cards.acceptor.Acceptor;
+import io.tallystick.cards.acceptor.CardDirectory;
+import io.tallystick.cards.card.CardEntry;
+import io.tallystick.cards.drive.Driver;
+import io.tallystick.cards.drive.Schedule;
+import io.tallystick.cards.drive.TestCard;
+import io.tallystick.cards.drive.Traffic;
+import io.tallystick.cards.file.Arn;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.FileHeader;
+import io.tallystick.cards.file.FileWriter;
+import io.tallystick.cards.file.Luhn;
+import io.tallystick.cards.file.RecordDraft;
+import io.tallystick.cards.file.SealedCard;
+import io.tallystick.cards.flow.CardLoading;
+import io.tallystick.cards.flow.TableLoading;
+import io.tallystick.cards.table.Row;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.token.CardTokens;
+import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.ledger.Ledger;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** One member's prepaid cards, used at another member's merchants through a real acceptor. */
+final class DemoCards implements Acceptor.Events {
+  static final DemoNetwork.Bank ACQUIRER = DemoNetwork.BANKS.get(1);
+
+  private static final DemoNetwork.Bank ISSUER = DemoNetwork.BANKS.get(0);
+  private static final int CARDS = 20_000;
+
+  /** Above the numbers of {@link DemoFiles}, whose cards are not on the ledger. */
+  private static final int FIRST_NUMBER = 500_000_000;
+
+  /** Minor units. Every card has a multiple of it, and some have nothing. */
+  private static final long FUNDING_STEP = 500;
+
+  private static final int FUNDING_STEPS = 50;
+  private static final int LINKS = 32;
+  private static final int RATE_MAX = 2_000;
+  private static final int SECONDS_MAX = 10;
+
+  private final Ledger ledger;
+  private final CardKeys keys;
+  private final InstantSource clock;
+  private final Consumer<String> screen;
+  private final List<TestCard> cards = new ArrayList<>();
+  private final List<Traffic.Purchase> approved = new ArrayList<>();
+
+  DemoCards(Ledger ledger, CardKeys keys, InstantSource clock, Consumer<String> screen) {
+    this.ledger = ledger;
+    this.keys = keys;
+    this.clock = clock;
+    this.screen = screen;
+  }
+
+  void open() {
+    Row link = new Row(TableName.LINKS.fileName(), 2, Map.of("member", ACQUIRER.code()));
+    new TableLoading(ledger).load(Map.of(TableName.LINKS, List.of(link)), DemoRun.WHO);
+    CardTokens tokens = new CardTokens(keys, first -> "");
+    YearMonth expiry = YearMonth.from(today()).plusYears(3);
+    List<CardEntry> entries = new ArrayList<>();
+    for (int at = 0; at < CARDS; at++) {
+      byte[] digits =
+          (ISSUER.bin() + (FIRST_NUMBER + at) + '0').getBytes(StandardCharsets.US_ASCII);
+      digits[digits.length - 1] = (byte) ('0' + Luhn.checkDigit(digits, 0, digits.length - 1));
+      cards.add(
+          new TestCard(
+              new String(digits, StandardCharsets.US_ASCII), DemoNetwork.CURRENCY, expiry));
+      SealedCard card = tokens.seal(digits, 0, digits.length);
+      entries.add(
+          new CardEntry(
+              at + 1,
+              card,
+              false,
+              DemoNetwork.CURRENCY,
+              expiry,
+              at % FUNDING_STEPS * FUNDING_STEP,
+              "demo"));
+    }
+    int opened = new CardLoading(ledger, progress -> {}).load(entries, DemoRun.WHO).opened();
+    screen.accept(
+        String.format(Locale.ROOT, "%,d cards of %s are open and funded", opened, ISSUER.code()));
+  }
+
+  private LocalDate today() {
+    return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+  }
+
+  void authorise(int requestsMax, RandomGenerator random) {
+    int rate = Math.min(RATE_MAX, requestsMax);
+    Schedule schedule = new Schedule(LINKS, rate, 0, Math.min(SECONDS_MAX, requestsMax / rate));
+    screen.accept(
+        String.format(
+            Locale.ROOT,
+            "%s sends %,d ISO 8583 requests",
+            ACQUIRER.code(),
+            rate * schedule.seconds()));
+    CardDirectory directory = new CardDirectory(ledger, clock);
+    Traffic traffic = new Traffic(cards, ACQUIRER.bin(), random, clock.instant(), approved::add);
+    try (ServerTasks tasks = new ServerTasks(1, screen);
+        Acceptor acceptor =
+            new Acceptor(ledger, directory, keys, Acceptor.Settings.onLoopback(), clock, this)) {
+      tasks.every(CardDirectory.REFRESH, new Attempts(directory::refresh, screen));
+      new Driver(schedule, traffic, System::nanoTime, progress -> {})
+          .run(acceptor.address(), Optional.empty(), clock.instant())
+          .lines()
+          .forEach(screen);
+    }
+  }
+
+  /** Writes a presentment for each purchase that was not reversed; returns their number. */
+  int present(Path file, int sequence, long firstArn) throws IOException {
+    approved.removeIf(purchase -> purchase.authorised() == 0);
+    FileHeader header = new FileHeader(ACQUIRER.code(), sequence, clock.instant());
+    try (FileWriter writer =
+        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+      for (int at = 0; at < approved.size(); at++) {
+        writer.add(record(approved.get(at), firstArn + at));
+      }
+    }
+    return approved.size();
+  }
+
+  private RecordDraft record(Traffic.Purchase purchase, long arn) {
+    return new RecordDraft()
+        .set(Field.ARN, Arn.of(ACQUIRER.bin(), today(), arn))
+        .set(Field.KIND, "sale")
+        .set(Field.CARD, purchase.card().number())
+        .set(Field.AMOUNT, Long.toString(purchase.authorised()))
+        .set(Field.CURRENCY, DemoNetwork.CURRENCY)
+        .set(Field.DATE, today().toString())
+        .set(Field.MCC, Traffic.MCC)
+        .set(Field.TERMINAL, Traffic.TERMINAL)
+        .set(Field.NAME, "Corner shop")
+        .set(Field.COUNTRY, ACQUIRER.country())
+        .set(Field.ENTRY, "chip")
+        .set(Field.NETWORK_ID, purchase.networkId());
+  }
+
+  /** Counts the marks that the issuer has received. */
+  long matched(Path out, int sequence) throws IOException {
+    Path marks =
+        out.resolve(ISSUER.code()).resolve(ACQUIRER.code() + '-' + sequence + ".matches.csv");
+    return approved.isEmpty()
+        ? 0
+        : Files.readAllLines(marks).stream().filter(line -> line.contains(",matched,")).count();
+  }
+
+  @Override
+  public void link(String peer, String what) {}
+
+  @Override
+  public void failure(String text) {
+    screen.accept("  " + text);
+  }
+}

@@ -1,0 +1,36 @@
+package io.tallystick.cards.drive;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.card.CardFile;
+import io.tallystick.cards.file.CardSeal;
+import io.tallystick.cards.file.SealedCard;
+import io.tallystick.tables.ReadOptions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.YearMonth;
+import java.util.List;
+
+/** A card that the driver presents. */
+public record TestCard(String number, String currency, YearMonth expiry) {
+
+  /** The cards of a file for {@code card load} that have a number and an expiry. */
+  public static List<TestCard> read(Path file, ReadOptions form) throws IOException {
+    CardSeal unsealed =
+        (digits, from, to) ->
+            new SealedCard(new String(digits, from, to - from, StandardCharsets.US_ASCII), "", "");
+    List<TestCard> cards =
+        CardFile.read(file, form, unsealed, notice -> {}).stream()
+            .filter(entry -> entry.card().first().isEmpty() && entry.expiry() != null)
+            .map(entry -> new TestCard(entry.token(), entry.currency(), entry.expiry()))
+            .toList();
+    if (cards.isEmpty()) {
+      throw TallystickException.of(
+          ErrorKind.INVALID,
+          "table_empty",
+          file.getFileName() + ": no row has a card number and an expiry");
+    }
+    return cards;
+  }
+}

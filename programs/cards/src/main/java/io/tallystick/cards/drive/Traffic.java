@@ -1,0 +1,164 @@
+package io.tallystick.cards.drive;
+
+import io.tallystick.cards.card.CardState;
+import io.tallystick.cards.iso.Elements;
+import io.tallystick.cards.iso.Management;
+import io.tallystick.cards.iso.MessageDraft;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.Currency;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * The messages of a run: purchases of up to 100 minor units, of which one in twenty is later
+ * incremented and one in twenty reversed. Not thread-safe.
+ */
+public final class Traffic {
+  public static final String MCC = "5411";
+  public static final String TERMINAL = "DRIVE001";
+
+  private static final int AMOUNT_MAX = 100;
+  private static final int ONE_IN = 20;
+
+  /** Approvals that may still be changed. */
+  private static final int RECENT_MAX = 4_096;
+
+  private static final int RADIX = 36;
+
+  /** An RRN is 5 characters of the run and 7 of a counter. */
+  private static final long RUNS = 60_466_176;
+
+  private static final long PER_RUN = 78_364_164_096L;
+
+  private static final DateTimeFormatter LOCAL =
+      DateTimeFormatter.ofPattern("MMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final List<TestCard> cards;
+  private final String bin;
+  private final RandomGenerator random;
+  private final Instant begun;
+  private final String local;
+  private final Consumer<Purchase> approved;
+  private final Deque<Purchase> recent = new ArrayDeque<>();
+  private long count;
+
+  /** A purchase as its acquirer knows it. */
+  public static final class Purchase {
+    private final TestCard card;
+    private final String rrn;
+    private final int stan;
+    private String networkId = "";
+    private long authorised;
+
+    private Purchase(TestCard card, String rrn, int stan) {
+      this.card = card;
+      this.rrn = rrn;
+      this.stan = stan;
+    }
+
+    public TestCard card() {
+      return card;
+    }
+
+    public String networkId() {
+      return networkId;
+    }
+
+    /** Minor units; 0 once it is reversed. */
+    public long authorised() {
+      return authorised;
+    }
+  }
+
+  /**
+   * A message to send.
+   *
+   * @param change minor units by which an approval changes the authorised amount
+   */
+  record Outgoing(int stan, byte[] frame, Purchase purchase, long change) {}
+
+  /**
+   * The traffic of one acquirer.
+   *
+   * @param begun distinguishes the keys of this run from those of others
+   * @param approved receives each approved purchase, which may change afterwards
+   */
+  public Traffic(
+      List<TestCard> cards,
+      String bin,
+      RandomGenerator random,
+      Instant begun,
+      Consumer<Purchase> approved) {
+    this.cards = cards;
+    this.bin = bin;
+    this.random = random;
+    this.begun = begun;
+    this.local = LOCAL.format(begun);
+    this.approved = approved;
+  }
+
+  Outgoing next() {
+    count++;
+    // A trace number of 0 would mean none in a reversal.
+    int stan = (int) (count % (Management.STANS - 1)) + 1;
+    int draw = recent.isEmpty() ? ONE_IN : random.nextInt(ONE_IN);
+    long amount = 1L + random.nextInt(AMOUNT_MAX);
+    if (draw == 0) {
+      Purchase purchase = recent.remove();
+      String original = "0100" + MessageDraft.digits(purchase.stan, 6) + local + "0".repeat(22);
+      MessageDraft reversal =
+          message(400, purchase, stan, purchase.authorised).set(Elements.ORIGINAL, original);
+      return new Outgoing(stan, reversal.frame(), purchase, -purchase.authorised);
+    }
+    if (draw == 1) {
+      Purchase purchase = recent.remove();
+      MessageDraft increment =
+          message(100, purchase, stan, amount).set(Elements.NETWORK_ID, purchase.networkId);
+      return new Outgoing(stan, increment.frame(), purchase, amount);
+    }
+    long reference = (RUNS + begun.toEpochMilli() % RUNS) * PER_RUN + count;
+    String rrn = Long.toString(reference, RADIX).substring(1).toUpperCase(Locale.ROOT);
+    Purchase purchase = new Purchase(cards.get(random.nextInt(cards.size())), rrn, stan);
+    return new Outgoing(stan, message(100, purchase, stan, amount).frame(), purchase, amount);
+  }
+
+  private MessageDraft message(int type, Purchase purchase, int stan, long amount) {
+    return new MessageDraft(type)
+        .set(Elements.CARD_NUMBER, purchase.card.number())
+        .set(Elements.PROCESSING_CODE, 0)
+        .set(Elements.AMOUNT, amount)
+        .set(Elements.TRANSMITTED, local)
+        .set(Elements.STAN, stan)
+        .set(Elements.LOCAL_TIME, local.substring(4))
+        .set(Elements.LOCAL_DATE, local.substring(0, 4))
+        .set(Elements.EXPIRY, CardState.text(purchase.card.expiry()))
+        .set(Elements.MCC, MCC)
+        .set(Elements.ENTRY_MODE, "051")
+        .set(Elements.ACQUIRER, bin)
+        .set(Elements.RRN, purchase.rrn)
+        .set(Elements.TERMINAL, TERMINAL)
+        .set(Elements.MERCHANT, "DRIVE")
+        .set(Elements.MERCHANT_NAME, "Load test")
+        .set(Elements.CURRENCY, Currency.getInstance(purchase.card.currency()).getNumericCode());
+  }
+
+  /** Takes note of a response with code 00. */
+  void approved(Outgoing sent, String networkId) {
+    Purchase purchase = sent.purchase();
+    purchase.authorised += sent.change();
+    if (purchase.networkId.isEmpty()) {
+      purchase.networkId = networkId;
+      approved.accept(purchase);
+      recent.add(purchase);
+      if (recent.size() > RECENT_MAX) {
+        recent.remove();
+      }
+    }
+  }
+}

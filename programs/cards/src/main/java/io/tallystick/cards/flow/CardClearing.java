@@ -1,0 +1,201 @@
+package io.tallystick.cards.flow;
+
+import io.tallystick.cards.card.CardAccounts;
+import io.tallystick.cards.card.PresentmentNote;
+import io.tallystick.cards.card.RecordRows;
+import io.tallystick.cards.clearing.ChainOutcome;
+import io.tallystick.cards.clearing.Decision;
+import io.tallystick.cards.clearing.RecordTransfers;
+import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Clears the records of cards whose balances are on the ledger, and passes all decisions on to a
+ * {@link ChainSender} in their order. It works on a few thousand records at a time, in rounds.
+ */
+final class CardClearing {
+  private static final int TOGETHER_MAX = 4_096;
+
+  private final Ledger ledger;
+  private final TakenFile file;
+  private final KeptCards kept;
+  private final Originals lookups;
+  private final ChainSender next;
+  private final CardHistories histories;
+  private final Ids ids = new Ids();
+  private final List<Decision> decisions = new ArrayList<>();
+
+  /** By line. */
+  private final Map<Integer, ChainSender.Done> done = new HashMap<>();
+
+  CardClearing(Ledger ledger, TakenFile file, KeptCards kept, Originals lookups, ChainSender next) {
+    this.ledger = ledger;
+    this.file = file;
+    this.kept = kept;
+    this.lookups = lookups;
+    this.next = next;
+    this.histories = new CardHistories(ledger);
+  }
+
+  void add(Decision decision) throws IOException {
+    if (decisions.isEmpty() && !mayBeKept(decision)) {
+      next.add(decision);
+      return;
+    }
+    decisions.add(decision);
+    if (decisions.size() == TOGETHER_MAX) {
+      clear();
+    }
+  }
+
+  /** Clears the rest and waits for all responses. */
+  void finish() throws IOException {
+    clear();
+    next.finish();
+  }
+
+  private boolean mayBeKept(Decision decision) {
+    return decision.isAccepted() && kept.hasIssuer(decision.chain().issuer());
+  }
+
+  private void clear() throws IOException {
+    List<CardQueue> queues =
+        queues(decisions.stream().filter(this::mayBeKept).map(Decision::chain).toList());
+    long nowNs = queues.isEmpty() ? 0 : ledger.newestNs();
+    while (!queues.isEmpty()) {
+      lookups.together(
+          queues.stream().filter(CardQueue::needsHistory).toList(),
+          queue -> queue.read(histories, file));
+      submit(queues.stream().flatMap(queue -> queue.plan(nowNs, ids).stream()).toList());
+      queues.removeIf(CardQueue::isEmpty);
+    }
+    for (Decision decision : decisions) {
+      ChainSender.Done cleared =
+          decision.isAccepted() ? done.get(decision.chain().presentment().line()) : null;
+      if (cleared == null) {
+        next.add(decision);
+      } else {
+        next.add(decision, cleared);
+      }
+    }
+    decisions.clear();
+    done.clear();
+  }
+
+  private List<CardQueue> queues(List<RecordTransfers> records) {
+    Set<String> existing =
+        kept.existing(
+            records.stream()
+                .map(one -> one.presentment().card().token())
+                .collect(Collectors.toSet()));
+    List<Id> originalIds =
+        records.stream()
+            .map(RecordTransfers::presentment)
+            .filter(Presentment::reversal)
+            .map(reversal -> RecordRows.originalId(reversal, ids))
+            .toList();
+    Iterator<Optional<Settled>> originals =
+        lookups.together(originalIds, id -> ledger.find(id)).iterator();
+    Map<String, CardQueue> queues = new LinkedHashMap<>();
+    for (RecordTransfers one : records) {
+      Presentment record = one.presentment();
+      // A reversal concerns its original's card, whichever it names itself.
+      Optional<CardAccounts> accounts =
+          record.reversal()
+              ? originals.next().map(row -> CardAccounts.of(row.movement()))
+              : Optional.of(
+                      new CardAccounts(record.card().token(), one.issuer(), record.currency()))
+                  .filter(card -> existing.contains(card.token()) && kept.hasIssuer(card));
+      if (accounts.isPresent() || existing.contains(record.card().token())) {
+        queues
+            .computeIfAbsent(
+                accounts.map(CardAccounts::token).orElse(record.card().token()), CardQueue::new)
+            .add(new CardQueue.Waiting(one, accounts.orElse(null)));
+      }
+    }
+    return new ArrayList<>(queues.values());
+  }
+
+  private void submit(List<CardQueue.Planned> round) {
+    List<List<Posting>> chains = round.stream().map(this::chain).toList();
+    List<RowResult> results = new ArrayList<>();
+    Body.of(chains).forEach(body -> results.addAll(ledger.submit(body.rows()).join()));
+    Deque<CardQueue.Planned> refused = new ArrayDeque<>();
+    List<Presentment> repeated = new ArrayList<>();
+    int from = 0;
+    for (int at = 0; at < round.size(); at++) {
+      List<RowResult> own = results.subList(from, from + chains.get(at).size());
+      from += own.size();
+      if (!take(round.get(at), chains.get(at), own)) {
+        refused.push(round.get(at));
+      } else if (own.get(0).result().equals(RowResult.EXISTS)) {
+        repeated.add(round.get(at).waiting().record());
+      }
+    }
+    refused.forEach(planned -> planned.queue().retry(planned.waiting()));
+    readNotes(repeated);
+  }
+
+  private List<Posting> chain(CardQueue.Planned planned) {
+    CardQueue.Waiting record = planned.waiting();
+    List<Posting> rows = new ArrayList<>(record.transfers.postings(file, ids, record.attempt));
+    rows.addAll(planned.onCard().rows());
+    return Ops.chain(rows);
+  }
+
+  /** Returns false if the record needs another chain. */
+  private boolean take(CardQueue.Planned planned, List<Posting> chain, List<RowResult> results) {
+    RowResult decisive = Ops.decisive(results);
+    int row = results.indexOf(decisive);
+    if (row >= RecordTransfers.LEGS) {
+      planned.queue().refused(planned, chain.get(row), decisive);
+      return false;
+    }
+    ChainOutcome outcome = ChainOutcome.of(results.get(0), results.get(1));
+    if (outcome == ChainOutcome.NEXT_ATTEMPT) {
+      planned.waiting().attempt++;
+      return false;
+    }
+    if (decisive.isCreated()) {
+      planned.queue().settled(planned.onCard());
+    }
+    done.put(
+        planned.waiting().record().line(),
+        new ChainSender.Done(outcome, chain.get(0), results.get(0), planned.onCard().note()));
+    return true;
+  }
+
+  /** A record that cleared before keeps the mark that it got then. */
+  private void readNotes(List<Presentment> repeated) {
+    List<Id> rowIds = repeated.stream().map(record -> RecordRows.id(record, ids)).toList();
+    Iterator<Optional<Settled>> stored = lookups.together(rowIds, id -> ledger.find(id)).iterator();
+    for (Presentment record : repeated) {
+      PresentmentNote note =
+          stored.next().flatMap(PresentmentNote::of).orElse(PresentmentNote.unmatched(record));
+      ChainSender.Done before = done.get(record.line());
+      done.put(
+          record.line(),
+          new ChainSender.Done(before.outcome(), before.principal(), before.result(), note));
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.tallystick.cards.flow;
+
+import io.tallystick.cards.card.CardEntry;
+import io.tallystick.cards.card.CardOpening;
+import io.tallystick.cards.card.CardState;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Opens and funds the cards of a file. Safe to interrupt and repeat. Not thread-safe. */
+public final class CardLoading {
+  /** Cards per request: each has up to two accounts, and two transfers. */
+  private static final int TOGETHER = 4_000;
+
+  /** Totals beyond this number of currencies would not fit into the approval's note. */
+  private static final int TOTALS_MAX = 10;
+
+  private final Ledger ledger;
+  private final CardStates states;
+  private final Consumer<String> progress;
+  private final Ids ids = new Ids();
+
+  /** What became of a row's amount. */
+  public enum Funding {
+    NONE,
+    WAITING,
+    DONE,
+    DONE_BEFORE,
+    /** A withdrawal above the card's balance. It has used up its reference. */
+    FUNDS_MISSING,
+    REFERENCE_USED;
+
+    public boolean isRefused() {
+      return this == FUNDS_MISSING || this == REFERENCE_USED;
+    }
+  }
+
+  /**
+   * The result of a file.
+   *
+   * @param digest of its rows, whatever the file's format; the approval has it in {@code
+   *     user_data_128}
+   * @param opened number of new cards
+   * @param funding of each row, in order
+   */
+  public record Loaded(Id digest, int opened, List<Funding> funding) {}
+
+  /**
+   * Loads files into a ledger.
+   *
+   * @param progress receives a line now and then during a long file
+   */
+  public CardLoading(Ledger ledger, Consumer<String> progress) {
+    this.ledger = ledger;
+    this.states = new CardStates(ledger);
+    this.progress = progress;
+  }
+
+  /**
+   * Opens the cards, requests the approval of the amounts, and books them once they have it.
+   *
+   * @throws TallystickException INVALID if a row cannot be loaded; nothing has changed then
+   */
+  public Loaded load(List<CardEntry> entries, String who) {
+    Map<String, CardState> known =
+        states.of(entries.stream().map(CardEntry::token).collect(Collectors.toSet()));
+    Catalogue catalogue = new Catalogue(ledger);
+    catalogue.membersAsOf(Long.MAX_VALUE);
+    CardOpening opening =
+        new CardOpening(
+            entries, catalogue.latest(Set.of(TableName.MEMBERS, TableName.BINS)), known);
+    Id digest = ids.digest(entries.stream().map(CardEntry::text).collect(Collectors.joining("\n")));
+    int opened = open(opening, known, digest, who);
+    List<CardEntry> funded = entries.stream().filter(entry -> entry.amount() != 0).toList();
+    Iterator<Funding> results =
+        funded.isEmpty() || isApproved(funded, digest, who)
+            ? fund(funded, opening, who).iterator()
+            : Collections.nCopies(funded.size(), Funding.WAITING).iterator();
+    List<Funding> funding = new ArrayList<>();
+    entries.forEach(entry -> funding.add(entry.amount() == 0 ? Funding.NONE : results.next()));
+    return new Loaded(digest, opened, funding);
+  }
+
+  private int open(CardOpening opening, Map<String, CardState> known, Id digest, String who) {
+    Id mark = ids.of("card-file/" + KeyedIds.hex(digest));
+    // Otherwise an old file, loaded again, would undo a renewal.
+    boolean setsExpiry = ledger.find(mark).isEmpty();
+    List<CardState> changes =
+        opening.tokens().stream()
+            .flatMap(token -> opening.next(token, known.get(token), setsExpiry).stream())
+            .toList();
+    for (int from = 0; from < changes.size(); from += TOGETHER) {
+      List<CardState> some = changes.subList(from, Math.min(changes.size(), from + TOGETHER));
+      ledger.open(
+          some.stream().flatMap(state -> state.accounts().drafts().stream()).distinct().toList());
+      List<RowResult> results =
+          submit(some.stream().map(state -> List.of(state.posting(who, ids))).toList());
+      for (int at = 0; at < some.size(); at++) {
+        String token = some.get(at).token();
+        if (!results.get(at).isCreated()) {
+          states.change(token, state -> opening.next(token, state, setsExpiry), who);
+        }
+      }
+      report("opened", from + some.size(), changes.size());
+    }
+    Answers.allSettled(submit(List.of(List.of(Posting.of(mark, Code.CARD_LOAD, Accounts.none())))));
+    return (int) changes.stream().filter(state -> state.number() == 1).count();
+  }
+
+  private boolean isApproved(List<CardEntry> funded, Id digest, String who) {
+    Id id = ids.of("control/card-file/" + KeyedIds.hex(digest));
+    if (ledger.find(id).isPresent()) {
+      return true;
+    }
+    Posting request =
+        Posting.of(id, Code.CARD_LOAD, Ops.approval(Accounts.MARKED))
+            .with(new UserData(digest, funded.size(), 0))
+            .with("card file " + KeyedIds.hex(digest) + ": " + totals(funded) + " by " + who);
+    List<RowResult> result = ledger.submit(List.of(request)).join();
+    if (result.get(0).isWaiting()) {
+      return false;
+    }
+    Answers.allSettled(result);
+    return true;
+  }
+
+  private static String totals(List<CardEntry> funded) {
+    Map<String, long[]> inAndOut = new TreeMap<>();
+    for (CardEntry entry : funded) {
+      inAndOut.computeIfAbsent(entry.currency(), any -> new long[2])[entry.amount() > 0 ? 0 : 1] +=
+          Math.abs(entry.amount());
+    }
+    StringJoiner text =
+        new StringJoiner("; ", "", inAndOut.size() > TOTALS_MAX ? "; and more" : "");
+    for (String currency : inAndOut.keySet().stream().limit(TOTALS_MAX).toList()) {
+      long[] sums = inAndOut.get(currency);
+      text.add(
+          "%s %s funded, %s withdrawn"
+              .formatted(
+                  currency, Money.format(sums[0], currency), Money.format(sums[1], currency)));
+    }
+    return text.toString();
+  }
+
+  private List<Funding> fund(List<CardEntry> funded, CardOpening opening, String who) {
+    List<Funding> funding = new ArrayList<>();
+    for (int from = 0; from < funded.size(); from += TOGETHER) {
+      List<RowResult> results =
+          submit(
+              funded.subList(from, Math.min(funded.size(), from + TOGETHER)).stream()
+                  .map(entry -> entry.funding(opening.accounts(entry.token()), who, ids))
+                  .toList());
+      for (int at = 0; at < results.size(); at += 2) {
+        funding.add(outcome(results.subList(at, at + 2)));
+      }
+      report("funded", funding.size(), funded.size());
+    }
+    return funding;
+  }
+
+  private static Funding outcome(List<RowResult> chain) {
+    RowResult decisive = Ops.decisive(chain);
+    if (decisive.isSettled()) {
+      return decisive.isCreated() ? Funding.DONE : Funding.DONE_BEFORE;
+    }
+    if (decisive.isTakenOtherwise()) {
+      return Funding.REFERENCE_USED;
+    }
+    if (decisive.result().equals(RowResult.ID_ALREADY_FAILED)) {
+      // Only a withdrawal has its money in the second row.
+      return chain.get(0).isBurnt() ? Funding.REFERENCE_USED : Funding.FUNDS_MISSING;
+    }
+    if (decisive.result().equals(Treasury.EXCEEDS_CREDITS)) {
+      return Funding.FUNDS_MISSING;
+    }
+    throw Answers.refused(chain);
+  }
+
+  private List<RowResult> submit(List<List<Posting>> chains) {
+    List<RowResult> results = new ArrayList<>();
+    Body.of(chains).forEach(body -> results.addAll(ledger.submit(body.rows()).join()));
+    return results;
+  }
+
+  private void report(String what, int done, int all) {
+    if (all > TOGETHER) {
+      progress.accept(String.format(Locale.ROOT, "%s %,d of %,d", what, done, all));
+    }
+  }
+}

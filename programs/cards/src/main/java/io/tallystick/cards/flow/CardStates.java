@@ -1,0 +1,99 @@
+package io.tallystick.cards.flow;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.card.CardState;
+import io.tallystick.cards.card.CardStatus;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.NumberedTransfers;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reads and changes the states of cards. */
+public final class CardStates {
+  /** For more cards, one search of all states is faster than looking up each card. */
+  private static final int LOOKUPS_MAX = 1_000;
+
+  private final Ledger ledger;
+
+  public CardStates(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  private Optional<CardState> find(String token) {
+    Ids ids = new Ids();
+    Settled latest =
+        new NumberedTransfers(ledger, number -> CardState.id(token, number, ids)).last().transfer();
+    return Optional.ofNullable(latest).map(CardState::of);
+  }
+
+  /**
+   * The current state of a card.
+   *
+   * @throws TallystickException {@code card_not_found} (NOT_FOUND)
+   */
+  public CardState of(String token) {
+    return find(token)
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.NOT_FOUND,
+                    "card_not_found",
+                    "no card has this token: cards card load lists the tokens of a file"));
+  }
+
+  /** The current states of those cards that exist, by token. */
+  Map<String, CardState> of(Set<String> tokens) {
+    Set<String> opened = ledger.cardholderBalances(tokens).keySet();
+    Map<String, CardState> states = new HashMap<>();
+    if (opened.size() <= LOOKUPS_MAX) {
+      opened.forEach(token -> find(token).ifPresent(state -> states.put(token, state)));
+      return states;
+    }
+    ledger.forEach(
+        Query.of(Code.CARD_STATE),
+        newestFirst -> {
+          CardState state = CardState.of(newestFirst);
+          if (opened.contains(state.token())) {
+            states.putIfAbsent(state.token(), state);
+          }
+        });
+    return states;
+  }
+
+  /** Blocks or unblocks a card. Returns false if it already has this status. */
+  public boolean set(String token, CardStatus status, String who) {
+    return change(
+        token,
+        state -> state.status() == status ? Optional.empty() : Optional.of(state.with(status)),
+        who);
+  }
+
+  /**
+   * Changes a card, also while others do. Returns whether a change was needed.
+   *
+   * @param next returns the state after a given one; empty if that is as wanted
+   */
+  boolean change(String token, Function<CardState, Optional<CardState>> next, String who) {
+    for (boolean wasNeeded = false; ; wasNeeded = true) {
+      Optional<CardState> wanted = next.apply(of(token));
+      if (wanted.isEmpty()) {
+        return wasNeeded;
+      }
+      // The ledger does not compare notes, so "exists" may stand for another change.
+      List<RowResult> result = ledger.submit(List.of(wanted.get().posting(who, new Ids()))).join();
+      if (!result.get(0).isSettled() && !result.get(0).isTakenOtherwise()) {
+        throw Answers.refused(result);
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.tallystick.cards.iso;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import java.util.Arrays;
+
+/**
+ * Cuts a stream into {@link ReceivedMessage}s. Unlike Netty's decoders it leaves no copy of a
+ * message behind: it erases each buffer that it has read, and the next handler erases the message.
+ */
+public final class FrameDecoder extends ChannelInboundHandlerAdapter {
+  private int lengthBytes;
+  private int length;
+
+  /** Null while the length is being read. */
+  private byte[] message;
+
+  private int filled;
+  private boolean isBroken;
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object received) {
+    ByteBuf bytes = (ByteBuf) received;
+    int from = bytes.readerIndex();
+    try {
+      while (bytes.isReadable() && !isBroken) {
+        if (message == null) {
+          readLength(bytes);
+        } else {
+          readMessage(context, bytes);
+        }
+      }
+    } finally {
+      bytes.setZero(from, bytes.writerIndex() - from);
+      bytes.release();
+    }
+  }
+
+  private void readLength(ByteBuf bytes) {
+    length = length << Byte.SIZE | bytes.readUnsignedByte();
+    if (++lengthBytes < MessageDraft.LENGTH_BYTES) {
+      return;
+    }
+    if (length > ReceivedMessage.BYTES_MAX) {
+      isBroken = true;
+      throw TallystickException.of(
+          ErrorKind.TOO_LARGE,
+          "frame_too_large",
+          "a message has at most "
+              + ReceivedMessage.BYTES_MAX
+              + " bytes, after its length as two binary bytes, big-endian");
+    }
+    // Some switches send empty frames to keep a connection alive.
+    message = length == 0 ? null : new byte[length];
+    lengthBytes = 0;
+    length = 0;
+    filled = 0;
+  }
+
+  private void readMessage(ChannelHandlerContext context, ByteBuf bytes) {
+    int count = Math.min(bytes.readableBytes(), message.length - filled);
+    bytes.readBytes(message, filled, count);
+    filled += count;
+    if (filled == message.length) {
+      byte[] whole = message;
+      message = null;
+      context.fireChannelRead(new ReceivedMessage(whole));
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    if (message != null) {
+      Arrays.fill(message, (byte) 0);
+    }
+    context.fireChannelInactive();
+  }
+}
