@@ -11,14 +11,23 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs all transcripts, or some: {@code -Dtranscripts=cards,fx}. Logs go to target/transcripts. */
-final class TranscriptsTest {
+/**
+ * Runs the engine's transcripts, or some: {@code -Dtranscripts=api,ledger}. Logs go to
+ * target/transcripts.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TranscriptsTest {
+  static final Set<String> OF_PROGRAMS =
+      Set.of("authorisation", "banks", "cards", "disputes", "fx", "queue");
+
   private static final Path LOGS = Path.of("target", "transcripts");
 
   /** Examples settle on today's date, with a cut-off at 23:59 UTC. */
@@ -26,14 +35,18 @@ final class TranscriptsTest {
 
   @TempDir static Path archives;
 
-  static Stream<Named<Transcript>> transcripts() throws IOException {
+  boolean runs(String transcript) {
+    return !OF_PROGRAMS.contains(transcript);
+  }
+
+  Stream<Named<Transcript>> transcripts() throws IOException {
     String names = System.getProperty("transcripts", ".*").replace(',', '|');
     return Transcript.all().stream()
-        .filter(one -> one.name().matches(names))
+        .filter(one -> runs(one.name()) && one.name().matches(names))
         .map(one -> Named.of(one.name(), one));
   }
 
-  @ParameterizedTest(name = "{0}")
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("transcripts")
   void runsAsWritten(Transcript transcript, @TempDir Path folder) throws IOException {
     await()
