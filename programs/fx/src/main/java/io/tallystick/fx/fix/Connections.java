@@ -32,12 +32,6 @@ final class Connections extends IoFilterAdapter {
   /** Bytes without a complete message: the longest message and a full read buffer. */
   private static final int UNDECODED_BYTES_MAX = 1 << 17;
 
-  /** Bytes of messages behind a gap in the sequence, which the session keeps in memory. */
-  private static final int UNSEQUENCED_BYTES_MAX = 1 << 22;
-
-  /** Messages that are ahead of the session without a gap: its queue and a full read buffer. */
-  private static final int IN_FLIGHT_MAX = 1_500;
-
   private static final int LOGON_SECONDS = 30;
   private static final Duration WRITE_MAX = Duration.ofSeconds(30);
   private static final String TRAFFIC = Connections.class.getName();
@@ -55,8 +49,7 @@ final class Connections extends IoFilterAdapter {
   /** Counters of one connection, used by its I/O thread. */
   private static final class Traffic {
     int undecodedBytes;
-    int unsequencedBytes;
-    int highestSequence;
+    final Unprocessed messages = new Unprocessed();
   }
 
   Connections(
@@ -139,14 +132,8 @@ final class Connections extends IoFilterAdapter {
     } else if (MsgType.TRADE_CAPTURE_REPORT.equals(type)) {
       backlog.add(sequence, text);
     }
-    Traffic traffic = traffic(connection);
     int expected = session.getExpectedTargetNum();
-    if (expected > traffic.highestSequence) {
-      traffic.unsequencedBytes = 0;
-    }
-    traffic.highestSequence = Math.max(traffic.highestSequence, sequence);
-    traffic.unsequencedBytes += sequence - expected > IN_FLIGHT_MAX ? text.length() : 0;
-    if (traffic.unsequencedBytes > UNSEQUENCED_BYTES_MAX) {
+    if (!traffic(connection).messages.add(sequence, text, expected)) {
       close(
           connection, "message " + expected + " is missing, and too many later ones have arrived");
       return false;

@@ -24,6 +24,10 @@ final class MtBlocks implements Closeable {
   private static final Pattern START =
       Pattern.compile("(?m)^[\\x00-\\x20$\\uFEFF]{0,600}(\\{[124]:|:(15A|20):)");
   private static final Pattern TABLE = Pattern.compile("(?i)trade.?id");
+
+  /** The basic header of a message; service 21 is an acknowledgement. */
+  private static final Pattern BASIC_HEADER = Pattern.compile("\\{1:(?![FAL]21)");
+
   private static final Pattern TYPE = Pattern.compile("\\{2:[IO]([0-9]{3})");
 
   /** The block 4 of an acknowledgement consists of further blocks. */
@@ -91,21 +95,21 @@ final class MtBlocks implements Closeable {
     for (String text = nextLine(); text != null; text = nextLine()) {
       Matcher header = TYPE.matcher(text);
       Matcher block = TEXT_BLOCK.matcher(text);
-      if (header.find()) {
-        if (!type.isEmpty()) {
-          rest = text;
-          break;
-        }
-        type = header.group(1);
-        first = line;
+      boolean begins = BASIC_HEADER.matcher(text).find();
+      boolean hasType = header.find();
+      if ((begins && first != 0) || (hasType && !type.isEmpty())) {
+        rest = text;
+        break;
       }
+      type = hasType ? header.group(1) : type;
+      first = first == 0 && (begins || hasType) ? line : first;
       boolean isEnclosed = block.find();
       if (isEnclosed || FIELD.matcher(text).lookingAt()) {
         rest = isEnclosed ? text.substring(block.end()).strip() : text;
         return fields(first == 0 ? line : first, type, isEnclosed);
       }
     }
-    return type.isEmpty()
+    return first == 0
         ? null
         : new Block(first, type, "", "the message ends after its header: send it again");
   }

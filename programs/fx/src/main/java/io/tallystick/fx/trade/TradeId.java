@@ -22,7 +22,8 @@ public record TradeId(String bank, String id) {
   public TradeId {
     requireBank(bank, "party");
     if (!isName(id, ID_CHARS_MAX, ID_SIGNS)) {
-      throw malformed(id, "trade_id", "up to 32 of A-Z a-z 0-9 . _ : -");
+      throw malformed(
+          id, "trade_id", "up to 32 of A-Z a-z 0-9 . _ : -, beginning with a letter or digit");
     }
   }
 

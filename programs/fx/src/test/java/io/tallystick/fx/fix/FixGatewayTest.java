@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -203,17 +205,49 @@ class FixGatewayTest implements FixEvents {
     assertThat(a.session().isLoggedOn()).isTrue();
   }
 
-  @Test
-  void anEndlessMessageClosesItsConnection() throws Exception {
+  private Socket connectAsC() throws Exception {
     Path own = certificates.get(3);
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(
         KeyStores.presenting(own.resolve("tls.crt"), own.resolve("tls.key")),
         KeyStores.trusting(own.resolve("ca.crt")),
         null);
-    try (Socket socket =
-        tls.getSocketFactory()
-            .createSocket(InetAddress.getLoopbackAddress(), sessions.get(2).port())) {
+    return tls.getSocketFactory()
+        .createSocket(InetAddress.getLoopbackAddress(), sessions.get(2).port());
+  }
+
+  private static byte[] ofC(String type, int sequence, String fields) {
+    String body =
+        "35=%s|34=%d|49=BANK-C|56=TALLYSTICK|52=20261110-12:00:00|%s|"
+            .formatted(type, sequence, fields);
+    String text = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', '\u0001');
+    return (text + "10=%03d\u0001".formatted(text.chars().sum() % 256))
+        .getBytes(StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void messagesWithManyFieldsCannotPileUpBehindAGap() throws Exception {
+    String fields =
+        IntStream.range(5_000, 7_000).mapToObj(tag -> tag + "=1").collect(Collectors.joining("|"));
+    try (Socket socket = connectAsC()) {
+      socket.getOutputStream().write(ofC("A", 1, "98=0|108=30|141=Y"));
+      assertThat(socket.getInputStream().read()).isEqualTo('8');
+      assertThatThrownBy(
+              () -> {
+                for (int sequence = 3; sequence < 1_500; sequence++) {
+                  socket.getOutputStream().write(ofC("0", sequence, fields));
+                }
+              })
+          .isInstanceOf(IOException.class);
+    }
+    assertThat(problems)
+        .contains(
+            "C: connection closed: message 2 is missing, and too many later ones have arrived");
+  }
+
+  @Test
+  void anEndlessMessageClosesItsConnection() throws Exception {
+    try (Socket socket = connectAsC()) {
       assertThatThrownBy(
               () -> {
                 socket

@@ -157,6 +157,14 @@ class Mt300Test {
   }
 
   @Test
+  void aMessageCutOffInItsFirstBlockIsRefused() throws IOException {
+    for (String cut : List.of("{1:F01AAAA", "{1:F01AAAADEFFAXXX0000000000}")) {
+      assertThat(read(MESSAGE + cut)).containsExactly(READ, "message_malformed");
+      assertThat(read(cut + '\n' + MESSAGE)).containsExactly("message_malformed", READ);
+    }
+  }
+
+  @Test
   void changedBytesAreReadOrRefused() throws IOException {
     Random random = new Random(300);
     byte[] signs = ":{}-$/,\n\r 0A\u00e4".getBytes(StandardCharsets.UTF_8);
