@@ -116,6 +116,8 @@ public final class ApiClient {
     HttpClient.Builder http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
+            // Only the client's own short steps run here. Handing them to a pool costs more.
+            .executor(Runnable::run)
             .connectTimeout(shorter ? answerTimeout : CONNECT_TIMEOUT);
     return "http".equals(base.getScheme()) ? http.sslContext(trustNobody()) : http;
   }
