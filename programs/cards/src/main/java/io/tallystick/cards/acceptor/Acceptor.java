@@ -37,12 +37,11 @@ public final class Acceptor implements AutoCloseable {
 
   public static final int ECHO_SECONDS = 30;
 
-  private static final int LINKS_MAX = 1_024;
-
   private final Authoriser authoriser;
   private final Deadlines deadlines;
   private final EventLoopGroup threads;
   private final ChannelGroup links = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final LinkLimits limits = new LinkLimits();
   private final Channel listener;
 
   /**
@@ -109,8 +108,7 @@ public final class Acceptor implements AutoCloseable {
                     accept(
                         channel,
                         settings,
-                        new Link(directory, deadlines, keys, clock, events),
-                        events);
+                        new Link(directory, deadlines, limits, keys, clock, events));
                   }
                 })
             .bind(settings.address())
@@ -126,14 +124,7 @@ public final class Acceptor implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Nothing follows the close.
-  private void accept(Channel channel, Settings settings, Link link, Events events) {
-    if (links.size() >= LINKS_MAX) {
-      events.link(
-          String.valueOf(channel.remoteAddress()), "refused: " + LINKS_MAX + " links are open");
-      channel.close();
-      return;
-    }
+  private void accept(Channel channel, Settings settings, Link link) {
     links.add(channel);
     settings.tls().ifPresent(engines -> channel.pipeline().addLast(new SslHandler(engines.get())));
     // After the decoder, so that a frame that never ends counts as silence.

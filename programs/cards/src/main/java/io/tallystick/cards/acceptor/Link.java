@@ -38,6 +38,7 @@ final class Link extends ChannelInboundHandlerAdapter {
 
   private final CardDirectory directory;
   private final Deadlines deadlines;
+  private final LinkLimits limits;
   private final RequestReader reader;
   private final InstantSource clock;
   private final Acceptor.Events events;
@@ -55,11 +56,13 @@ final class Link extends ChannelInboundHandlerAdapter {
   Link(
       CardDirectory directory,
       Deadlines deadlines,
+      LinkLimits limits,
       CardKeys keys,
       InstantSource clock,
       Acceptor.Events events) {
     this.directory = directory;
     this.deadlines = deadlines;
+    this.limits = limits;
     this.reader = new RequestReader(keys);
     this.clock = clock;
     this.events = events;
@@ -68,7 +71,18 @@ final class Link extends ChannelInboundHandlerAdapter {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     peer = String.valueOf(context.channel().remoteAddress()).replaceFirst("^/", "");
-    certificate = context.pipeline().get(SslHandler.class) == null ? "" : null;
+    if (context.pipeline().get(SslHandler.class) == null) {
+      certificate = "";
+      admit(context);
+    } else {
+      limits.beginHandshake(context.channel());
+    }
+  }
+
+  private void admit(ChannelHandlerContext context) {
+    if (!limits.admit(context.channel(), certificate)) {
+      close(context, "this acquirer has " + LinkLimits.LINKS_MAX + " links already");
+    }
   }
 
   @Override
@@ -187,6 +201,8 @@ final class Link extends ChannelInboundHandlerAdapter {
       certificate = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown));
       if (directory.tables().links(certificate).isEmpty()) {
         close(context, notAdmitted());
+      } else {
+        admit(context);
       }
     }
   }

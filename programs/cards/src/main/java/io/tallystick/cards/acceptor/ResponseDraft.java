@@ -37,7 +37,9 @@ final class ResponseDraft {
   ResponseDraft(ReceivedMessage request) {
     message = new MessageDraft(RequestRules.type(request) + Management.TO_RESPONSE);
     for (int element : ECHOED) {
-      if (request.has(element)) {
+      // If the bitmap omits a card number that was sent, its digits are read as elements 3 and 4.
+      if (request.has(element)
+          && (element > Elements.AMOUNT || request.has(Elements.CARD_NUMBER))) {
         message.set(element, request.text(element));
       }
     }

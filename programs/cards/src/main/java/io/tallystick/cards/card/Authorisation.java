@@ -24,6 +24,10 @@ public final class Authorisation {
   private final Map<String, Long> increments = new HashMap<>();
 
   private final Set<String> rrns = new HashSet<>();
+
+  /** What remained after each reversal of the whole hold, in minor units. */
+  private final Set<Long> loweredTo = new HashSet<>();
+
   private Settled hold;
   private Status status = Status.OPEN;
   private long authorised;
@@ -65,6 +69,8 @@ public final class Authorisation {
     if (note.type() == MessageType.INCREMENT) {
       increments.put(KeyedIds.hex(id), note.change());
       rrns.add(note.rrn());
+    } else if (note.reversed().isEmpty()) {
+      loweredTo.add(note.amount());
     } else {
       increments.computeIfPresent(note.reversed(), (increment, left) -> left + note.change());
     }
@@ -135,6 +141,10 @@ public final class Authorisation {
   /** Minor units that remain of an increment; empty if it has none with this id. */
   Optional<Long> increment(Id id) {
     return Optional.ofNullable(increments.get(KeyedIds.hex(id)));
+  }
+
+  boolean wasLoweredTo(long remains) {
+    return loweredTo.contains(remains);
   }
 
   Set<String> rrns() {

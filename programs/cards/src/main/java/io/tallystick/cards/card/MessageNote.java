@@ -106,7 +106,9 @@ public record MessageNote(
 
   /** Whether a request with the same key repeats this message. */
   boolean isRepeatedBy(CardRequest request) {
+    // An advice was approved whatever it could hold, so its response fits no request.
     return amount == request.amount()
+        && (type != MessageType.ADVICE || request.type() == MessageType.ADVICE)
         && (type == MessageType.INCREMENT) == (request.type() == MessageType.INCREMENT)
         && currency.equals(request.currency())
         && acquirer.equals(request.acquirer())

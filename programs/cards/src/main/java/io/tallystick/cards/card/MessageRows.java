@@ -122,9 +122,12 @@ public final class MessageRows {
     ResponseCode response =
         found.isOpen() || found.isDeclined() ? ResponseCode.APPROVED : ResponseCode.ALREADY_ENDED;
     long before = increment.orElse(found.authorised() - found.presented());
-    long removed = found.isOpen() ? Math.max(0, before - remains) : 0;
+    // A 0420 may follow its 0400 with another STAN, and must not undo an increment between them.
+    boolean isFollowUp =
+        request.type().isAdvice() && increment.isEmpty() && !isWhole && found.wasLoweredTo(remains);
+    long removed = found.isOpen() && !isFollowUp ? Math.max(0, before - remains) : 0;
     long held =
-        increment.isPresent()
+        increment.isPresent() || isFollowUp
             ? Math.max(0, found.held() - removed)
             : Math.min(found.held(), remains);
     MessageNote note =

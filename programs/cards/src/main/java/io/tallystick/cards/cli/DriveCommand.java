@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
       "The exit code is 1 if nothing was approved, or a measured request got 30, 58, 91, 96 or no response."
     })
 final class DriveCommand implements Callable<Integer> {
-  private static final int LINKS_MAX = 1_000;
+  private static final int LINKS_MAX = 256;
   private static final int RATE_MAX = 100_000;
   private static final int SECONDS_MAX = 86_400;
   private static final double RESOLUTION_MS = 1;

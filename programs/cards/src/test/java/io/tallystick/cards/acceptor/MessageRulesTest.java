@@ -35,6 +35,8 @@ class MessageRulesTest {
       partial approval of all, of nothing, of cash: c 0100 9500 48=PA 3=010000 -> 51; a 0100 9000 48=PA -> 00; b 0100 5 48=PA -> 51; fund 9; b 0101 5 48=PA -> 51; card 9009 9000 0
       an advice holds what there is: block stolen; a 0120 9500 38=ABC123 -> 00 38=ABC123; a 0121 9500 38=ABC123 -> 00; card 9000 9000 0; b 0120 5 38=X 2=4000000000000002 -> 00
       a reversed advice holds nothing again: a 0120 50 38=A -> 00; r 0400 50 of=a -> 00; a 0121 50 38=A -> 00; card 9000 0 0
+      an advice approves no request: a 0100 9000 -> 00; b 0120 70 38=A -> 00; b 0100 70 -> 94; card 9000 9000 0
+      a 0420 after its 0400 keeps an increment: a 0100 30 -> 00; r 0400 30 of=a 95=10 -> 00; b 0100 40 raises=a -> 00; s 0420 30 of=a 95=10 -> 00; card 9000 50 0; t 0420 30 of=a 95=9 -> 00; card 9000 9 0
       increments: a 0100 1000 -> 00; b 0100 500 raises=a -> 00; b 0101 500 raises=a -> 00; b 0101 6 raises=a -> 94; a 0101 1000 -> 00; card 9000 1500 0
       an increment without funds keeps the hold: a 0100 8000 -> 00; b 0100 1001 raises=a -> 51; fund 5; b 0101 1001 raises=a -> 51; card 9005 8000 0
       an increment needs its acquirer's open hold: b 0100 5 raises=x -> 25; a 0100 10 -> 00; c 0100 5 raises=a 32=378282 -> 25; d 0100 0 raises=a -> 13; e 0100 999999999999 raises=a -> 13; r 0400 10 of=a -> 00; f 0100 5 raises=a -> 12
