@@ -9,6 +9,7 @@ import io.tallystick.account.AccountCommand.GrantRows;
 import io.tallystick.account.Actors;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
+import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
 import java.time.Duration;
@@ -134,6 +135,11 @@ class ApprovalMixtureTest {
     Awaitility.await()
         .atMost(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(200))
+        // Earlier actors still run, and one of their claims may overtake that of the last node.
+        .ignoreExceptionsMatching(
+            failure ->
+                failure.getCause() instanceof TallystickException known
+                    && known.code().equals("policy_unavailable"))
         .untilAsserted(
             () -> {
               // Released requests are checked again; the total time is less than a day.
