@@ -25,7 +25,7 @@ public final class Authorisation {
 
   private final Set<String> rrns = new HashSet<>();
 
-  /** What remained after each reversal of the whole hold, in minor units. */
+  /** Remaining amounts of earlier reversals, except those of increments; minor units. */
   private final Set<Long> loweredTo = new HashSet<>();
 
   private Settled hold;

@@ -40,7 +40,7 @@ public record CardEntry(
     return CardNumbers.maskAll(reference);
   }
 
-  /** What a file's digest covers of this row. */
+  /** The text of this row that enters the file's digest. */
   public String text() {
     return String.join(
         "|", token(), currency, String.valueOf(expiry), Long.toString(amount), reference);

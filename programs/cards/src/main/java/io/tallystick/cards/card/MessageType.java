@@ -2,7 +2,7 @@ package io.tallystick.cards.card;
 
 import io.tallystick.cards.file.WireNames;
 
-/** What a message asks for. */
+/** The operation that a message requests. */
 public enum MessageType {
   /** A hold of exactly its amount. */
   REQUEST,

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** What a run has measured. Not thread-safe. */
+/** Latencies and response codes of a run. Not thread-safe. */
 public final class DriveFigures {
   private static final int SIGNIFICANT_DIGITS = 3;
   private static final double MICROS_PER_MS = 1_000;

@@ -42,7 +42,7 @@ public final class CardLoading {
   private final Consumer<String> progress;
   private final Ids ids = new Ids();
 
-  /** What became of a row's amount. */
+  /** The result of a row's funding or withdrawal. */
   public enum Funding {
     NONE,
     WAITING,

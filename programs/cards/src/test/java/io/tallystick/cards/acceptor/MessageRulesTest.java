@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What each message answers and holds, over a socket with an independent client. */
+/** The response and hold of each message, over a socket with an independent client. */
 class MessageRulesTest {
   private static final String RULES =
       """

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What each record posts, charges and credits on its card. */
+/** The posts, charges and credits of each record on its card. */
 class PresentmentRulesTest {
   private static final String RULES =
       """

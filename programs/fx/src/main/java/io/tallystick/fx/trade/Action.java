@@ -2,7 +2,7 @@ package io.tallystick.fx.trade;
 
 import java.util.Locale;
 
-/** What a bank's message does. */
+/** The action that a bank's message requests. */
 public enum Action {
   /** Captures a trade. */
   NEW,

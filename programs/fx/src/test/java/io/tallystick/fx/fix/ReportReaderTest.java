@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What trade capture reports mean, on a session of A. */
+/** Rules for reading trade capture reports, on a session of A. */
 class ReportReaderTest {
   private static final DeskRules RULES =
       Samples.withBics(List.of(new FixSession("B", "BANK-B", 1, "", FixSession.SideOf.BASE)));
