@@ -21,12 +21,15 @@ public interface AccountCommand {
    */
   String CHAIN_NEEDS_APPROVALS = "chain_needs_approvals";
 
+  /** Code of the response to a request that an approver has declined. */
+  String REQUEST_DECLINED = "request_declined";
+
   /** Commands from outside the actor, from this node or another. */
   sealed interface Sent extends AccountCommand, AccountMessage permits Request, Conclude, EndWait {}
 
   /** Commands with a response. */
   sealed interface Request extends Sent
-      permits Submit, SetPolicy, Show, ShowWaiting, Approve, GrantRows, LetWait {
+      permits Submit, SetPolicy, Show, ShowWaiting, Approve, Decline, GrantRows, LetWait {
     AccountReply reply();
   }
 
@@ -69,6 +72,13 @@ public interface AccountCommand {
    * @param signature of the request's statement
    */
   record Approve(Id what, Id key, byte[] signature, AccountReply reply) implements Request {}
+
+  /**
+   * Ends a waiting request for good.
+   *
+   * @param signature of {@link io.tallystick.protocol.policy.Approval#decline}
+   */
+  record Decline(Id what, Id key, byte[] signature, AccountReply reply) implements Request {}
 
   /**
    * Requests a grant for the rows of a chain that debit the account. The granted amounts count as

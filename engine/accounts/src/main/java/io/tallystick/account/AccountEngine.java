@@ -28,6 +28,11 @@ public interface AccountEngine {
     return body;
   }
 
+  /** Whether all nodes of the group can read a format. */
+  default boolean allows(int format) {
+    return true;
+  }
+
   /**
    * Whether guarded accounts or participants exist, as applied on this node. Otherwise the operator
    * owns every account, and no debit requires a grant. Fast and thread-safe.

@@ -11,6 +11,7 @@ import io.tallystick.api.endpoint.ChangeReads;
 import io.tallystick.api.endpoint.ClusterEndpoints;
 import io.tallystick.api.endpoint.ConsoleReads;
 import io.tallystick.api.endpoint.EdgeContext;
+import io.tallystick.api.endpoint.EscrowReads;
 import io.tallystick.api.endpoint.NodeReads;
 import io.tallystick.api.endpoint.Participants;
 import io.tallystick.api.endpoint.PublicLog;
@@ -70,6 +71,8 @@ final class Routes {
         .post("/v1/accounts/{id}/policy", policies::set)
         .get("/v1/accounts/{id}/approvals", policies::waiting)
         .post("/v1/accounts/{id}/approvals/{what}", policies::approve)
+        .post("/v1/accounts/{id}/declines/{what}", policies::decline)
+        .get("/v1/escrows", new EscrowReads(reads)::open)
         .get("/v1/approvals", approvals::list)
         .get("/v1/accounts/{id}/transfers", accounts::accountTransfers)
         .get("/v1/accounts/{id}/balances", accounts::accountBalances)
@@ -129,6 +132,8 @@ final class Routes {
         .post("/v1/accounts/{id}/policy", proxy::change)
         .get("/v1/accounts/{id}/approvals", proxy::get)
         .post("/v1/accounts/{id}/approvals/{what}", proxy::change)
+        .post("/v1/accounts/{id}/declines/{what}", proxy::change)
+        .get("/v1/escrows", proxy::get)
         .get("/v1/approvals", proxy::get)
         .get("/v1/accounts/{id}/transfers", proxy::get)
         .get("/v1/accounts/{id}/balances", proxy::get)

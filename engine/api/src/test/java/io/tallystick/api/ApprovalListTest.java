@@ -115,6 +115,11 @@ class ApprovalListTest {
     public CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature) {
+      throw new UnsupportedOperationException();
+    }
   }
 
   private static Id account(long number) {

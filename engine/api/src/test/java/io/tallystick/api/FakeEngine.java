@@ -7,6 +7,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Consistency;
+import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
@@ -129,6 +130,16 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   @Override
   public synchronized CompletionStage<List<LedgerRow>> ledgers() {
     return now(ledgers.values().stream().map(this::withTotals).toList());
+  }
+
+  @Override
+  public CompletionStage<List<LedgerRow>> ledgersOf(int owner) {
+    return ledgers();
+  }
+
+  @Override
+  public CompletionStage<Page<TransferRow>> escrows(EscrowFilter filter) {
+    return now(new Page<>(List.of(), null));
   }
 
   @Override

@@ -41,7 +41,12 @@ public final class AccountNames {
    * which cannot be queried.
    */
   public void learn(JsonNode waiting) {
-    for (String field : List.of("debit_account_id", "credit_account_id")) {
+    waiting
+        .path("names")
+        .properties()
+        .forEach(
+            one -> names.putIfAbsent(Id.parse(one.getKey(), Id.OPERATOR), one.getValue().asText()));
+    for (String field : List.of("debit_account_id", "credit_account_id", "agent")) {
       waiting.findValuesAsText(field).stream()
           .filter(text -> Id.form(text) == Id.Form.REFERENCE)
           .forEach(this::idOf);

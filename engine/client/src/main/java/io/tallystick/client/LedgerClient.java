@@ -126,7 +126,7 @@ public final class LedgerClient implements AutoCloseable {
   }
 
   /**
-   * Creates the ledger of another asset if it does not exist.
+   * Creates the ledger of another asset, or an issued or private one, if it does not exist.
    *
    * @param ledger with a number that ISO 4217 does not use; the scale is its number of decimal
    *     places
@@ -134,12 +134,8 @@ public final class LedgerClient implements AutoCloseable {
    *     exists_with_different_scale}
    */
   public LedgerInfo createLedger(LedgerInfo ledger) {
-    return declare(
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("code", ledger.code())
-            .put("id", ledger.unsignedNumber())
-            .put("scale", ledger.scale()));
+    declare(ledger.declaration());
+    return ledger;
   }
 
   private LedgerInfo declare(ObjectNode ledger) {
@@ -307,6 +303,12 @@ public final class LedgerClient implements AutoCloseable {
   /** Finds settled transfers, newest first. Pages load lazily; the stream needs no close. */
   public Stream<SettledTransfer> transfers(TransferQuery query) {
     return PageStream.of(api, query.on(TRANSFERS), "transfers", SettledTransfer::of);
+  }
+
+  /** Finds the open escrows with an account as payer, payee or agent, newest first. */
+  public Stream<SettledTransfer> escrows(String account) {
+    String path = QueryText.EMPTY.with("account", account).on("/v1/escrows");
+    return PageStream.of(api, path, "escrows", SettledTransfer::of);
   }
 
   // --- accounts ---

@@ -1,6 +1,8 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.protocol.Amounts;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -12,12 +14,34 @@ import java.util.List;
  * @param number its number in records
  * @param code such as {@code EUR}
  * @param scale decimal places of its amounts
+ * @param issueAccount the only account that can be overdrawn; empty unless the ledger is issued
+ * @param registrar the participant that opens its accounts; empty unless the ledger is private
  */
-public record LedgerInfo(int number, String code, int scale) {
+public record LedgerInfo(
+    int number, String code, int scale, String issueAccount, String registrar) {
+  /** A ledger that is neither issued nor private. */
+  public LedgerInfo(int number, String code, int scale) {
+    this(number, code, scale, "", "");
+  }
+
   /** Parses a ledger. */
   public static LedgerInfo of(JsonNode json) {
     return new LedgerInfo(
-        (int) Json.number(json, "id"), Json.text(json, "code"), (int) Json.number(json, "scale"));
+        (int) Json.number(json, "id"),
+        Json.text(json, "code"),
+        (int) Json.number(json, "scale"),
+        Json.text(json, "issue_account"),
+        Json.text(json, "registrar"));
+  }
+
+  /** The request that declares it. Options are omitted unless set: earlier releases refuse them. */
+  ObjectNode declaration() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("code", code).put("id", unsignedNumber()).put("scale", scale);
+    if (!issueAccount.isEmpty()) {
+      json.put("issue_account", issueAccount);
+    }
+    return registrar.isEmpty() ? json : json.put("registrar", registrar);
   }
 
   /** Reads all ledgers of a server. */

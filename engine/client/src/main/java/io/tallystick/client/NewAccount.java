@@ -11,11 +11,17 @@ import java.util.Set;
  * @param code the kind of account, 1 to 65535; its meaning is up to you
  * @param flags its properties
  * @param userData numbers stored with it
+ * @param owner in a private ledger, the participant for whom it is opened; empty for the caller
  */
 public record NewAccount(
-    String id, String ledger, int code, Set<AccountFlag> flags, UserData userData) {
+    String id, String ledger, int code, Set<AccountFlag> flags, UserData userData, String owner) {
   public NewAccount {
     flags = Set.copyOf(flags);
+  }
+
+  /** An account of the caller. */
+  public NewAccount(String id, String ledger, int code, Set<AccountFlag> flags, UserData userData) {
+    this(id, ledger, code, flags, userData, "");
   }
 
   /** An account without flags and numbers. */
@@ -25,18 +31,23 @@ public record NewAccount(
 
   /** Returns a copy with these flags. */
   public NewAccount with(AccountFlag... properties) {
-    return new NewAccount(id, ledger, code, Set.of(properties), userData);
+    return new NewAccount(id, ledger, code, Set.of(properties), userData, owner);
   }
 
   /** Returns a copy with {@link AccountFlag#RESTRICTED} in addition to its flags. */
   public NewAccount asRestricted() {
     Set<AccountFlag> all = EnumSet.of(AccountFlag.RESTRICTED);
     all.addAll(flags);
-    return new NewAccount(id, ledger, code, all, userData);
+    return new NewAccount(id, ledger, code, all, userData, owner);
   }
 
   /** Returns a copy with these numbers. */
   public NewAccount with(UserData numbers) {
-    return new NewAccount(id, ledger, code, flags, numbers);
+    return new NewAccount(id, ledger, code, flags, numbers, owner);
+  }
+
+  /** Returns a copy that the registrar of a private ledger opens for a participant. */
+  public NewAccount ownedBy(String participant) {
+    return new NewAccount(id, ledger, code, flags, userData, participant);
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import io.tallystick.base.LittleEndian;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.member.ValueKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -39,16 +40,20 @@ final class RecordsBody {
 
   /** Adds the name of the row's id. Call it before {@link #note}, and in row order. */
   void name(int row, String text) {
-    add(NAME, row, text);
+    add(NAME, row, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Adds the row's note. */
   void note(int row, String text) {
-    add(NOTE, row, text);
+    add(NOTE, row, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private void add(int kind, int row, String text) {
-    byte[] value = text.getBytes(StandardCharsets.UTF_8);
+  /** Adds the row's fulfilment, after its note. */
+  void fulfilment(int row, byte[] secret) {
+    add(ValueKind.FULFILMENT, row, secret);
+  }
+
+  private void add(int kind, int row, byte[] value) {
     int end = length + ITEM_BYTES + value.length;
     if (end > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(end, 2 * bytes.length));

@@ -3,11 +3,13 @@ package io.tallystick.client;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.Sha256;
+import io.tallystick.protocol.member.ValueKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,6 +111,7 @@ public final class SealedBatch {
   public List<SettledTransfer> transfers() {
     Map<Integer, String> names = texts(NAME);
     Map<Integer, String> notes = texts(NOTE);
+    Map<Integer, String> secrets = texts(ValueKind.FULFILMENT);
     List<SettledTransfer> transfers = new ArrayList<>();
     for (int record = 0; record < header.records(); record++) {
       int at = PREAMBLE_BYTES + record * RECORD_BYTES;
@@ -117,13 +120,15 @@ public final class SealedBatch {
         String name = names.get(record);
         Id id = id(at, TransferRequest.ID);
         TransferId sent = name == null ? TransferId.of(id) : TransferId.of(name);
-        transfers.add(transfer(at, type, sent, notes.getOrDefault(record, "")));
+        transfers.add(
+            transfer(
+                at, type, sent, notes.getOrDefault(record, ""), secrets.getOrDefault(record, "")));
       }
     }
     return transfers;
   }
 
-  /** Names or notes by the record's position. */
+  /** Names, notes, or fulfilments as hex digits, by the record's position. */
   private Map<Integer, String> texts(int kind) {
     Map<Integer, String> texts = new HashMap<>();
     int at = PREAMBLE_BYTES + header.records() * RECORD_BYTES;
@@ -132,14 +137,18 @@ public final class SealedBatch {
       if (bytes[at] == kind) {
         texts.put(
             LittleEndian.getInt(bytes, at + 1),
-            new String(bytes, at + ITEM_BYTES, length, StandardCharsets.UTF_8));
+            kind == ValueKind.FULFILMENT
+                ? HexFormat.of().formatHex(bytes, at + ITEM_BYTES, at + ITEM_BYTES + length)
+                : new String(bytes, at + ITEM_BYTES, length, StandardCharsets.UTF_8));
       }
       at += ITEM_BYTES + length;
     }
     return texts;
   }
 
-  private SettledTransfer transfer(int at, String type, TransferId sent, String note) {
+  private SettledTransfer transfer(
+      int at, String type, TransferId sent, String note, String secret) {
+    boolean escrow = Escrows.isEscrow(bytes, at);
     int ledger = TransferRequest.ledger(bytes, at);
     Transfer transfer =
         Transfer.withId(sent)
@@ -148,15 +157,18 @@ public final class SealedBatch {
             .amount(LittleEndian.getLong(bytes, at + ACTUAL_AMOUNT))
             .ledger(ledger == 0 ? null : Integer.toUnsignedString(ledger))
             .code(TransferRequest.code(bytes, at))
-            .flagBits(TransferRequest.flags(bytes, at))
-            .pendingId(TransferId.of(id(at, TransferRequest.PENDING_ID)))
+            .flagBits(TransferRequest.flags(bytes, at) & ~Escrows.FLAGS)
+            .pendingId(escrow ? TransferId.NONE : TransferId.of(id(at, TransferRequest.PENDING_ID)))
             .timeoutSeconds(TransferRequest.timeout(bytes, at))
             .userData(
                 new UserData(
-                    id(at, TransferRequest.USER_DATA_128),
+                    Escrows.hasCondition(bytes, at)
+                        ? Id.ZERO
+                        : id(at, TransferRequest.USER_DATA_128),
                     TransferRequest.userData64(bytes, at),
                     TransferRequest.userData32(bytes, at)))
             .note(note)
+            .escrow(escrow || !secret.isEmpty() ? terms(at, secret) : EscrowTerms.NONE)
             .build();
     return new SettledTransfer(
         transfer,
@@ -166,6 +178,15 @@ public final class SealedBatch {
         "",
         TransferRequest.timestamp(bytes, at),
         header.height());
+  }
+
+  private EscrowTerms terms(int at, String secret) {
+    return new EscrowTerms(
+        Escrows.hasAgent(bytes, at) ? Escrows.agent(bytes, at).toHex() : "",
+        Escrows.hasCondition(bytes, at)
+            ? HexFormat.of().formatHex(Escrows.condition(bytes, at).toBytes())
+            : "",
+        secret);
   }
 
   private String account(int at, int field) {

@@ -63,6 +63,7 @@ public record SettledTransfer(
             .timeoutSeconds((int) Json.number(json, "timeout"))
             .userData(Json.userData(json))
             .note(Json.text(json, "note"))
+            .escrow(EscrowTerms.of(json))
             .build();
     return new SettledTransfer(
         transfer,

@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.Set;
  * @param timeoutSeconds until a pending transfer expires; 0 for never
  * @param userData numbers stored with it
  * @param note text stored with it; empty for none
+ * @param escrow the agent or condition of a hold, or the fulfilment of a post
  */
 public record Transfer(
     TransferId id,
@@ -44,9 +46,38 @@ public record Transfer(
     TransferId pendingId,
     int timeoutSeconds,
     UserData userData,
-    String note) {
+    String note,
+    EscrowTerms escrow) {
   /** Means that the transfer names no amount. */
   public static final long NO_AMOUNT = -1;
+
+  /** A transfer that concerns no escrow. */
+  public Transfer(
+      TransferId id,
+      String debitAccount,
+      String creditAccount,
+      long amount,
+      String ledger,
+      int code,
+      int flagBits,
+      TransferId pendingId,
+      int timeoutSeconds,
+      UserData userData,
+      String note) {
+    this(
+        id,
+        debitAccount,
+        creditAccount,
+        amount,
+        ledger,
+        code,
+        flagBits,
+        pendingId,
+        timeoutSeconds,
+        userData,
+        note,
+        EscrowTerms.NONE);
+  }
 
   /** Begins a transfer with an id of any form that {@link TransferId#of(String)} reads. */
   public static Builder withId(String id) {
@@ -75,7 +106,8 @@ public record Transfer(
         .pendingId(pendingId)
         .timeoutSeconds(timeoutSeconds)
         .userData(userData)
-        .note(note);
+        .note(note)
+        .escrow(escrow);
   }
 
   /** A copy of its flags. */
@@ -89,13 +121,15 @@ public record Transfer(
   }
 
   /**
-   * Bytes of {@link LedgerClient#TEXT_BYTES_MAX} that its name and note use in a list of either
-   * format.
+   * Bytes of {@link LedgerClient#TEXT_BYTES_MAX} that its name, note and fulfilment use in a list
+   * of either format.
    */
   public int textBytes() {
     int idBytes = id.name() == null ? TransferId.TEXT_BYTES_MAX : Id.nameBytes(id.name());
     int noteBytes = note.isEmpty() ? 0 : RecordsBody.ITEM_BYTES + Id.nameBytes(note);
-    return RecordsBody.ITEM_BYTES + idBytes + noteBytes;
+    int secretBytes =
+        escrow.fulfilment().isEmpty() ? 0 : RecordsBody.ITEM_BYTES + Escrows.CONDITION_BYTES;
+    return RecordsBody.ITEM_BYTES + idBytes + noteBytes + secretBytes;
   }
 
   /** Builds a transfer. Not thread-safe. */
@@ -111,6 +145,7 @@ public record Transfer(
     private int timeoutSeconds;
     private UserData userData = UserData.NONE;
     private String note = "";
+    private EscrowTerms escrow = EscrowTerms.NONE;
 
     private Builder(TransferId id) {
       this.id = id;
@@ -177,6 +212,34 @@ public record Transfer(
       // Rounded up: less than a second would otherwise become 0, a hold that never expires.
       timeoutSeconds = (int) timeout.toSeconds() + (timeout.getNano() > 0 ? 1 : 0);
       return flag(TransferFlag.PENDING);
+    }
+
+    /**
+     * Makes a {@linkplain #pending hold} with a timeout an escrow: the payer cannot end it, and the
+     * owner of this account decides; see {@link EscrowAgent}.
+     */
+    public Builder agent(String account) {
+      return escrow(new EscrowTerms(account, escrow.condition(), escrow.fulfilment()));
+    }
+
+    /**
+     * Makes a {@linkplain #pending hold} with a timeout a hash lock: the payer cannot end it, and
+     * the payee posts it with the fulfilment. It takes the place of the 128 bits of user data.
+     *
+     * @param sha256 64 hex digits; see {@link EscrowTerms#conditionOf}
+     */
+    public Builder condition(String sha256) {
+      return escrow(new EscrowTerms(escrow.agent(), sha256, escrow.fulfilment()));
+    }
+
+    /** Adds the secret, 64 hex digits, to the post of a hash lock. */
+    public Builder fulfilment(String secret) {
+      return escrow(new EscrowTerms(escrow.agent(), escrow.condition(), secret));
+    }
+
+    Builder escrow(EscrowTerms terms) {
+      escrow = terms;
+      return this;
     }
 
     /** Posts a pending transfer: all of it, or {@link #amount(long)}. */
@@ -250,7 +313,8 @@ public record Transfer(
           pendingId,
           timeoutSeconds,
           userData,
-          note);
+          note,
+          escrow);
     }
   }
 }

@@ -1,9 +1,12 @@
 package io.tallystick.client;
 
 import io.tallystick.protocol.Amounts;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.hash.Hash;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -40,6 +43,9 @@ final class TransferBytes {
       if (!transfer.note().isEmpty()) {
         body.note(row, transfer.note());
       }
+      if (!transfer.escrow().fulfilment().isEmpty()) {
+        body.fulfilment(row, HexFormat.of().parseHex(transfer.escrow().fulfilment()));
+      }
     }
     return Optional.of(body);
   }
@@ -73,6 +79,25 @@ final class TransferBytes {
     TransferRequest.ledger(into, at, ledger.getAsInt());
     TransferRequest.code(into, at, row.code());
     TransferRequest.flags(into, at, row.flagBits());
+    return row.escrow().isEscrow() ? writeTerms(row, into, at) : !Escrows.isEscrow(into, at);
+  }
+
+  /** Terms that would overwrite another field are left to JSON, where the server refuses them. */
+  private boolean writeTerms(Transfer row, byte[] into, int at) {
+    EscrowTerms terms = row.escrow();
+    boolean locked = !terms.condition().isEmpty();
+    if (!row.pendingId().equals(TransferId.NONE)
+        || (locked && (!terms.agent().isEmpty() || !row.userData().data128().equals(Id.ZERO)))) {
+      return false;
+    }
+    if (locked) {
+      Escrows.condition(into, at, Hash.parse(terms.condition()));
+    } else {
+      Id agent = account(terms.agent());
+      TransferRequest.pendingId(into, at, agent.high(), agent.low());
+    }
+    int kind = locked ? TransferFlags.HASHLOCK : TransferFlags.ESCROW;
+    TransferRequest.flags(into, at, row.flagBits() | TransferFlags.PENDING | kind);
     return true;
   }
 

@@ -75,9 +75,10 @@ final class TransferJson {
       json.writeNumberField("timeout", Integer.toUnsignedLong(row.timeoutSeconds()));
     }
     userData(json, row.userData());
-    if (!row.note().isEmpty()) {
-      json.writeStringField("note", row.note());
-    }
+    unlessEmpty(json, "note", row.note());
+    unlessEmpty(json, "agent", row.escrow().agent());
+    unlessEmpty(json, "condition", row.escrow().condition());
+    unlessEmpty(json, "fulfilment", row.escrow().fulfilment());
     json.writeEndObject();
   }
 
@@ -97,8 +98,14 @@ final class TransferJson {
     if (row.flags().contains(AccountFlag.RESTRICTED)) {
       json.writeBooleanField("restricted", true);
     }
+    unlessEmpty(json, "owner", row.owner());
     userData(json, row.userData());
     json.writeEndObject();
+  }
+
+  private static void unlessEmpty(JsonGenerator json, String field, String value)
+      throws IOException {
+    text(json, field, value.isEmpty() ? null : value);
   }
 
   private static void text(JsonGenerator json, String field, String value) throws IOException {

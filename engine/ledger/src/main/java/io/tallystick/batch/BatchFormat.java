@@ -2,6 +2,8 @@ package io.tallystick.batch;
 
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
+import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.LedgerRequest;
 
 /**
  * Format versions of entries and sealed batches (docs/batch-format.md, "Versions"). Each version
@@ -18,8 +20,11 @@ public final class BatchFormat {
   /** Adds the account flag {@code restricted} and bodies of restrictions. */
   public static final int RESTRICTED = 3;
 
+  /** Adds escrows, issued and private ledgers, and accounts opened for another owner. */
+  public static final int CONTRACTS = 4;
+
   /** The newest version that this release reads and writes. */
-  public static final int NEWEST = RESTRICTED;
+  public static final int NEWEST = CONTRACTS;
 
   private BatchFormat() {}
 
@@ -31,15 +36,44 @@ public final class BatchFormat {
    * @param records contains {@code rows} request records from {@code offset} on
    */
   public static int ofRows(int kind, int rows, byte[] records, int offset) {
-    if (kind == EntryLayout.ACCOUNTS) {
-      for (int row = 0; row < rows; row++) {
-        int flags = AccountRequest.flags(records, offset + row * AccountRequest.BYTES);
-        if ((flags & AccountFlags.RESTRICTED) != 0) {
-          return RESTRICTED;
-        }
+    return switch (kind) {
+      case EntryLayout.TRANSFERS ->
+          (flagsOf(rows, records, offset) & Escrows.FLAGS) != 0 ? CONTRACTS : FIRST;
+      case EntryLayout.ACCOUNTS -> ofAccounts(flagsOf(rows, records, offset));
+      case EntryLayout.LEDGERS -> ofLedgers(rows, records, offset);
+      case EntryLayout.RESTRICTIONS -> RESTRICTED;
+      default -> FIRST;
+    };
+  }
+
+  /** The flags of all rows together. Accounts and transfers have them at the same offset. */
+  private static int flagsOf(int rows, byte[] records, int offset) {
+    int flags = 0;
+    for (int row = 0; row < rows; row++) {
+      flags |= AccountRequest.flags(records, offset + row * AccountRequest.BYTES);
+    }
+    return flags;
+  }
+
+  private static int ofAccounts(int flags) {
+    if ((flags & AccountFlags.NAMES_OWNER) != 0) {
+      return CONTRACTS;
+    }
+    return (flags & AccountFlags.RESTRICTED) != 0 ? RESTRICTED : FIRST;
+  }
+
+  private static int ofLedgers(int rows, byte[] records, int offset) {
+    for (int row = 0; row < rows; row++) {
+      if (LedgerRequest.hasOptions(records, offset + row * LedgerRequest.BYTES)) {
+        return CONTRACTS;
       }
     }
-    return kind == EntryLayout.RESTRICTIONS ? RESTRICTED : FIRST;
+    return FIRST;
+  }
+
+  /** The lowest version whose rules cover a side item, by its {@link SideKind}. */
+  public static int ofValue(int kind) {
+    return kind == SideKind.FULFILMENT || kind == SideKind.DECISION ? CONTRACTS : FIRST;
   }
 
   /**

@@ -5,6 +5,7 @@ final class EntryLayout {
   // Kinds of bodies that affect the version.
   static final int TRANSFERS = 1;
   static final int ACCOUNTS = 2;
+  static final int LEDGERS = 3;
   static final int RESTRICTIONS = 7;
 
   static final int VERSION = 0;

@@ -121,6 +121,7 @@ public final class EntryWriter {
   public void addSide(int kind, int row, byte[] value, int offset, int valueBytes) {
     side.add(kind, eventOf(row), value, offset, valueBytes);
     annotated |= kind == SideKind.NOTE;
+    rowsVersion = Math.max(rowsVersion, BatchFormat.ofValue(kind));
   }
 
   private int eventOf(int row) {

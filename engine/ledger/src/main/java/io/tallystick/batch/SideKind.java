@@ -40,6 +40,15 @@ public final class SideKind {
   /** A transfer's note. */
   public static final int NOTE = ValueKind.NOTE;
 
+  /** The fulfilment of a post. */
+  public static final int FULFILMENT = ValueKind.FULFILMENT;
+
+  /**
+   * Only in entries, for the first row of a chain: one byte, 1. The account's actor judged the row
+   * as an agent's decision. Always set by nodes, never taken from clients.
+   */
+  public static final int DECISION = 9;
+
   static final int FIRST = 1;
   static final int LAST = 255;
 

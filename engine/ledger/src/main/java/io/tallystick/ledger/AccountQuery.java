@@ -3,7 +3,7 @@ package io.tallystick.ledger;
 /**
  * Conditions for accounts; null matches everything.
  *
- * @param owner number of the owning participant, 0 for the operator
+ * @param owner number of the owner or the ledger's registrar, 0 for the operator
  * @param userData128High set together with {@code userData128Low}
  * @param namePrefix start of the account's name, in UTF-8
  */

@@ -108,21 +108,24 @@ final class AccountRows implements Rows {
     int nameBytes = names.length(row);
     Checks.inRange(nameBytes, 0, Id.NAME_CHARS_MAX, "bytes of an account's name");
     int nameAt = nameBytes == 0 ? 0 : out.addName(names, row, nameBytes);
-    state.addAccount(
-        AccountRequest.idHigh(b, at),
-        AccountRequest.idLow(b, at),
-        AccountRequest.userData128High(b, at),
-        AccountRequest.userData128Low(b, at),
-        AccountRequest.userData64(b, at),
-        AccountRequest.userData32(b, at),
-        state.ledgers().find(AccountRequest.ledger(b, at)),
-        AccountRequest.code(b, at),
-        AccountRequest.flags(b, at),
-        submitter.owner(),
-        timestamp,
-        out.nameBytes(),
-        nameAt,
-        nameBytes);
+    int owner = OpeningRules.owner(state, b, at, submitter);
+    int slot =
+        state.addAccount(
+            AccountRequest.idHigh(b, at),
+            AccountRequest.idLow(b, at),
+            AccountRequest.userData128High(b, at),
+            AccountRequest.userData128Low(b, at),
+            AccountRequest.userData64(b, at),
+            AccountRequest.userData32(b, at),
+            state.ledgers().find(AccountRequest.ledger(b, at)),
+            AccountRequest.code(b, at),
+            AccountRequest.flags(b, at) & ~AccountFlags.NAMES_OWNER,
+            owner,
+            timestamp,
+            out.nameBytes(),
+            nameAt,
+            nameBytes);
+    state.accounts().openedBy(slot, OpeningRules.openedBy(owner, submitter));
     return number;
   }
 }

@@ -4,6 +4,7 @@ import static io.tallystick.protocol.AccountFlags.CREDITS_MUST_NOT_EXCEED_DEBITS
 import static io.tallystick.protocol.AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS;
 
 import io.tallystick.batch.BatchFormat;
+import io.tallystick.ledger.member.Authority;
 import io.tallystick.ledger.state.AccountTable;
 import io.tallystick.ledger.state.IdMap;
 import io.tallystick.ledger.state.LedgerState;
@@ -20,9 +21,11 @@ import io.tallystick.protocol.AccountResult;
 final class AccountRules {
   private final LedgerState state;
   private final LedgerLimits limits;
+  private final Authority authority;
   private int reservedFlags;
 
-  AccountRules(LedgerState state, LedgerLimits limits) {
+  AccountRules(LedgerState state, LedgerLimits limits, Authority authority) {
+    this.authority = authority;
     this.state = state;
     this.limits = limits;
   }
@@ -30,7 +33,9 @@ final class AccountRules {
   /** Begins a batch under the rules of a {@link BatchFormat} version. */
   void beginBatch(int format) {
     reservedFlags =
-        AccountFlags.RESERVED | (format < BatchFormat.RESTRICTED ? AccountFlags.RESTRICTED : 0);
+        AccountFlags.RESERVED
+            | (format < BatchFormat.RESTRICTED ? AccountFlags.RESTRICTED : 0)
+            | (format < BatchFormat.CONTRACTS ? AccountFlags.NAMES_OWNER : 0);
   }
 
   /**
@@ -84,8 +89,13 @@ final class AccountRules {
     if (AccountRequest.ledger(b, at) != state.ledgers().number(accounts.ledgerIndex(slot))) {
       return AccountResult.EXISTS_WITH_DIFFERENT_LEDGER;
     }
-    return AccountRequest.code(b, at) != accounts.code(slot)
-        ? AccountResult.EXISTS_WITH_DIFFERENT_CODE
+    if (AccountRequest.code(b, at) != accounts.code(slot)) {
+      return AccountResult.EXISTS_WITH_DIFFERENT_CODE;
+    }
+    boolean isPrivate = state.registrarOf(slot) > 0;
+    return (isPrivate || AccountRequest.namesOwner(b, at))
+            && OpeningRules.owner(state, b, at, authority) != accounts.owner(slot)
+        ? AccountResult.EXISTS_WITH_DIFFERENT_OWNER
         : AccountResult.EXISTS;
   }
 
@@ -100,10 +110,11 @@ final class AccountRules {
     if (AccountRequest.nonZero128(b, at, AccountRequest.DEBITS_POSTED)) {
       return AccountResult.DEBITS_POSTED_MUST_BE_ZERO;
     }
-    if (AccountRequest.nonZero128(b, at, AccountRequest.CREDITS_PENDING)) {
+    boolean namesOwner = AccountRequest.namesOwner(b, at);
+    if (!namesOwner && AccountRequest.nonZero128(b, at, AccountRequest.CREDITS_PENDING)) {
       return AccountResult.CREDITS_PENDING_MUST_BE_ZERO;
     }
-    if (AccountRequest.nonZero128(b, at, AccountRequest.CREDITS_POSTED)) {
+    if (!namesOwner && AccountRequest.nonZero128(b, at, AccountRequest.CREDITS_POSTED)) {
       return AccountResult.CREDITS_POSTED_MUST_BE_ZERO;
     }
     int ledger = AccountRequest.ledger(b, at);
@@ -115,6 +126,10 @@ final class AccountRules {
     }
     if (AccountRequest.code(b, at) == 0) {
       return AccountResult.CODE_MUST_NOT_BE_ZERO;
+    }
+    AccountResult refused = OpeningRules.judge(state, b, at, authority);
+    if (refused != null) {
+      return refused;
     }
     return state.accounts().count() >= limits.accountsMax()
         ? AccountResult.TOO_MANY_ACCOUNTS

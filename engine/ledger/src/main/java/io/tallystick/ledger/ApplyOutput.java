@@ -211,12 +211,15 @@ public final class ApplyOutput implements Names {
     }
   }
 
-  /** Stores a transfer's name and note with its record, the last one, if it has any. */
-  void annotate(Names names, int row) {
+  /** Stores a transfer's name, note and fulfilment with its record, the last one, if it has any. */
+  void annotate(Names names, int row, byte[] fulfilment) {
     nameTransfer(names, row);
     byte[] note = names.value(row, ValueKind.NOTE);
     if (note != null) {
       addBeside(ValueKind.NOTE, note);
+    }
+    if (fulfilment != null) {
+      addBeside(ValueKind.FULFILMENT, fulfilment);
     }
   }
 

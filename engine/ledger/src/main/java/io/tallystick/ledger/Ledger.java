@@ -30,6 +30,7 @@ public final class Ledger {
   private final TransferEffects effects;
   private final TransferRules transferRules;
   private final AccountRules accountRules;
+  private final LedgerRules ledgerRules;
   private final BodyRunner runner;
   private final TransferRows transferRows;
   private final AccountRows accountRows;
@@ -57,9 +58,9 @@ public final class Ledger {
     this.effects = new TransferEffects(state, past);
     this.runner = new BodyRunner(state.changes(), past);
     this.transferRules = new TransferRules(state, past);
-    this.accountRules = new AccountRules(state, limits);
-    LedgerRules ledgerRules = new LedgerRules(state, limits);
     this.authority = new Authority(state);
+    this.accountRules = new AccountRules(state, limits, authority);
+    this.ledgerRules = new LedgerRules(state, limits);
     ParticipantRules participantRules = new ParticipantRules(state, authority);
     KeyRules keyRules = new KeyRules(state, authority);
     this.transferRows = new TransferRows(state, past, transferRules, effects);
@@ -129,7 +130,8 @@ public final class Ledger {
     batchTimestamp = timestampT;
     batchEvents = events;
     begin(format, timestampT, output);
-    transferRules.beginBatch(pendingsMax == 0 ? limits.pendingsMax() : pendingsMax, sharesPendings);
+    transferRules.beginBatch(
+        format, pendingsMax == 0 ? limits.pendingsMax() : pendingsMax, sharesPendings);
     runner.begin(output, timestampT - events + 1, events);
     ExpiryHeap expiries = state.pendings().expiries();
     for (int i = 1; i <= LedgerLimits.EVENTS_MAX; i++) {
@@ -148,6 +150,7 @@ public final class Ledger {
     effects.begin(output);
     authority.beginBatch();
     accountRules.beginBatch(format);
+    ledgerRules.beginBatch(format);
   }
 
   /** Applies a body of transfers submitted without a key. */
@@ -166,7 +169,7 @@ public final class Ledger {
    *
    * @param balances whether to return {@link ApplyOutput#balances()}
    * @param grants issued by account actors
-   * @param beside notes by row; {@link Names#EMPTY} costs nothing
+   * @param beside names, notes and fulfilments by row; {@link Names#EMPTY} costs nothing
    * @param submittingKey number of the signing key, or {@link Authority#NO_KEY}
    */
   public void applyTransfers(
@@ -189,7 +192,7 @@ public final class Ledger {
 
   /**
    * Applies a body of accounts: {@code count} requests of 128 bytes; the submitter becomes their
-   * owner.
+   * owner, unless a row names another.
    *
    * @param full whether new ones are refused, whatever the limit
    */
@@ -290,7 +293,7 @@ public final class Ledger {
       ApplyOutput output) {
     Checks.that(out == null, "batches do not nest");
     begin(BatchFormat.NEWEST, timestampT, output);
-    transferRules.beginBatch(LedgerLimits.PENDINGS_MAX_MAX, false);
+    transferRules.beginBatch(BatchFormat.NEWEST, LedgerLimits.PENDINGS_MAX_MAX, false);
     replay.batch(timestampT, firstNumber, records, offset, count, names, output);
   }
 

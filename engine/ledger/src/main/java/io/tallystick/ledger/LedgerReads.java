@@ -9,23 +9,28 @@ import io.tallystick.base.Checks;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.ledger.guard.ClaimRequest;
 import io.tallystick.ledger.guard.GuardView;
+import io.tallystick.ledger.member.Authority;
 import io.tallystick.ledger.member.MemberReads;
 import io.tallystick.ledger.state.AccountTable;
 import io.tallystick.ledger.state.GuardTable;
 import io.tallystick.ledger.state.IdMap;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.LedgerTable;
+import io.tallystick.ledger.state.ParticipantTable;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.settlement.EscrowFilter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads the ledger's state. Only for the apply thread, between batches. */
 public final class LedgerReads {
@@ -34,6 +39,12 @@ public final class LedgerReads {
 
   private final LedgerState state;
   private final MemberReads members;
+
+  /** Ledger index above and owner below, for the accounts of private ledgers. */
+  private final Set<Long> holders = new HashSet<>();
+
+  /** {@link #holders} covers the accounts below this slot. */
+  private int holdersThrough;
 
   LedgerReads(LedgerState state) {
     this.state = state;
@@ -57,6 +68,44 @@ public final class LedgerReads {
   /** The owner's number of an existing account. */
   public int accountOwner(int slot) {
     return state.accounts().owner(slot);
+  }
+
+  /** The owner's number of the party that opened an existing account. */
+  public int accountOpener(int slot) {
+    return switch (state.accounts().openedBy(slot)) {
+      case AccountTable.BY_REGISTRAR -> state.registrarOf(slot);
+      case AccountTable.BY_OPERATOR -> Authority.OPERATORS;
+      default -> accountOwner(slot);
+    };
+  }
+
+  /** The number of the registrar of an account's ledger; -1 if there is none, or no account. */
+  public int accountRegistrar(long idHigh, long idLow) {
+    int slot = accountSlot(idHigh, idLow);
+    return slot == ABSENT ? -1 : state.registrarOf(slot);
+  }
+
+  /** Whether a ledger is listed for an owner: a private one only for its registrar and holders. */
+  public boolean isListedFor(LedgerView ledger, int owner) {
+    if (ledger.registrar() < 0 || ledger.registrar() == owner) {
+      return true;
+    }
+    AccountTable accounts = state.accounts();
+    for (; holdersThrough < accounts.count(); holdersThrough++) {
+      if (state.registrarOf(holdersThrough) > 0) {
+        holders.add(holder(accounts.ledgerIndex(holdersThrough), accounts.owner(holdersThrough)));
+      }
+    }
+    return holders.contains(holder(state.ledgers().find(ledger.number()), owner));
+  }
+
+  private static long holder(int ledgerIndex, int owner) {
+    return ((long) ledgerIndex << Integer.SIZE) | owner;
+  }
+
+  /** Starts a search for at most {@code most} open escrows below a record number. */
+  public EscrowScan escrows(EscrowFilter filter, long belowNumber, int most) {
+    return new EscrowScan(state, filter, belowNumber, most);
   }
 
   /** Whether the debits of an existing account require a grant. */
@@ -100,7 +149,10 @@ public final class LedgerReads {
         accounts.lastBalanceEntry(slot));
   }
 
-  /** The name of an account; null if it was created by number or does not exist. */
+  /**
+   * The name of an account; null if it was created by number or does not exist. It has the form
+   * {@code @scope/name} if the account was opened for another owner.
+   */
   public String accountName(long idHigh, long idLow) {
     int slot = accountSlot(idHigh, idLow);
     return slot == ABSENT ? null : name(slot);
@@ -111,7 +163,10 @@ public final class LedgerReads {
     if (name == 0) {
       return null;
     }
-    return new String(state.names().bytes(name), StandardCharsets.UTF_8);
+    String text = new String(state.names().bytes(name), StandardCharsets.UTF_8);
+    return state.accounts().openedBy(slot) == AccountTable.BY_OWNER
+        ? text
+        : "@" + members.code(accountOpener(slot)) + "/" + text;
   }
 
   /**
@@ -137,7 +192,9 @@ public final class LedgerReads {
 
   private boolean matches(int slot, AccountQuery query) {
     AccountTable accounts = state.accounts();
-    return (query.owner() == null || query.owner() == accounts.owner(slot))
+    return (query.owner() == null
+            || query.owner() == accounts.owner(slot)
+            || query.owner() == state.registrarOf(slot))
         && (query.ledger() == null
             || query.ledger() == state.ledgers().number(accounts.ledgerIndex(slot)))
         && (query.code() == null || query.code() == accounts.code(slot))
@@ -220,6 +277,7 @@ public final class LedgerReads {
 
   private LedgerView ledgerAt(int index) {
     LedgerTable ledgers = state.ledgers();
+    int registrar = ledgers.registrar(index);
     byte[] code = new byte[LedgerRequest.CODE_BYTES];
     LittleEndian.putLong(code, 0, ledgers.codeFirst(index));
     LittleEndian.putLong(code, 8, ledgers.codeSecond(index));
@@ -228,6 +286,8 @@ public final class LedgerReads {
         new String(code, StandardCharsets.US_ASCII).trim(),
         ledgers.scale(index),
         ledgers.timestamp(index),
+        ledgers.issueAccount(index),
+        registrar == ParticipantTable.NOBODY ? -1 : registrar,
         ledgers.accounts(index),
         total(index, DEBITS_PENDING),
         total(index, DEBITS_POSTED),

@@ -6,6 +6,7 @@ import static io.tallystick.protocol.TransferFlags.VOID_PENDING_TRANSFER;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.SideKind;
 import io.tallystick.ledger.guard.ClaimResult;
 import io.tallystick.ledger.guard.ClaimRules;
 import io.tallystick.ledger.member.Authority;
@@ -16,6 +17,7 @@ import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.LedgerResult;
 import io.tallystick.protocol.Names;
 import io.tallystick.protocol.RestrictionResult;
+import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.member.Roles;
@@ -72,6 +74,7 @@ final class LedgerReplay {
     require(firstNumber == state.nextNumber(), firstNumber, "record numbers have a gap");
     require(count <= ApplyOutput.RECORDS_MAX, firstNumber, "a batch has too many records");
     require(timestampT > state.lastTimestamp(), firstNumber, "time runs backwards");
+    t.endChain();
     long before = state.lastTimestamp();
     int expired = expiries(records, offset, count, timestampT, out);
     out.endOfExpiries();
@@ -136,7 +139,10 @@ final class LedgerReplay {
       ApplyOutput out) {
     authority.ofParticipant(StoredRecord.submitter(records, at));
     switch (StoredRecord.type(records, at)) {
-      case RecordType.TRANSFER_CREATED -> created(records, at, number, timestamp, out);
+      case RecordType.TRANSFER_CREATED -> {
+        t.fulfilment = names.value(position, SideKind.FULFILMENT);
+        created(records, at, number, timestamp, out);
+      }
       case RecordType.TRANSFER_REFUSED -> refused(records, at, number, timestamp, out);
       case RecordType.ACCOUNT_CREATED -> {
         require(
@@ -183,6 +189,7 @@ final class LedgerReplay {
     TransferResult result = transferRules.judgeNew(t);
     require(result == TransferResult.CREATED, number, result.wireName());
     effects.create(t);
+    transferRules.created(t);
   }
 
   private void refused(byte[] records, int at, long number, long timestamp, ApplyOutput out) {
@@ -190,6 +197,7 @@ final class LedgerReplay {
     TransferResult result = TransferResult.of(StoredRecord.result(records, at));
     require(result.transientResult(), number, "its result does not use up the id");
     effects.refuse(t, result);
+    t.endChain();
   }
 
   private void load(byte[] records, int at, long number, long timestamp, ApplyOutput out) {
@@ -208,7 +216,10 @@ final class LedgerReplay {
     t.load(records, at, timestamp, StoredRecord.incarnation(records, at), debit, credit, false);
     require(authority.may(Roles.SUBMIT), number, "its submitter lacks permission");
     t.submittedBy(authority);
-    require(TransferRules.id(t) == null, number, "its flags or id are invalid");
+    // Like the grant itself, the way in which it was judged is only in the entry.
+    t.grantedAsDecision = true;
+    require(
+        TransferRules.id(t, TransferFlags.RESERVED) == null, number, "its flags or id are invalid");
     boolean twice = past.ids().find(out.records(), t.idHash, t.idHigh, t.idLow) != BatchIds.ABSENT;
     require(!twice, number, "its id is used twice in the batch");
   }

@@ -49,14 +49,19 @@ final class LedgerRows extends UnlinkedRows {
             0,
             StoredRecord.NONE,
             submitter.participant());
-    state
-        .ledgers()
-        .add(
-            LedgerRequest.ledger(b, at),
-            LedgerRequest.codeFirst(b, at),
-            LedgerRequest.codeSecond(b, at),
-            LedgerRequest.scale(b, at),
-            timestamp);
+    int index =
+        state
+            .ledgers()
+            .add(
+                LedgerRequest.ledger(b, at),
+                LedgerRequest.codeFirst(b, at),
+                LedgerRequest.codeSecond(b, at),
+                LedgerRequest.scale(b, at),
+                timestamp);
+    if (LedgerRequest.hasOptions(b, at)) {
+      state.ledgerOptions(
+          index, LedgerRequest.issueAccount(b, at), LedgerRules.registrar(state, b, at));
+    }
     return number;
   }
 }

@@ -1,20 +1,34 @@
 package io.tallystick.ledger;
 
+import static io.tallystick.protocol.LedgerRequest.isZero;
+
+import io.tallystick.batch.BatchFormat;
+import io.tallystick.ledger.member.ParticipantRules;
+import io.tallystick.ledger.state.IdMap;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.LedgerTable;
+import io.tallystick.ledger.state.ParticipantTable;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.LedgerResult;
 
 /** Decides ledger declarations. */
 final class LedgerRules {
+  private static final int UNKNOWN_REGISTRAR = -1;
   private static final long NUMBER_MASK = 0xFFFF_FFFFL;
 
   private final LedgerState state;
   private final LedgerLimits limits;
+  private boolean knowsOptions;
 
   LedgerRules(LedgerState state, LedgerLimits limits) {
     this.state = state;
     this.limits = limits;
+  }
+
+  /** Begins a batch under the rules of a {@link BatchFormat} version. */
+  void beginBatch(int format) {
+    knowsOptions = format >= BatchFormat.CONTRACTS;
   }
 
   LedgerResult judge(byte[] b, int at) {
@@ -26,8 +40,10 @@ final class LedgerRules {
 
   /** The same without checking the timestamp. */
   LedgerResult judgeStamped(byte[] b, int at) {
-    if (!zero(b, at + LedgerRequest.ZERO, at + LedgerRequest.LEDGER)
-        || !zero(b, at + LedgerRequest.ZERO_TAIL, at + LedgerRequest.TIMESTAMP)) {
+    if (!isZero(b, at + LedgerRequest.ZERO, at + LedgerRequest.ISSUE_ACCOUNT)
+        || (!knowsOptions && LedgerRequest.hasOptions(b, at))
+        || !isZero(b, at + LedgerRequest.OPTIONS_END, at + LedgerRequest.LEDGER)
+        || !isZero(b, at + LedgerRequest.ZERO_TAIL, at + LedgerRequest.TIMESTAMP)) {
       return LedgerResult.RESERVED_FIELD;
     }
     long high = LedgerRequest.idHigh(b, at);
@@ -58,6 +74,12 @@ final class LedgerRules {
     if (sameCode != LedgerTable.ABSENT) {
       return LedgerResult.CODE_ALREADY_USED;
     }
+    if (!isFree(LedgerRequest.issueAccount(b, at))) {
+      return LedgerResult.ISSUE_ACCOUNT_IN_USE;
+    }
+    if (registrar(state, b, at) == UNKNOWN_REGISTRAR) {
+      return LedgerResult.REGISTRAR_NOT_FOUND;
+    }
     return ledgers.count() >= limits.ledgersMax()
         ? LedgerResult.TOO_MANY_LEDGERS
         : LedgerResult.CREATED;
@@ -69,16 +91,33 @@ final class LedgerRules {
         || LedgerRequest.codeSecond(b, at) != ledgers.codeSecond(index)) {
       return LedgerResult.EXISTS_WITH_DIFFERENT_CODE;
     }
-    return LedgerRequest.scale(b, at) != ledgers.scale(index)
-        ? LedgerResult.EXISTS_WITH_DIFFERENT_SCALE
+    if (LedgerRequest.scale(b, at) != ledgers.scale(index)) {
+      return LedgerResult.EXISTS_WITH_DIFFERENT_SCALE;
+    }
+    if (!LedgerRequest.issueAccount(b, at).equals(ledgers.issueAccount(index))) {
+      return LedgerResult.EXISTS_WITH_DIFFERENT_ISSUE_ACCOUNT;
+    }
+    return registrar(state, b, at) != ledgers.registrar(index)
+        ? LedgerResult.EXISTS_WITH_DIFFERENT_REGISTRAR
         : LedgerResult.EXISTS;
   }
 
-  private static boolean zero(byte[] b, int from, int to) {
-    int all = 0;
-    for (int i = from; i < to; i++) {
-      all |= b[i];
+  /**
+   * Whether the account can still be opened in the new ledger; otherwise it could issue nothing.
+   */
+  private boolean isFree(Id account) {
+    return account.equals(Id.ZERO)
+        || (!TransferRules.isIntMax(account.high(), account.low())
+            && state.accounts().find(account.high(), account.low()) == IdMap.ABSENT
+            && state.ledgers().issuedBy(account.high(), account.low()) == LedgerTable.ABSENT);
+  }
+
+  /** The number of a request's registrar: 0 if it names none, or {@link #UNKNOWN_REGISTRAR}. */
+  static int registrar(LedgerState state, byte[] b, int at) {
+    if (isZero(b, at + LedgerRequest.REGISTRAR, at + LedgerRequest.OPTIONS_END)) {
+      return ParticipantTable.NOBODY;
     }
-    return all == 0;
+    int number = ParticipantRules.find(state, b, at + LedgerRequest.REGISTRAR);
+    return number == ParticipantTable.NOBODY ? UNKNOWN_REGISTRAR : number;
   }
 }

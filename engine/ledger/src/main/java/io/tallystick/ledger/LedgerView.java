@@ -1,5 +1,6 @@
 package io.tallystick.ledger;
 
+import io.tallystick.protocol.Id;
 import java.math.BigInteger;
 
 /**
@@ -7,6 +8,8 @@ import java.math.BigInteger;
  *
  * @param number unsigned 32 bits
  * @param scale decimal places
+ * @param issueAccount {@link Id#ZERO} unless it is issued
+ * @param registrar a participant's number; -1 unless it is private
  * @param accounts number of accounts
  */
 public record LedgerView(
@@ -14,6 +17,8 @@ public record LedgerView(
     String code,
     int scale,
     long timestamp,
+    Id issueAccount,
+    int registrar,
     long accounts,
     BigInteger debitsPending,
     BigInteger debitsPosted,

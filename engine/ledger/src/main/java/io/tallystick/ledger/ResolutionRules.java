@@ -17,6 +17,8 @@ import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.PendingTable;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Amounts;
+import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 
@@ -27,10 +29,12 @@ final class ResolutionRules {
 
   private final LedgerState state;
   private final PastTransfers past;
+  private final EscrowRules escrows;
   private final RecordRef pending = new RecordRef();
   private final RecordRef resolution = new RecordRef();
 
-  ResolutionRules(LedgerState state, PastTransfers past) {
+  ResolutionRules(LedgerState state, PastTransfers past, EscrowRules escrows) {
+    this.escrows = escrows;
     this.state = state;
     this.past = past;
   }
@@ -48,7 +52,7 @@ final class ResolutionRules {
   private static TransferResult fields(TransferEvent t) {
     boolean both = t.has(POST_PENDING_TRANSFER) && t.has(VOID_PENDING_TRANSFER);
     int excluded = PENDING | BALANCING_DEBIT | BALANCING_CREDIT | CLOSING_DEBIT | CLOSING_CREDIT;
-    if (both || t.has(excluded)) {
+    if (both || t.has(excluded | Escrows.FLAGS)) {
       return TransferResult.FLAGS_ARE_MUTUALLY_EXCLUSIVE;
     }
     if (TransferRules.isZero(t.pendingHigh, t.pendingLow)) {
@@ -68,7 +72,11 @@ final class ResolutionRules {
     AccountTable accounts = state.accounts();
     int debit = pendings.debitSlot(slot);
     int credit = pendings.creditSlot(slot);
-    TransferResult notDecided = ownership(t, accounts.owner(debit), accounts.owner(credit));
+    int terms = pendings.flags(slot) & Escrows.FLAGS;
+    TransferResult notDecided =
+        terms == 0
+            ? ownership(t, accounts.owner(debit), accounts.owner(credit))
+            : party(escrows.isParty(t, slot));
     if (notDecided != null) {
       return notDecided;
     }
@@ -81,7 +89,8 @@ final class ResolutionRules {
             accounts.idLow(credit),
             state.ledgers().number(accounts.ledgerIndex(debit)),
             pendings.code(slot),
-            pendings.amount(slot));
+            pendings.amount(slot),
+            terms);
     if (different != null) {
       return different;
     }
@@ -91,19 +100,32 @@ final class ResolutionRules {
     }
     t.debitFlags = accounts.flags(debit);
     t.creditFlags = accounts.flags(credit);
-    if (t.has(POST_PENDING_TRANSFER)) {
-      if ((t.debitFlags & AccountFlags.CLOSED) != 0) {
-        return TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED;
-      }
-      TransferResult refused = TransferRules.creditable(t, accounts, credit);
-      if (refused != null) {
-        return refused;
-      }
+    TransferResult refused = terms == 0 ? end(t, credit) : escrows.end(t, slot);
+    if (refused != null) {
+      return refused;
     }
     t.pendingSlot = slot;
     t.debitSlot = debit;
     t.creditSlot = credit;
     return TransferResult.CREATED;
+  }
+
+  /** Decides the payer's post or void of an ordinary hold; null if it may end it. */
+  private TransferResult end(TransferEvent t, int credit) {
+    if (t.fulfilment != null) {
+      return TransferResult.FULFILMENT_WRONG;
+    }
+    if (t.has(VOID_PENDING_TRANSFER)) {
+      return null;
+    }
+    return (t.debitFlags & AccountFlags.CLOSED) != 0
+        ? TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED
+        : TransferRules.creditable(t, state.accounts(), credit);
+  }
+
+  /** Only its parties learn that an escrow exists. */
+  private static TransferResult party(boolean isParty) {
+    return isParty ? null : TransferResult.PENDING_TRANSFER_NOT_FOUND;
   }
 
   private TransferResult notOpen(TransferEvent t) {
@@ -130,7 +152,8 @@ final class ResolutionRules {
             TransferRequest.creditAccountIdLow(p, at),
             TransferRequest.ledger(p, at),
             TransferRequest.code(p, at),
-            StoredRecord.actualAmount(p, at));
+            StoredRecord.actualAmount(p, at),
+            pending.flags());
     if (different != null) {
       return different;
     }
@@ -160,16 +183,22 @@ final class ResolutionRules {
   }
 
   private TransferResult ownership(TransferEvent t, byte[] p, int at) {
-    return t.debits == Authority.ANY_OWNER
-        ? null
-        : ownership(
-            t,
-            owner(
-                TransferRequest.debitAccountIdHigh(p, at),
-                TransferRequest.debitAccountIdLow(p, at)),
-            owner(
-                TransferRequest.creditAccountIdHigh(p, at),
-                TransferRequest.creditAccountIdLow(p, at)));
+    if (t.debits == Authority.ANY_OWNER) {
+      return null;
+    }
+    int payer =
+        owner(TransferRequest.debitAccountIdHigh(p, at), TransferRequest.debitAccountIdLow(p, at));
+    int payee =
+        owner(
+            TransferRequest.creditAccountIdHigh(p, at), TransferRequest.creditAccountIdLow(p, at));
+    if (!Escrows.isEscrow(p, at)) {
+      return ownership(t, payer, payee);
+    }
+    int agent =
+        Escrows.hasAgent(p, at)
+            ? owner(TransferRequest.pendingIdHigh(p, at), TransferRequest.pendingIdLow(p, at))
+            : NO_OWNER;
+    return party(t.mayDecideFor(payer) || t.mayDecideFor(payee) || t.mayDecideFor(agent));
   }
 
   private int owner(long idHigh, long idLow) {
@@ -189,7 +218,8 @@ final class ResolutionRules {
       long creditLow,
       int ledger,
       int code,
-      long held) {
+      long held,
+      int heldFlags) {
     if (!TransferRules.isZero(t.debitHigh, t.debitLow)
         && (t.debitLow != debitLow || t.debitHigh != debitHigh)) {
       return TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_DEBIT_ACCOUNT_ID;
@@ -209,7 +239,8 @@ final class ResolutionRules {
     if (Long.compareUnsigned(amount, held) > 0) {
       return TransferResult.EXCEEDS_PENDING_TRANSFER_AMOUNT;
     }
-    if (t.has(VOID_PENDING_TRANSFER) && amount != held) {
+    boolean whole = t.has(VOID_PENDING_TRANSFER) || (heldFlags & TransferFlags.HASHLOCK) != 0;
+    if (whole && amount != held) {
       return TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_AMOUNT;
     }
     t.actualAmount = amount;

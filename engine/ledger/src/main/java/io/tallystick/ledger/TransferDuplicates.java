@@ -37,7 +37,7 @@ public final class TransferDuplicates {
     if (t.has(TransferFlags.LINKED)) {
       return TransferResult.LINKED_EVENT_CHAIN_OPEN;
     }
-    TransferResult malformed = TransferRules.beforeDuplicates(t);
+    TransferResult malformed = TransferRules.beforeDuplicates(t, TransferFlags.RESERVED);
     if (malformed != null) {
       return malformed;
     }
@@ -59,7 +59,7 @@ public final class TransferDuplicates {
   public static TransferResult ofSettled(byte[] source, int again, byte[] settled, byte[] pending) {
     TransferEvent t = new TransferEvent();
     t.load(source, again, 0, 0, LedgerReads.ABSENT, LedgerReads.ABSENT, false);
-    TransferResult malformed = TransferRules.beforeDuplicates(t);
+    TransferResult malformed = TransferRules.beforeDuplicates(t, TransferFlags.RESERVED);
     if (malformed != null) {
       return malformed;
     }

@@ -10,12 +10,15 @@ import static io.tallystick.protocol.TransferFlags.PENDING;
 import static io.tallystick.protocol.TransferFlags.POST_PENDING_TRANSFER;
 import static io.tallystick.protocol.TransferFlags.VOID_PENDING_TRANSFER;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.ledger.state.AccountTable;
 import io.tallystick.ledger.state.IdHash;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.NewPending;
 import io.tallystick.ledger.state.PendingTable;
 import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 import java.util.Arrays;
@@ -161,7 +164,23 @@ final class TransferEffects {
     opened.userData128High = TransferRequest.userData128High(t.buffer, t.at);
     opened.userData128Low = TransferRequest.userData128Low(t.buffer, t.at);
     opened.userData32 = TransferRequest.userData32(t.buffer, t.at);
+    if (t.has(Escrows.FLAGS)) {
+      terms(t);
+    }
     state.pendings().add(opened);
+  }
+
+  private void terms(TransferEvent t) {
+    state.requireFormat(BatchFormat.CONTRACTS);
+    opened.submitter = t.submitter;
+    opened.agentSlot = t.agentSlot;
+    opened.condition = t.buffer;
+    opened.conditionAt = t.at + Escrows.CONDITION;
+    if (t.has(TransferFlags.HASHLOCK)) {
+      // These bytes are half of the condition; the record of an expiry must not show them as data.
+      opened.userData128High = 0;
+      opened.userData128Low = 0;
+    }
   }
 
   private void resolve(TransferEvent t) {

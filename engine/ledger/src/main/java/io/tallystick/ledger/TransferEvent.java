@@ -63,6 +63,21 @@ final class TransferEvent {
   /** Slot of the debit account's claim, if a grant is required. */
   int guardSlot;
 
+  /** Set by the rules for a new escrow with an agent. */
+  int agentSlot;
+
+  /** The secret for a hash lock; null for none. */
+  byte[] fulfilment;
+
+  /** Whether the debit account's actor judged the row as an agent's decision. */
+  boolean grantedAsDecision;
+
+  /** Whether earlier rows of the current chain have been created. */
+  boolean inChain;
+
+  /** Slot of the account whose decision starts the current chain, or {@link LedgerReads#ABSENT}. */
+  int decidingAgent = LedgerReads.ABSENT;
+
   /** Set by the rules for an id that has been used. */
   long existingTimestamp;
 
@@ -117,6 +132,12 @@ final class TransferEvent {
   /** Whether the submitter may act for an owner's accounts. */
   boolean mayDecideFor(int owner) {
     return debits == Authority.ANY_OWNER || debits == owner;
+  }
+
+  /** The next row starts a chain, or stands alone. */
+  void endChain() {
+    inChain = false;
+    decidingAgent = LedgerReads.ABSENT;
   }
 
   boolean has(int flag) {

@@ -3,6 +3,7 @@ package io.tallystick.ledger;
 import static io.tallystick.ledger.state.AccountTable.CREDITS_POSTED;
 import static io.tallystick.ledger.state.AccountTable.DEBITS_PENDING;
 
+import io.tallystick.batch.SideKind;
 import io.tallystick.ledger.member.Authority;
 import io.tallystick.ledger.state.AccountTable;
 import io.tallystick.ledger.state.LedgerState;
@@ -62,6 +63,9 @@ final class TransferRows implements Rows {
     grants = bodyGrants;
     beside = notes;
     t.submittedBy(submitter);
+    t.endChain();
+    t.fulfilment = null;
+    t.grantedAsDecision = false;
     if (wantBalances) {
       int from = batch.eventCount() * ApplyOutput.BALANCES_PER_EVENT;
       int to = from + count * ApplyOutput.BALANCES_PER_EVENT;
@@ -87,14 +91,19 @@ final class TransferRows implements Rows {
         ahead.debit(found),
         ahead.credit(found),
         ahead.idIsNew(found));
+    if (beside != Names.EMPTY) {
+      t.fulfilment = beside.value(row, SideKind.FULFILMENT);
+      t.grantedAsDecision = t.granted != 0 && beside.value(row, SideKind.DECISION) != null;
+    }
     result = rules.judge(t);
     if (result == TransferResult.CREATED) {
       number = effects.create(t);
+      rules.created(t);
       if (t.has(AMOUNT_FOUND)) {
         out.moved(event, t.actualAmount);
       }
       if (beside != Names.EMPTY) {
-        out.annotate(beside, row);
+        out.annotate(beside, row, t.fulfilment);
       }
       if (wantBalances) {
         balances(event);
@@ -110,6 +119,7 @@ final class TransferRows implements Rows {
 
   @Override
   public void refuse(int resultNumber, long timestamp) {
+    t.endChain();
     long refusal = result.transientResult() ? effects.refuse(t, result) : StoredRecord.NONE;
     if (refusal != StoredRecord.NONE && beside != Names.EMPTY) {
       out.nameTransfer(beside, row);

@@ -12,12 +12,14 @@ import static io.tallystick.protocol.TransferFlags.PENDING;
 import static io.tallystick.protocol.TransferFlags.POST_PENDING_TRANSFER;
 import static io.tallystick.protocol.TransferFlags.VOID_PENDING_TRANSFER;
 
+import io.tallystick.batch.BatchFormat;
 import io.tallystick.ledger.member.Authority;
 import io.tallystick.ledger.state.AccountTable;
 import io.tallystick.ledger.state.IdMap;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.LedgerTable;
 import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -33,6 +35,8 @@ final class TransferRules {
   private final AccountTable accounts;
   private final TransferDuplicates duplicates;
   private final ResolutionRules resolutions;
+  private final EscrowRules escrows;
+  private int reservedFlags;
   private int pendingsMax;
   private boolean sharesPendings;
 
@@ -40,22 +44,25 @@ final class TransferRules {
     this.state = state;
     this.accounts = state.accounts();
     this.duplicates = new TransferDuplicates(past);
-    this.resolutions = new ResolutionRules(state, past);
+    this.escrows = new EscrowRules(state);
+    this.resolutions = new ResolutionRules(state, past, escrows);
   }
 
   /**
    * Begins a batch with this limit on open pending transfers.
    *
+   * @param format the {@link BatchFormat} version whose rules apply
    * @param shares whether participants share the places, see {@link #mayOpen}
    */
-  void beginBatch(int newPendingsMax, boolean shares) {
+  void beginBatch(int format, int newPendingsMax, boolean shares) {
+    reservedFlags = TransferFlags.RESERVED | (format < BatchFormat.CONTRACTS ? Escrows.FLAGS : 0);
     pendingsMax = newPendingsMax;
     sharesPendings = shares;
   }
 
   /** Decides a transfer that does not belong to a broken chain. */
   TransferResult judge(TransferEvent t) {
-    TransferResult malformed = beforeDuplicates(t);
+    TransferResult malformed = beforeDuplicates(t, reservedFlags);
     if (malformed != null) {
       return malformed;
     }
@@ -78,9 +85,9 @@ final class TransferRules {
   }
 
   /** Checks that precede the search for duplicates; null if they pass. */
-  static TransferResult beforeDuplicates(TransferEvent t) {
+  static TransferResult beforeDuplicates(TransferEvent t, int reserved) {
     return TransferRequest.timestamp(t.buffer, t.at) == 0
-        ? id(t)
+        ? id(t, reserved)
         : TransferResult.TIMESTAMP_MUST_BE_ZERO;
   }
 
@@ -96,12 +103,24 @@ final class TransferRules {
       return malformed;
     }
     TransferResult accountsAreWrong = accounts(t);
-    return accountsAreWrong == null ? amounts(t) : accountsAreWrong;
+    if (accountsAreWrong != null) {
+      return accountsAreWrong;
+    }
+    if (t.fulfilment != null) {
+      return TransferResult.FULFILMENT_WRONG;
+    }
+    TransferResult noAgent = t.has(TransferFlags.ESCROW) ? escrows.findAgent(t) : null;
+    return noAgent == null ? amounts(t) : noAgent;
+  }
+
+  /** Follows the current chain through a transfer that was created. */
+  void created(TransferEvent t) {
+    escrows.follow(t);
   }
 
   /** Checks flags and id, which take precedence over everything else; null if they are valid. */
-  static TransferResult id(TransferEvent t) {
-    if (t.has(TransferFlags.RESERVED)) {
+  static TransferResult id(TransferEvent t, int reserved) {
+    if (t.has(reserved)) {
       return TransferResult.RESERVED_FLAG;
     }
     if (isZero(t.idHigh, t.idLow)) {
@@ -111,6 +130,10 @@ final class TransferRules {
   }
 
   private TransferResult fields(TransferEvent t) {
+    boolean escrow = t.has(Escrows.FLAGS);
+    if (escrow && EscrowRules.hasExclusiveFlags(t)) {
+      return TransferResult.FLAGS_ARE_MUTUALLY_EXCLUSIVE;
+    }
     if (isZero(t.debitHigh, t.debitLow)) {
       return TransferResult.DEBIT_ACCOUNT_ID_MUST_NOT_BE_ZERO;
     }
@@ -126,7 +149,7 @@ final class TransferRules {
     if (t.debitLow == t.creditLow && t.debitHigh == t.creditHigh) {
       return TransferResult.ACCOUNTS_MUST_BE_DIFFERENT;
     }
-    if (!isZero(t.pendingHigh, t.pendingLow)) {
+    if (!escrow && !isZero(t.pendingHigh, t.pendingLow)) {
       return TransferResult.PENDING_ID_MUST_BE_ZERO;
     }
     if (!t.has(PENDING)) {
@@ -136,6 +159,9 @@ final class TransferRules {
       if (t.has(CLOSING_DEBIT | CLOSING_CREDIT)) {
         return TransferResult.CLOSING_TRANSFER_MUST_BE_PENDING;
       }
+    }
+    if (escrow && t.timeoutSeconds == 0) {
+      return TransferResult.ESCROW_NEEDS_TIMEOUT;
     }
     if (t.ledger == 0) {
       return TransferResult.LEDGER_MUST_NOT_BE_ZERO;

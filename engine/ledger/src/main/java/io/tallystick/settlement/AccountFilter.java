@@ -3,7 +3,7 @@ package io.tallystick.settlement;
 /**
  * Conditions for accounts; null matches everything. Results are oldest first.
  *
- * @param owner number of the owning participant, 0 for the operator
+ * @param owner number of the owner or the ledger's registrar, 0 for the operator
  * @param namePrefix start of the account's name, in UTF-8
  */
 public record AccountFilter(

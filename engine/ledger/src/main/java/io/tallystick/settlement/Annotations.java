@@ -6,6 +6,7 @@ import io.tallystick.batch.SideKind;
 import io.tallystick.batch.SideReader;
 import io.tallystick.batch.SideWriter;
 import io.tallystick.participant.Submitter;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Notes;
 import io.tallystick.settlement.Body.Value;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +16,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Names and notes that clients attach to transfers, separate from their body: side items of the
- * kinds name and note (docs/batch-format.md, "Side section").
+ * The side items of transfers that stay with them while they wait for approvals: names, notes,
+ * fulfilments, and the mark of an agent's decision (docs/batch-format.md, "Side section").
  *
  * @param names by row, null for rows without one; empty if no row has one
- * @param values notes, ascending by row
+ * @param values the other items, ascending by row and kind
  */
 public record Annotations(List<String> names, List<Value> values) {
   public static final Annotations NONE = new Annotations(List.of(), List.of());
@@ -30,7 +31,7 @@ public record Annotations(List<String> names, List<Value> values) {
   public static Annotations of(Body body) {
     return new Annotations(
         body.names(),
-        body.values().stream().filter(value -> value.kind() == SideKind.NOTE).toList());
+        body.values().stream().filter(value -> value.kind() != SideKind.GRANT).toList());
   }
 
   /** Combines the annotations with records to a body, without balances. */
@@ -42,10 +43,15 @@ public record Annotations(List<String> names, List<Value> values) {
   /** The note of a row, as in responses; null if it has none. */
   public String note(int row) {
     return values.stream()
-        .filter(value -> value.row() == row)
+        .filter(value -> value.row() == row && value.kind() == SideKind.NOTE)
         .map(value -> new String(value.bytes(), StandardCharsets.UTF_8))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Whether a node has marked the first row as an agent's decision. */
+  public boolean marksDecision() {
+    return values.stream().anyMatch(value -> value.kind() == SideKind.DECISION);
   }
 
   /** The concatenated items; empty if there are none. */
@@ -59,7 +65,7 @@ public record Annotations(List<String> names, List<Value> values) {
       if (names.get(row) != null) {
         out.addName(row, names.get(row));
       }
-      if (added < values.size() && values.get(added).row() == row) {
+      while (added < values.size() && values.get(added).row() == row) {
         add(out, values.get(added++));
       }
     }
@@ -92,6 +98,9 @@ public record Annotations(List<String> names, List<Value> values) {
         anyName = true;
       } else if (side.kind() == SideKind.NOTE) {
         values.add(new Value(side.index(), SideKind.NOTE, note(side)));
+      } else if (side.kind() == SideKind.DECISION
+          || (side.kind() == SideKind.FULFILMENT && side.valueBytes() == Escrows.CONDITION_BYTES)) {
+        values.add(new Value(side.index(), side.kind(), side.value()));
       } else {
         throw malformed();
       }
@@ -109,10 +118,12 @@ public record Annotations(List<String> names, List<Value> values) {
     return note;
   }
 
-  private static TallystickException malformed() {
+  /** The refusal of items that a client must not send. */
+  public static TallystickException malformed() {
     return TallystickException.of(
         ErrorKind.INVALID,
         "annotations_malformed",
-        "After the records only names and notes are allowed, in the order of their rows.");
+        "After the records only names, notes and 32-byte fulfilments are allowed, in the order of"
+            + " their rows.");
   }
 }

@@ -109,15 +109,23 @@ public record Body(
 
   /** The format that its rows require, see {@link BatchFormat#ofRows}. */
   public int rowsFormat() {
-    return BatchFormat.ofRows(kind.wireNumber(), rows, records, 0);
+    int format = BatchFormat.ofRows(kind.wireNumber(), rows, records, 0);
+    for (Value value : values) {
+      format = Math.max(format, BatchFormat.ofValue(value.kind));
+    }
+    return format;
   }
 
   /** The refusal of this body while a member of the group cannot read {@link #rowsFormat}. */
   public TallystickException rowsUnreadable() {
-    return upgradeUnfinished("restricted accounts");
+    return upgradeUnfinished(
+        rowsFormat() == BatchFormat.RESTRICTED
+            ? "restricted accounts"
+            : "escrows, issued ledgers and private ledgers");
   }
 
-  private static TallystickException upgradeUnfinished(String what) {
+  /** The refusal of something that a member of the group cannot read yet. */
+  public static TallystickException upgradeUnfinished(String what) {
     return TallystickException.retry(
         ErrorKind.UNAVAILABLE,
         "upgrade_unfinished",
@@ -127,7 +135,7 @@ public record Body(
         UPGRADE_RETRY_MS);
   }
 
-  /** A copy with grants, which never come from a client. */
+  /** A copy with grants or the mark of a decision, which never come from a client. */
   public Body with(List<Value> grants) {
     List<Value> all = new ArrayList<>(values);
     all.addAll(grants);

@@ -34,6 +34,12 @@ public interface Queries extends Lookups {
   /** All declared ledgers with totals, by number. */
   CompletionStage<List<LedgerRow>> ledgers();
 
+  /** The same without the private ledgers in which an owner is neither registrar nor holder. */
+  CompletionStage<List<LedgerRow>> ledgersOf(int owner);
+
+  /** The holds of open escrows. */
+  CompletionStage<Page<TransferRow>> escrows(EscrowFilter filter);
+
   /** A participant with all its keys; empty if there is none with this code. */
   CompletionStage<Optional<MemberRow>> participant(String code);
 

@@ -2,6 +2,7 @@ package io.tallystick.settlement;
 
 import io.tallystick.ledger.member.KeyView;
 import io.tallystick.ledger.member.ParticipantView;
+import io.tallystick.protocol.Id;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -13,7 +14,23 @@ import java.util.UUID;
 public final class Views {
   private Views() {}
 
-  /** A declared ledger with its totals, which are 128-bit decimal digits. */
+  /** Stands for an account that does not exist, and a ledger without a registrar. */
+  private static final int NOBODY = -1;
+
+  /**
+   * The issue account of a ledger, or the agent of an escrow.
+   *
+   * @param name null if it has none, or has not been opened
+   * @param owner its owner's number, or {@link TransferRow#NO_OWNER}
+   */
+  public record NamedAccount(Id id, String name, int owner) {}
+
+  /**
+   * A declared ledger with its totals, which are 128-bit decimal digits.
+   *
+   * @param issueAccount null unless it is issued
+   * @param registrar a participant's number; -1 unless it is private
+   */
   public record LedgerRow(
       int number,
       String code,
@@ -23,11 +40,40 @@ public final class Views {
       String debitsPending,
       String debitsPosted,
       String creditsPending,
-      String creditsPosted) {}
+      String creditsPosted,
+      NamedAccount issueAccount,
+      int registrar) {
+    /** Without the options, which only lists of ledgers show. */
+    public LedgerRow(
+        int number,
+        String code,
+        int scale,
+        long timestamp,
+        long accounts,
+        String debitsPending,
+        String debitsPosted,
+        String creditsPending,
+        String creditsPosted) {
+      this(
+          number,
+          code,
+          scale,
+          timestamp,
+          accounts,
+          debitsPending,
+          debitsPosted,
+          creditsPending,
+          creditsPosted,
+          null,
+          NOBODY);
+    }
+  }
 
   /**
    * An account as of {@code height}. {@code name} is null if it was created by number; {@code
-   * owner} is the number of the owning participant, 0 for the operator.
+   * owner} is the number of the owning participant, 0 for the operator; {@code registrar} that of
+   * its ledger's registrar, or -1. Names are those of {@link
+   * io.tallystick.ledger.LedgerReads#accountName}.
    */
   public record AccountRow(
       long height,
@@ -46,7 +92,48 @@ public final class Views {
       long debitsPosted,
       long creditsPending,
       long creditsPosted,
-      long timestamp) {}
+      long timestamp,
+      int registrar) {
+    /** Without a registrar. */
+    public AccountRow(
+        long height,
+        int owner,
+        long idHigh,
+        long idLow,
+        String name,
+        int ledger,
+        int code,
+        int flags,
+        long userData128High,
+        long userData128Low,
+        long userData64,
+        int userData32,
+        long debitsPending,
+        long debitsPosted,
+        long creditsPending,
+        long creditsPosted,
+        long timestamp) {
+      this(
+          height,
+          owner,
+          idHigh,
+          idLow,
+          name,
+          ledger,
+          code,
+          flags,
+          userData128High,
+          userData128Low,
+          userData64,
+          userData32,
+          debitsPending,
+          debitsPosted,
+          creditsPending,
+          creditsPosted,
+          timestamp,
+          NOBODY);
+    }
+  }
 
   /**
    * Accounts at a single point in time.
@@ -72,6 +159,9 @@ public final class Views {
    * @param name the transfer's id as the sender wrote it, or null
    * @param note the sender's note, or null
    * @param key number of the submitting key; 0 if there was none or it was not stored
+   * @param registrar number of the registrar of its accounts' ledger, or {@link #NO_OWNER}
+   * @param agent the agent of an escrow's hold, or null
+   * @param fulfilment the secret with which a hash lock was posted, or null
    */
   public record TransferRow(
       byte[] record,
@@ -83,11 +173,14 @@ public final class Views {
       int creditOwner,
       String name,
       String note,
-      int key) {
+      int key,
+      int registrar,
+      NamedAccount agent,
+      byte[] fulfilment) {
     /** The account does not exist. */
-    public static final int NO_OWNER = -1;
+    public static final int NO_OWNER = NOBODY;
 
-    /** Without name, note and key. */
+    /** With only the names and owners of its two accounts. */
     public TransferRow(
         byte[] record,
         long number,
@@ -106,7 +199,10 @@ public final class Views {
           creditOwner,
           null,
           null,
-          0);
+          0,
+          NO_OWNER,
+          null,
+          null);
     }
 
     /** A copy with a name and a note, both of which may be null, and the submitting key. */
@@ -121,7 +217,46 @@ public final class Views {
           creditOwner,
           itsName,
           itsNote,
-          itsKey);
+          itsKey,
+          registrar,
+          agent,
+          fulfilment);
+    }
+
+    /** A copy with the further parties who may see it; the agent may be null. */
+    public TransferRow withParties(int itsRegistrar, NamedAccount itsAgent) {
+      return new TransferRow(
+          record,
+          number,
+          height,
+          debitAccountName,
+          creditAccountName,
+          debitOwner,
+          creditOwner,
+          name,
+          note,
+          key,
+          itsRegistrar,
+          itsAgent,
+          fulfilment);
+    }
+
+    /** A copy with a fulfilment. */
+    public TransferRow withFulfilment(byte[] secret) {
+      return new TransferRow(
+          record,
+          number,
+          height,
+          debitAccountName,
+          creditAccountName,
+          debitOwner,
+          creditOwner,
+          name,
+          note,
+          key,
+          registrar,
+          agent,
+          secret);
     }
   }
 

@@ -28,7 +28,8 @@ final class AccountOwners {
   /** Counts new accounts. Called only by the apply thread. */
   void count(LedgerReads reads) {
     for (int accounts = reads.accountCount(); counted < accounts; counted++) {
-      int owner = reads.accountOwner(counted);
+      // Counted for the opener, or a registrar could use up the share of another participant.
+      int owner = reads.accountOpener(counted);
       byOwner.lazySet(owner, byOwner.getPlain(owner) + 1);
       if (!anyGuarded && reads.isGuarded(counted)) {
         anyGuarded = true;

@@ -8,10 +8,13 @@ import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.BalanceRow;
+import io.tallystick.settlement.Views.NamedAccount;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.ArrayList;
@@ -61,7 +64,8 @@ final class AccountPages {
         view.debitsPosted(),
         view.creditsPending(),
         view.creditsPosted(),
-        view.timestamp());
+        view.timestamp(),
+        ledger.accountRegistrar(view.idHigh(), view.idLow()));
   }
 
   /** Apply thread: a record with the names and owners of its accounts. */
@@ -71,13 +75,14 @@ final class AccountPages {
         long high = TransferRequest.idHigh(record, 0);
         long low = TransferRequest.idLow(record, 0);
         yield new TransferRow(
-            record,
-            number,
-            height,
-            ledger.accountName(high, low),
-            null,
-            ledger.accountOwner(high, low),
-            TransferRow.NO_OWNER);
+                record,
+                number,
+                height,
+                ledger.accountName(high, low),
+                null,
+                ledger.accountOwner(high, low),
+                TransferRow.NO_OWNER)
+            .withParties(ledger.accountRegistrar(high, low), null);
       }
       case RecordType.TRANSFER_CREATED, RecordType.TRANSFER_REFUSED, RecordType.PENDING_EXPIRED ->
           ofTransfer(record, number, height);
@@ -93,13 +98,24 @@ final class AccountPages {
     long creditHigh = TransferRequest.creditAccountIdHigh(record, 0);
     long creditLow = TransferRequest.creditAccountIdLow(record, 0);
     return new TransferRow(
-        record,
-        number,
-        height,
-        ledger.accountName(debitHigh, debitLow),
-        ledger.accountName(creditHigh, creditLow),
-        ledger.accountOwner(debitHigh, debitLow),
-        ledger.accountOwner(creditHigh, creditLow));
+            record,
+            number,
+            height,
+            ledger.accountName(debitHigh, debitLow),
+            ledger.accountName(creditHigh, creditLow),
+            ledger.accountOwner(debitHigh, debitLow),
+            ledger.accountOwner(creditHigh, creditLow))
+        .withParties(
+            ledger.accountRegistrar(debitHigh, debitLow),
+            Escrows.hasAgent(record, 0) ? named(Escrows.agent(record, 0)) : null);
+  }
+
+  /** Apply thread: an account with its name and owner, if it exists. */
+  NamedAccount named(Id account) {
+    return new NamedAccount(
+        account,
+        ledger.accountName(account.high(), account.low()),
+        ledger.accountOwner(account.high(), account.low()));
   }
 
   static AccountRow withBalances(AccountRow row, BalanceRow balances) {
@@ -126,7 +142,8 @@ final class AccountPages {
         balances.debitsPosted(),
         balances.creditsPending(),
         balances.creditsPosted(),
-        row.timestamp());
+        row.timestamp(),
+        row.registrar());
   }
 
   CompletionStage<Page<AccountRow>> page(AccountFilter filter) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Adds names, notes and submitting keys to records. Thread-safe.
+ * Adds names, notes, fulfilments and submitting keys to records. Thread-safe.
  *
  * <p>They are in a batch's side section, which can only be checked and parsed as a whole: up to 1
  * MiB for one note. Lookups of neighbouring transfers therefore share the recently read sections.
@@ -53,10 +53,12 @@ final class AnnotatedRows {
     byte[] note = section.side.value(position, SideKind.NOTE);
     boolean transfer = type == RecordType.TRANSFER_CREATED || type == RecordType.TRANSFER_REFUSED;
     boolean signed = transfer && StoredRecord.submitter(row.record(), 0) != 0;
-    return row.with(
-        transfer ? name(section.side, position) : null,
-        note == null ? null : new String(note, StandardCharsets.UTF_8),
-        signed ? section.keys.at(position) : 0);
+    byte[] fulfilment = section.side.value(position, SideKind.FULFILMENT);
+    return (fulfilment == null ? row : row.withFulfilment(fulfilment))
+        .with(
+            transfer ? name(section.side, position) : null,
+            note == null ? null : new String(note, StandardCharsets.UTF_8),
+            signed ? section.keys.at(position) : 0);
   }
 
   private Section section(long height) {

@@ -10,6 +10,7 @@ import io.tallystick.pipeline.Pipelines;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Consistency;
+import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.ReadPoint;
@@ -45,6 +46,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
   private final Supplier<StatusRow> status;
   private final Supplier<Optional<String>> notReady;
   private final LedgerQueries ledgers;
+  private final EscrowQueries escrows;
   private final AccountQueries accounts;
   private final TransferQueries transfers;
   private final BatchQueries batches;
@@ -83,7 +85,8 @@ public final class EngineQueries implements Queries, AutoCloseable {
     this.files = files;
     this.status = status;
     this.notReady = notReady;
-    this.ledgers = new LedgerQueries(desk, ledger);
+    this.ledgers = new LedgerQueries(desk, ledger, pages);
+    this.escrows = new EscrowQueries(desk, ledger, files.records(), shown);
     this.accounts = new AccountQueries(desk, ledger, files, pages, shown);
     this.transfers = new TransferQueries(desk, files, shown);
     this.batches = new BatchQueries(desk, files, shown);
@@ -117,6 +120,16 @@ public final class EngineQueries implements Queries, AutoCloseable {
   @Override
   public CompletionStage<List<LedgerRow>> ledgers() {
     return ledgers.all();
+  }
+
+  @Override
+  public CompletionStage<List<LedgerRow>> ledgersOf(int owner) {
+    return ledgers.of(owner);
+  }
+
+  @Override
+  public CompletionStage<Page<TransferRow>> escrows(EscrowFilter filter) {
+    return escrows.open(filter);
   }
 
   @Override

@@ -3,8 +3,10 @@ package io.tallystick.query;
 import io.tallystick.ledger.LedgerReads;
 import io.tallystick.ledger.LedgerView;
 import io.tallystick.ledger.member.ParticipantView;
+import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.MemberRow;
+import io.tallystick.settlement.Views.NamedAccount;
 import io.tallystick.settlement.Views.Page;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +17,31 @@ import java.util.concurrent.CompletionStage;
 final class LedgerQueries {
   private final ReadDesk desk;
   private final LedgerReads ledger;
+  private final AccountPages accounts;
 
-  LedgerQueries(ReadDesk desk, LedgerReads ledger) {
+  LedgerQueries(ReadDesk desk, LedgerReads ledger, AccountPages accounts) {
+    this.accounts = accounts;
     this.desk = desk;
     this.ledger = ledger;
   }
 
   CompletionStage<List<LedgerRow>> all() {
-    return desk.onApplyThread(() -> ledger.ledgers().stream().map(LedgerQueries::row).toList());
+    return desk.onApplyThread(() -> ledger.ledgers().stream().map(this::listed).toList());
+  }
+
+  CompletionStage<List<LedgerRow>> of(int owner) {
+    return desk.onApplyThread(
+        () ->
+            ledger.ledgers().stream()
+                .filter(view -> ledger.isListedFor(view, owner))
+                .map(this::listed)
+                .toList());
+  }
+
+  /** Apply thread: with the name of the issue account. */
+  private LedgerRow listed(LedgerView view) {
+    return row(
+        view, view.issueAccount().equals(Id.ZERO) ? null : accounts.named(view.issueAccount()));
   }
 
   CompletionStage<Optional<LedgerRow>> byCode(String code) {
@@ -42,6 +61,10 @@ final class LedgerQueries {
   }
 
   private static LedgerRow row(LedgerView view) {
+    return row(view, null);
+  }
+
+  private static LedgerRow row(LedgerView view, NamedAccount issueAccount) {
     return new LedgerRow(
         view.number(),
         view.code(),
@@ -51,7 +74,9 @@ final class LedgerQueries {
         view.debitsPending().toString(),
         view.debitsPosted().toString(),
         view.creditsPending().toString(),
-        view.creditsPosted().toString());
+        view.creditsPosted().toString(),
+        issueAccount,
+        view.registrar());
   }
 
   CompletionStage<Optional<MemberRow>> participant(String code) {

@@ -3,6 +3,7 @@ package io.tallystick.query;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.index.column.RecordSource;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 
@@ -63,7 +64,9 @@ final class SettledRecords {
   private static void inherit(byte[] record, int at, byte[] pending, int from) {
     copyIfZero(record, at, pending, from, TransferRequest.DEBIT_ACCOUNT_ID, 16);
     copyIfZero(record, at, pending, from, TransferRequest.CREDIT_ACCOUNT_ID, 16);
-    copyIfZero(record, at, pending, from, TransferRequest.USER_DATA_128, 16);
+    if (!Escrows.hasCondition(pending, from)) {
+      copyIfZero(record, at, pending, from, TransferRequest.USER_DATA_128, 16);
+    }
     copyIfZero(record, at, pending, from, TransferRequest.USER_DATA_64, 8);
     copyIfZero(record, at, pending, from, TransferRequest.USER_DATA_32, 4);
     copyIfZero(record, at, pending, from, TransferRequest.LEDGER, 4);

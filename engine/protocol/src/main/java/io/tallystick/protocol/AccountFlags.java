@@ -28,6 +28,12 @@ public final class AccountFlags {
    */
   public static final int RESTRICTED = 128;
 
+  /**
+   * The request names the account's owner, see {@link AccountRequest#OWNER}. It describes the
+   * record, and is not a flag of the account. Requires format 4.
+   */
+  public static final int NAMES_OWNER = 1024;
+
   /** Bits refused with {@code reserved_flag}; 16 is TigerBeetle's {@code imported}. */
   public static final int RESERVED =
       0xFFFF
@@ -37,7 +43,8 @@ public final class AccountFlags {
               | HISTORY
               | CLOSED
               | GUARDED
-              | RESTRICTED);
+              | RESTRICTED
+              | NAMES_OWNER);
 
   private static final FlagNames NAMES =
       new FlagNames(
@@ -61,7 +68,7 @@ public final class AccountFlags {
    * @param now flags of the account
    */
   public static boolean mayHaveCreated(int asked, int now) {
-    return (asked | (now & (CLOSED | RESTRICTED))) == now;
+    return ((asked & ~NAMES_OWNER) | (now & (CLOSED | RESTRICTED))) == now;
   }
 
   /** Names of the set bits, lowest bit first; {@code reserved_N} for a bit without a name. */
@@ -74,7 +81,7 @@ public final class AccountFlags {
    * know, so {@link #RESTRICTED} has a field of its own.
    */
   public static List<String> namesInResponse(int flags) {
-    return names(flags & ~RESTRICTED);
+    return names(flags & ~(RESTRICTED | NAMES_OWNER));
   }
 
   /**

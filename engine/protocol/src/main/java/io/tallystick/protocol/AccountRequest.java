@@ -7,6 +7,8 @@ import static io.tallystick.base.LittleEndian.putInt;
 import static io.tallystick.base.LittleEndian.putLong;
 import static io.tallystick.base.LittleEndian.putShort;
 
+import io.tallystick.protocol.member.ParticipantCode;
+
 /**
  * A request to create an account: 128 bytes, little-endian, laid out as TigerBeetle's {@code
  * Account}. The low half of a u128 comes first.
@@ -26,6 +28,9 @@ import static io.tallystick.base.LittleEndian.putShort;
  * 118  flags            u16   {@link AccountFlags}
  * 120  timestamp        u64   nanoseconds since 1970; 0 in a request
  * </pre>
+ *
+ * <p>With the flag {@link AccountFlags#NAMES_OWNER}, the 32 bytes from 48 on are the code of the
+ * owning participant.
  */
 public final class AccountRequest {
   public static final int BYTES = 128;
@@ -34,6 +39,7 @@ public final class AccountRequest {
   public static final int DEBITS_POSTED = 32;
   public static final int CREDITS_PENDING = 48;
   public static final int CREDITS_POSTED = 64;
+  public static final int OWNER = CREDITS_PENDING;
   public static final int USER_DATA_128 = 80;
   public static final int USER_DATA_64 = 96;
   public static final int USER_DATA_32 = 104;
@@ -79,6 +85,21 @@ public final class AccountRequest {
 
   public static int userData32(byte[] b, int at) {
     return getInt(b, at + USER_DATA_32);
+  }
+
+  public static boolean namesOwner(byte[] b, int at) {
+    return (flags(b, at) & AccountFlags.NAMES_OWNER) != 0;
+  }
+
+  /** The code of the owning participant, if {@link #namesOwner}. */
+  public static String owner(byte[] b, int at) {
+    return ParticipantCode.read(b, at + OWNER);
+  }
+
+  /** Names the owner, and adds the flag that says so. */
+  public static void owner(byte[] b, int at, String code) {
+    ParticipantCode.write(b, at + OWNER, code);
+    flags(b, at, flags(b, at) | AccountFlags.NAMES_OWNER);
   }
 
   /** Must be zero. */

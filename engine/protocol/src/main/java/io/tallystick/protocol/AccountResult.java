@@ -28,6 +28,7 @@ public enum AccountResult {
   EXISTS_WITH_DIFFERENT_USER_DATA_32(18),
   EXISTS_WITH_DIFFERENT_LEDGER(19),
   EXISTS_WITH_DIFFERENT_CODE(20),
+  EXISTS_WITH_DIFFERENT_OWNER(1055),
   EXISTS(21),
 
   /**
@@ -45,6 +46,19 @@ public enum AccountResult {
 
   LEDGER_NOT_FOUND(1000),
   CODE_MUST_NOT_BE_ZERO(14),
+  /** Only the accounts of a private ledger can be opened for another owner. */
+  LEDGER_NOT_PRIVATE(1056),
+  /** Only the registrar or an operator opens accounts in a private ledger. */
+  REGISTRAR_REQUIRED(1057),
+  OWNER_NOT_FOUND(1058),
+  /** The id is that of another ledger's issue account. */
+  ISSUE_ACCOUNT_IN_USE(1059),
+  /** With {@code debits_must_not_exceed_credits}, it could never issue anything. */
+  ISSUE_ACCOUNT_MUST_NOT_BE_LIMITED(1060),
+  /** An account of an issued ledger lacks {@code debits_must_not_exceed_credits}. */
+  ACCOUNT_MUST_BE_LIMITED(1061),
+  /** An account of an issued ledger lacks {@code history}. */
+  HISTORY_REQUIRED(1062),
 
   /**
    * The number of accounts has reached {@code LedgerLimits.accountsMax()}, or the participant its

@@ -7,6 +7,7 @@ import static io.tallystick.base.LittleEndian.putLong;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.member.ParticipantCode;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -16,7 +17,10 @@ import java.nio.charset.StandardCharsets;
  *   0  id         u128      the ledger's number, 1 … 2^32-1
  *  16  code       16 bytes  {@code [A-Z][A-Z0-9._-]*}, at most 16 ASCII characters, zero-padded
  *  32  scale      u32       decimal places of a major unit, 0 … {@link #SCALE_MAX}
- *  36  zero       76 bytes
+ *  36  zero       12 bytes
+ *  48  issue      u128      the issue account of an issued ledger, or zero
+ *  64  registrar  32 bytes  the participant's code for a private ledger, or zero
+ *  96  zero       16 bytes
  * 112  ledger     u32       the same number
  * 116  zero       u32
  * 120  timestamp  u64       nanoseconds since 1970; 0 in a request
@@ -29,6 +33,9 @@ public final class LedgerRequest {
   public static final int CODE_BYTES = 16;
   public static final int SCALE = 32;
   public static final int ZERO = 36;
+  public static final int ISSUE_ACCOUNT = 48;
+  public static final int REGISTRAR = 64;
+  public static final int OPTIONS_END = REGISTRAR + ParticipantCode.BYTES;
   public static final int LEDGER = 112;
   public static final int ZERO_TAIL = 116;
   public static final int TIMESTAMP = 120;
@@ -70,6 +77,39 @@ public final class LedgerRequest {
 
   public static int scale(byte[] b, int at) {
     return getInt(b, at + SCALE);
+  }
+
+  /** The issue account; {@link Id#ZERO} if the ledger is not issued. */
+  public static Id issueAccount(byte[] b, int at) {
+    return new Id(getLong(b, at + ISSUE_ACCOUNT + 8), getLong(b, at + ISSUE_ACCOUNT));
+  }
+
+  public static void issueAccount(byte[] b, int at, Id account) {
+    putLong(b, at + ISSUE_ACCOUNT, account.low());
+    putLong(b, at + ISSUE_ACCOUNT + 8, account.high());
+  }
+
+  /** The registrar's code; empty if the ledger is not private. */
+  public static String registrar(byte[] b, int at) {
+    return ParticipantCode.read(b, at + REGISTRAR);
+  }
+
+  public static void registrar(byte[] b, int at, String code) {
+    ParticipantCode.write(b, at + REGISTRAR, code);
+  }
+
+  /** Whether it has an issue account or a registrar, which require format 4. */
+  public static boolean hasOptions(byte[] b, int at) {
+    return !isZero(b, at + ISSUE_ACCOUNT, at + OPTIONS_END);
+  }
+
+  /** Whether all bytes from {@code from} to below {@code to} are zero. */
+  public static boolean isZero(byte[] b, int from, int to) {
+    int all = 0;
+    for (int i = from; i < to; i++) {
+      all |= b[i];
+    }
+    return all == 0;
   }
 
   /** The ledger's number, unsigned. */

@@ -24,6 +24,8 @@ public enum LedgerResult {
 
   /** Already declared with another scale. */
   EXISTS_WITH_DIFFERENT_SCALE(1007),
+  EXISTS_WITH_DIFFERENT_ISSUE_ACCOUNT(1063),
+  EXISTS_WITH_DIFFERENT_REGISTRAR(1064),
   EXISTS(21),
 
   /** The fields {@code ledger} and {@code id} contain different numbers. */
@@ -37,6 +39,9 @@ public enum LedgerResult {
 
   /** Another ledger uses the code. */
   CODE_ALREADY_USED(1011),
+  /** The issue account exists already, is that of another ledger, or is the reserved id 2^128-1. */
+  ISSUE_ACCOUNT_IN_USE(1059),
+  REGISTRAR_NOT_FOUND(1065),
 
   /** The number of ledgers has reached {@code LedgerLimits.ledgersMax()}. */
   TOO_MANY_LEDGERS(1012);

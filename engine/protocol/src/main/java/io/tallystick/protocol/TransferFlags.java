@@ -28,8 +28,14 @@ public final class TransferFlags {
   /** Closes the credit account; a void or expiry reopens it. Only for pending transfers. */
   public static final int CLOSING_CREDIT = 128;
 
+  /** A hold that an agent ends instead of the payer; see {@link Escrows}. Requires format 4. */
+  public static final int ESCROW = 512;
+
+  /** A hold that the payee posts with a secret; see {@link Escrows}. Requires format 4. */
+  public static final int HASHLOCK = 1024;
+
   /** Bits refused with {@code reserved_flag}; 256 is TigerBeetle's {@code imported}. */
-  public static final int RESERVED = 0xFF00;
+  public static final int RESERVED = 0xFF00 & ~(ESCROW | HASHLOCK);
 
   private static final FlagNames NAMES =
       new FlagNames(
@@ -40,13 +46,24 @@ public final class TransferFlags {
           "balancing_debit",
           "balancing_credit",
           "closing_debit",
-          "closing_credit");
+          "closing_credit",
+          null,
+          "escrow",
+          "hashlock");
 
   private TransferFlags() {}
 
   /** Names of the set bits, lowest bit first; {@code reserved_N} for a bit without a name. */
   public static List<String> names(int flags) {
     return NAMES.names(flags);
+  }
+
+  /**
+   * Names for the field {@code flags} of a response. Released clients refuse names that they do not
+   * know, so the terms of an escrow have fields of their own.
+   */
+  public static List<String> namesInResponse(int flags) {
+    return names(flags & ~(ESCROW | HASHLOCK));
   }
 
   /**

@@ -56,6 +56,8 @@ public enum TransferResult {
   PENDING_ID_MUST_BE_DIFFERENT(16),
   TIMEOUT_RESERVED_FOR_PENDING_TRANSFER(17),
   CLOSING_TRANSFER_MUST_BE_PENDING(64),
+  /** An escrow without an expiry could lock the payer's money for ever. */
+  ESCROW_NEEDS_TIMEOUT(1050),
   LEDGER_MUST_NOT_BE_ZERO(19),
 
   LEDGER_NOT_FOUND(1000),
@@ -87,6 +89,12 @@ public enum TransferResult {
   PENDING_TRANSFER_ALREADY_POSTED(33),
   PENDING_TRANSFER_ALREADY_VOIDED(34),
   PENDING_TRANSFER_EXPIRED(35),
+  /** The chain does not start with a decision of the escrow's agent. */
+  AGENT_REQUIRED(1052),
+  /** Only the payee or an operator can end a hash lock. */
+  ESCROW_NOT_YOURS(1054),
+  /** The fulfilment is missing, does not meet the condition, or the row posts no hash lock. */
+  FULFILMENT_WRONG(1053),
   DEBIT_ACCOUNT_ALREADY_CLOSED(65),
   CREDIT_ACCOUNT_ALREADY_CLOSED(66),
   /**
@@ -94,6 +102,7 @@ public enum TransferResult {
    * Applies to transfers, holds and posts of any amount, never to voids.
    */
   CREDIT_ACCOUNT_RESTRICTED(1049),
+  AGENT_ACCOUNT_NOT_FOUND(1051),
   OVERFLOWS_DEBITS_PENDING(47),
   OVERFLOWS_CREDITS_PENDING(48),
   OVERFLOWS_DEBITS_POSTED(49),

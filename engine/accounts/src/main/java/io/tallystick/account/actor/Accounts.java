@@ -52,6 +52,9 @@ public interface Accounts {
   /** Approves a waiting request; see {@link AccountCommand.Approve}. */
   CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature);
 
+  /** Declines a waiting request; see {@link AccountCommand.Decline}. */
+  CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature);
+
   /**
    * An implementation without actors: bodies go directly to the engine, and policies are
    * unavailable.
@@ -87,6 +90,11 @@ public interface Accounts {
 
       @Override
       public CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature) {
+        return unavailable();
+      }
+
+      @Override
+      public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature) {
         return unavailable();
       }
 

@@ -18,6 +18,7 @@ import io.tallystick.account.guard.GuardedAccount;
 import io.tallystick.account.guard.JournalIds;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.settlement.Body;
@@ -171,6 +172,10 @@ public final class NodeAccounts implements Accounts {
   @Override
   public CompletionStage<AccountAnswer> setPolicy(
       Id account, Policy policy, long ifVersion, Id maker) {
+    if (policy.distinctParticipants() && !engine.allows(GroupFormat.CONTRACTS)) {
+      return CompletableFuture.failedFuture(
+          Body.upgradeUnfinished("policies with distinct_participants"));
+    }
     FutureReply reply = replies.get();
     guards.accept(account, new AccountCommand.SetPolicy(policy, ifVersion, maker, reply));
     return reply.answer();
@@ -208,6 +213,16 @@ public final class NodeAccounts implements Accounts {
   public CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature) {
     FutureReply reply = replies.get();
     guards.accept(account, new AccountCommand.Approve(what, key, signature, reply));
+    return reply.answer();
+  }
+
+  @Override
+  public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature) {
+    if (!engine.allows(GroupFormat.CONTRACTS)) {
+      return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines"));
+    }
+    FutureReply reply = replies.get();
+    guards.accept(account, new AccountCommand.Decline(what, key, signature, reply));
     return reply.answer();
   }
 }

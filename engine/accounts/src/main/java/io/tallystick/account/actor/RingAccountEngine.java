@@ -64,7 +64,15 @@ public final class RingAccountEngine implements AccountEngine {
 
   @Override
   public Body readable(Body body) {
+    if (!allows(body.rowsFormat())) {
+      throw body.rowsUnreadable();
+    }
     return isAnnotated() ? body : body.withoutAnnotations();
+  }
+
+  @Override
+  public boolean allows(int version) {
+    return format.allows(version);
   }
 
   @Override

@@ -96,22 +96,33 @@ public final class ApprovalRules {
    */
   public static Optional<Refusal> judge(
       Id account, Approval waiting, ApproverKeys approvers, Id key, byte[] signature, long now) {
-    if (waiting.expired(now)) {
-      return Optional.of(Refusal.EXPIRED);
-    }
-    if (!approvers.approvers().contains(key)) {
-      return Optional.of(Refusal.NOT_AN_APPROVER);
-    }
-    if (!approvers.may(key)) {
-      return Optional.of(Refusal.KEY_NOT_VALID);
-    }
-    if (approvers.isMaker(waiting, key)) {
-      return Optional.of(Refusal.MAKER);
-    }
+    return unable(waiting, approvers, key, now)
+        .or(() -> refuseIf(approvers.isMaker(waiting, key), Refusal.MAKER))
+        .or(() -> forged(approvers, key, statement(account, waiting), signature))
+        .or(() -> refuseIf(approvers.hasSigned(waiting, key), Refusal.ALREADY));
+  }
+
+  /** Checks a decline. An approver may also decline its own request, or one that it approved. */
+  public static Optional<Refusal> judgeDecline(
+      Id account, Approval waiting, ApproverKeys approvers, Id key, byte[] signature, long now) {
+    return unable(waiting, approvers, key, now)
+        .or(() -> forged(approvers, key, Approval.decline(statement(account, waiting)), signature));
+  }
+
+  private static Optional<Refusal> unable(
+      Approval waiting, ApproverKeys approvers, Id key, long now) {
+    return refuseIf(waiting.expired(now), Refusal.EXPIRED)
+        .or(() -> refuseIf(!approvers.approvers().contains(key), Refusal.NOT_AN_APPROVER))
+        .or(() -> refuseIf(!approvers.may(key), Refusal.KEY_NOT_VALID));
+  }
+
+  private static Optional<Refusal> forged(
+      ApproverKeys approvers, Id key, byte[] message, byte[] signature) {
     byte[] publicKey = approvers.members().key(key).orElseThrow().key().publicKey();
-    if (!ED25519.verifies(key, publicKey, statement(account, waiting), signature)) {
-      return Optional.of(Refusal.SIGNATURE);
-    }
-    return approvers.hasSigned(waiting, key) ? Optional.of(Refusal.ALREADY) : Optional.empty();
+    return refuseIf(!ED25519.verifies(key, publicKey, message, signature), Refusal.SIGNATURE);
+  }
+
+  private static Optional<Refusal> refuseIf(boolean refused, Refusal why) {
+    return refused ? Optional.of(why) : Optional.empty();
   }
 }

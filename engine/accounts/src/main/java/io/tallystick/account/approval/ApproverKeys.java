@@ -18,16 +18,22 @@ import java.util.Optional;
  * @param approvers ids of the current policy's approvers
  * @param members currently known keys
  * @param now ns since 1970
+ * @param distinctParticipants whether all approvers of a participant together have one vote
  */
-public record ApproverKeys(List<Id> approvers, MemberDirectory members, long now) {
+public record ApproverKeys(
+    List<Id> approvers, MemberDirectory members, long now, boolean distinctParticipants) {
+  /** Approvals count once per person. */
+  public ApproverKeys(List<Id> approvers, MemberDirectory members, long now) {
+    this(approvers, members, now, false);
+  }
 
-  /** Number of people whose approvals currently count. */
+  /** Number of people, or participants, whose approvals currently count. */
   public int counted(Approval waiting) {
     return (int)
         waiting.signed().stream()
             .map(Approval.Signed::key)
             .filter(key -> counts(waiting, key))
-            .map(this::person)
+            .map(this::voter)
             .distinct()
             .count();
   }
@@ -49,17 +55,29 @@ public record ApproverKeys(List<Id> approvers, MemberDirectory members, long now
         .isPresent();
   }
 
-  /** The approvers, by {@link #person}, with a key that can still approve, now or later. */
-  List<Id> peopleLeft() {
-    return approvers.stream().filter(key -> !isGone(key)).map(this::person).distinct().toList();
+  /** Number of votes that can still be cast, now or later, without those of a key's holder. */
+  int votesLeftWithout(Id excluded) {
+    return (int)
+        approvers.stream()
+            .filter(key -> !isGone(key) && !person(key).equals(person(excluded)))
+            .map(this::voter)
+            .distinct()
+            .count();
   }
 
-  /** Number of them that can approve a request, which excludes its maker. */
+  /** The party whose vote a key casts: its holder, or its participant by number. */
+  private Id voter(Id key) {
+    return distinctParticipants
+        ? members.key(key).map(holder -> new Id(0, holder.participant().number())).orElse(key)
+        : person(key);
+  }
+
+  /** Number of votes that can be cast for a request, which excludes its maker. */
   int leftFor(Approval waiting) {
     return (int)
         approvers.stream()
             .filter(key -> !isGone(key) && !isMaker(waiting, key))
-            .map(this::person)
+            .map(this::voter)
             .distinct()
             .count();
   }
@@ -81,13 +99,17 @@ public record ApproverKeys(List<Id> approvers, MemberDirectory members, long now
         || members.key(key).filter(holder -> holder.submitter().isOperator()).isPresent();
   }
 
+  /** The key that made a request; empty without signed requests. */
+  public Optional<Holder> maker(Approval waiting) {
+    // Requests from other nodes identify their key only by its number.
+    return waiting.maker().equals(Id.ZERO)
+        ? members.key(waiting.makerKey())
+        : members.key(waiting.maker());
+  }
+
   /** Whether the request was made by the holder of a key. */
   boolean isMaker(Approval waiting, Id key) {
-    // Requests from other nodes identify their key only by its number.
-    Id maker =
-        waiting.maker().equals(Id.ZERO)
-            ? members.key(waiting.makerKey()).map(holder -> holder.key().id()).orElse(Id.ZERO)
-            : waiting.maker();
+    Id maker = maker(waiting).map(holder -> holder.key().id()).orElse(waiting.maker());
     return !maker.equals(Id.ZERO) && person(maker).equals(person(key));
   }
 

@@ -9,7 +9,6 @@ import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.Policy;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -38,6 +37,27 @@ public final class PolicyChange {
             "each approver must be the id of a key that can currently approve; this one is"
                 + " unknown, has expired, or lacks the role approve");
       }
+    }
+    if (proposed.distinctParticipants()) {
+      requireEnoughParticipants(proposed, present);
+    }
+  }
+
+  private static void requireEnoughParticipants(Policy proposed, ApproverKeys present) {
+    int participants =
+        new ApproverKeys(proposed.approvers(), present.members(), present.now(), true)
+            .votesLeftWithout(Id.ZERO);
+    int needed = Math.max(proposed.approvals(), proposed.changeApprovals());
+    if (participants < needed) {
+      throw TallystickException.field(
+          ErrorKind.INVALID,
+          "policy_invalid",
+          "distinct_participants",
+          "true",
+          TallystickException.NO_ROW,
+          needed
+              + " approvals require approvers of as many participants, but these belong to "
+              + participants);
     }
   }
 
@@ -88,8 +108,8 @@ public final class PolicyChange {
    */
   public static int approvals(Policy present, ApproverKeys approvers, Id maker) {
     int asked = present.changeApprovals();
-    List<Id> left = approvers.peopleLeft();
-    if (left.size() >= asked) {
+    int left = approvers.votesLeftWithout(Id.ZERO);
+    if (left >= asked) {
       return asked;
     }
     if (!approvers.isOperator(maker)) {
@@ -99,10 +119,9 @@ public final class PolicyChange {
           "The policy requires "
               + asked
               + " approval(s) for a change, but only "
-              + left.size()
+              + left
               + " approver(s) have a valid key. An operator must set the policy.");
     }
-    Id proposer = approvers.person(maker);
-    return (int) left.stream().filter(person -> !person.equals(proposer)).count();
+    return approvers.votesLeftWithout(maker);
   }
 }

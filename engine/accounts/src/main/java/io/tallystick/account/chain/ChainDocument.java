@@ -2,6 +2,7 @@ package io.tallystick.account.chain;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.account.Documents;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
@@ -12,6 +13,7 @@ import io.tallystick.settlement.Annotations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HexFormat;
 
 /**
  * Writes JSON documents about chains that wait for approvals: the accounts, the transfers, and the
@@ -112,6 +114,16 @@ public final class ChainDocument {
     }
   }
 
+  /** Writes {@code agent} or {@code condition}, if the row is an escrow. */
+  public static void terms(JsonGenerator json, byte[] rows, int at) throws IOException {
+    if (Escrows.hasAgent(rows, at)) {
+      json.writeStringField("agent", Escrows.agent(rows, at).toText());
+    } else if (Escrows.hasCondition(rows, at)) {
+      json.writeStringField(
+          "condition", HexFormat.of().formatHex(Escrows.condition(rows, at).toBytes()));
+    }
+  }
+
   /** Writes the field {@code legs}: the transfers of a chain. */
   public static void legs(JsonGenerator json, byte[] rows, Annotations annotations)
       throws IOException {
@@ -127,12 +139,13 @@ public final class ChainDocument {
       json.writeNumberField("code", TransferRequest.code(rows, at));
       Id pending =
           new Id(TransferRequest.pendingIdHigh(rows, at), TransferRequest.pendingIdLow(rows, at));
-      if (!pending.equals(Id.ZERO)) {
+      if (!pending.equals(Id.ZERO) && !Escrows.isEscrow(rows, at)) {
         json.writeStringField("pending_id", pending.toText());
       }
+      terms(json, rows, at);
       annotations(json, annotations, at / ChainSubject.ROW_BYTES);
       json.writeArrayFieldStart("flags");
-      for (String flag : TransferFlags.names(TransferRequest.flags(rows, at))) {
+      for (String flag : TransferFlags.namesInResponse(TransferRequest.flags(rows, at))) {
         json.writeString(flag);
       }
       json.writeEndArray();

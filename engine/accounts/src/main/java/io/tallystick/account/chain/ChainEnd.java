@@ -1,6 +1,7 @@
 package io.tallystick.account.chain;
 
 import io.tallystick.account.AccountAnswer;
+import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountCommand.EndWait;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
@@ -9,10 +10,12 @@ import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Outcome;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /** Decides whether a response ends a chain that was waiting for approvals. Pure. */
 public final class ChainEnd {
-  private static final String REFUSED = "policy_refused";
+  private static final Set<String> REFUSED =
+      Set.of("policy_refused", AccountCommand.REQUEST_DECLINED);
 
   private ChainEnd() {}
 
@@ -26,7 +29,7 @@ public final class ChainEnd {
   public static Optional<EndWait> of(Id what, AccountAnswer answer, Throwable problem) {
     if (problem != null) {
       TallystickException known = WireErrors.known(problem);
-      boolean refused = known != null && known.code().equals(REFUSED);
+      boolean refused = known != null && REFUSED.contains(known.code());
       return refused ? Optional.of(new EndWait(what, true, 0)) : Optional.empty();
     }
     if (answer.outcome() == null || lacksGrants(answer.outcome())) {

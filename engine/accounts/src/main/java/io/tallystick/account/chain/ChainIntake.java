@@ -99,6 +99,16 @@ public final class ChainIntake {
     if (guarded.isEmpty()) {
       return engine.submit(chain, deadlineNanos).thenApply(AccountAnswer::settled);
     }
+    return withGrants(chain, guarded, deadlineNanos, asks)
+        .thenCompose(
+            answer ->
+                AgentDecision.lacksMark(chain, guarded, answer)
+                    ? withGrants(AgentDecision.marked(chain), guarded, deadlineNanos, asks)
+                    : CompletableFuture.completedStage(answer));
+  }
+
+  private CompletionStage<AccountAnswer> withGrants(
+      Body chain, Set<Id> guarded, long deadlineNanos, boolean asks) {
     FutureReply reply = new FutureReply();
     submitter.tell(new ChainSubmitter.Submit(chain, guarded, deadlineNanos, asks, reply));
     return reply.answer();

@@ -12,6 +12,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.protocol.policy.ChainSubject;
+import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class GrantRound {
   }
 
   private final Body body;
+  private final byte[] judged;
   private final byte[] whole;
   private final Map<Id, int[]> rows = new LinkedHashMap<>();
   private final Map<Id, Long> incarnations = new LinkedHashMap<>();
@@ -51,7 +53,7 @@ final class GrantRound {
   enum Standing {
     /** All accounts have granted. */
     GRANTED,
-    /** Requested approvals are missing, whatever else there is. */
+    /** Requested approvals are missing, and no approver has declined it. */
     WAITS,
     /** A policy refuses the chain, or it is being processed in another round. */
     REFUSED,
@@ -67,6 +69,7 @@ final class GrantRound {
         chain.values().stream().noneMatch(value -> value.kind() == SideKind.GRANT),
         "grants never come from a client");
     body = chain;
+    judged = AgentDecision.asJudged(chain.records(), Annotations.of(chain));
     whole = ChainSubject.digest(chain.records());
     Chain.debits(chain)
         .forEach(
@@ -99,11 +102,7 @@ final class GrantRound {
     byte[] shown = new byte[own.length * Body.RECORD_BYTES];
     for (int i = 0; i < own.length; i++) {
       System.arraycopy(
-          body.records(),
-          own[i] * Body.RECORD_BYTES,
-          shown,
-          i * Body.RECORD_BYTES,
-          Body.RECORD_BYTES);
+          judged, own[i] * Body.RECORD_BYTES, shown, i * Body.RECORD_BYTES, Body.RECORD_BYTES);
     }
     return shown;
   }
@@ -140,7 +139,7 @@ final class GrantRound {
       return false;
     }
     refusing.add(account);
-    refusal = refusal == null ? why : refusal;
+    refusal = refusal == null || isDecline(why) ? why : refusal;
     return true;
   }
 
@@ -157,13 +156,17 @@ final class GrantRound {
   /** The state that follows from all responses. */
   Standing standing() {
     Checks.that(complete(), "all accounts have responded");
-    if (!waiting.isEmpty()) {
+    if (!waiting.isEmpty() && (refusal == null || !isDecline(refusal))) {
       return Standing.WAITS;
     }
     if (refusal != null) {
       return Standing.REFUSED;
     }
     return notAsked.isEmpty() ? Standing.GRANTED : Standing.NEEDS_APPROVALS;
+  }
+
+  private static boolean isDecline(TallystickException why) {
+    return why.code().equals(AccountCommand.REQUEST_DECLINED);
   }
 
   TallystickException refusal() {

@@ -33,6 +33,7 @@ final class ApprovalRequests {
   private final TransferApprovals transfers;
   private final ChainApprovals chains;
   private final PolicyProposals policies;
+  private final Declines declines;
 
   ApprovalRequests(
       Id account,
@@ -49,6 +50,11 @@ final class ApprovalRequests {
     this.transfers = new TransferApprovals(account, engine, host, handler, newest);
     this.chains = new ChainApprovals(account, engine, host, handler, this, approved);
     this.policies = new PolicyProposals(account, engine, host, handler, newest, this);
+    this.declines = new Declines(account, engine, host, handler, chains);
+  }
+
+  Declines declines() {
+    return declines;
   }
 
   /** Approvals of single transfers. */
@@ -94,6 +100,11 @@ final class ApprovalRequests {
       byte[] subject,
       byte[] annotations,
       AccountReply reply) {
+    Optional<GuardEvent.Declined> declined = handler.state().declined().request(what);
+    if (declined.isPresent()) {
+      reply.failed(Declines.refusal(declined.get()));
+      return;
+    }
     long now = engine.now();
     Approval already = handler.state().waiting().get(what);
     if (already != null && already.expired(now)) {
@@ -175,7 +186,12 @@ final class ApprovalRequests {
     return refused(ApprovalRules.Refusal.EXPIRED);
   }
 
-  private static TallystickException refused(ApprovalRules.Refusal refusal) {
+  static TallystickException notFound() {
+    return TallystickException.of(
+        ErrorKind.NOT_FOUND, "approval_not_found", "No request with this id is waiting.");
+  }
+
+  static TallystickException refused(ApprovalRules.Refusal refusal) {
     return TallystickException.of(ErrorKind.FORBIDDEN, refusal.code(), refusal.why());
   }
 
@@ -215,7 +231,10 @@ final class ApprovalRequests {
    * last approval.
    */
   private void past(Id what, AccountReply reply) {
-    if (policies.isPresent(what)) {
+    Optional<GuardEvent.Declined> declined = handler.state().declined().request(what);
+    if (declined.isPresent()) {
+      reply.failed(Declines.refusal(declined.get()));
+    } else if (policies.isPresent(what)) {
       policies.tellPresent(reply);
     } else {
       transfers.tellPast(what, () -> tellPastChain(what, reply), reply);
@@ -226,9 +245,7 @@ final class ApprovalRequests {
     if (handler.state().hasSettled(what)) {
       reply.document(false, ChainDocument.ended(what, TransferResult.EXISTS.number()));
     } else {
-      reply.failed(
-          TallystickException.of(
-              ErrorKind.NOT_FOUND, "approval_not_found", "No request with this id is waiting."));
+      reply.failed(notFound());
     }
   }
 

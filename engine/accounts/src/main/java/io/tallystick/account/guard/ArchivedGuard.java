@@ -29,6 +29,8 @@ public final class ArchivedGuard {
 
   private final Map<Id, Approval> waiting = new LinkedHashMap<>();
 
+  private final DeclinedRequests declined = new DeclinedRequests();
+
   public ArchivedGuard(Id account) {
     this.account = account;
   }
@@ -65,6 +67,7 @@ public final class ArchivedGuard {
         policies.add(set);
       }
     }
+    state.declined().all().forEach(declined::add);
     state.waiting().values().stream()
         .filter(request -> request.openedAt() <= untilNs)
         .forEach(request -> waiting.put(request.what(), request));
@@ -99,6 +102,8 @@ public final class ArchivedGuard {
             .forEach(signed -> state.on(new GuardEvent.Approved(request.what(), signed)));
       }
     }
+    // Also those after the restored time: the approver has said no to these very transfers.
+    declined.all().stream().filter(decline -> !decline.isOfPolicy()).forEach(state::on);
     return state.summary().stream().map(GuardEventBytes::write).toList();
   }
 

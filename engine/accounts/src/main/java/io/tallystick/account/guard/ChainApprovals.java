@@ -5,6 +5,7 @@ import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountCommand.EndWait;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
+import io.tallystick.account.chain.AgentDecision;
 import io.tallystick.account.chain.ChainDocument;
 import io.tallystick.account.chain.ChainEnd;
 import io.tallystick.base.ErrorKind;
@@ -50,7 +51,7 @@ final class ChainApprovals {
       TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "policy_refused",
-          "The policy of one of the chain's accounts now forbids it.");
+          "The policy of one of the chain's accounts now forbids it, or an approver declined it.");
 
   private static final long SUBMIT_S = 10;
 
@@ -92,12 +93,18 @@ final class ChainApprovals {
       ask.reply().document(true, document(open.get()));
       return;
     }
-    int needed = handler.state().approvalsFor(ask.rows());
+    Optional<GuardEvent.Declined> declined = handler.state().declined().anyOf(ask.rows());
+    if (declined.isPresent()) {
+      ask.reply().failed(Declines.refusal(declined.get()));
+      return;
+    }
+    byte[] judged = AgentDecision.asJudged(ask.rows(), ask.annotations());
+    int needed = handler.state().approvalsFor(judged);
     if (needed == 0) {
       ask.reply().failed(GuardedAccount.policyUnavailable("its policy has changed", null));
       return;
     }
-    if (handler.isUnderWay(ask.rows())) {
+    if (handler.isUnderWay(judged)) {
       ask.reply().failed(ChainGrants.underWay());
       return;
     }

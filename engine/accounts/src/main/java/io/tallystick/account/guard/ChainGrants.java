@@ -15,6 +15,7 @@ import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.settlement.Body;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -134,6 +135,10 @@ final class ChainGrants {
           ErrorKind.UNPROCESSABLE,
           AccountCommand.POLICY_MISSING,
           "The account is guarded but has no policy.");
+    }
+    Optional<GuardEvent.Declined> declined = handler.state().declined().anyOf(ask.rows());
+    if (declined.isPresent()) {
+      return Declines.refusal(declined.get());
     }
     if (ask.deadlineNanos() - System.nanoTime() <= 0) {
       return TallystickException.retry(

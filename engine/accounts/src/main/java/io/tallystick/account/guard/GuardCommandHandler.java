@@ -135,6 +135,7 @@ final class GuardCommandHandler {
     boolean needs =
         command instanceof AccountCommand.Submit
             || command instanceof AccountCommand.Approve
+            || command instanceof AccountCommand.Decline
             || command instanceof AccountCommand.GrantRows
             || command instanceof AccountCommand.LetWait;
     if (!needs || state.policy().isEmpty()) {
@@ -170,8 +171,9 @@ final class GuardCommandHandler {
   ApproverKeys approvers() {
     // This node's clock may be behind the one that determines the end of keys.
     long now = Math.max(engine.appliedTimestamp(), engine.now());
+    Policy policy = state.policy().orElse(Policy.OPEN);
     return new ApproverKeys(
-        state.policy().map(Policy::approvers).orElse(List.of()), engine.members(), now);
+        policy.approvers(), engine.members(), now, policy.distinctParticipants());
   }
 
   boolean hasAuthority() {
@@ -229,6 +231,8 @@ final class GuardCommandHandler {
       approvals.policies().propose(set);
     } else if (command instanceof AccountCommand.Approve approve) {
       approvals.approve(approve);
+    } else if (command instanceof AccountCommand.Decline decline) {
+      approvals.declines().decline(decline);
     } else if (command instanceof AccountCommand.GrantRows ask) {
       chains.grant(ask);
     } else if (command instanceof AccountCommand.LetWait ask) {
@@ -260,6 +264,11 @@ final class GuardCommandHandler {
     Approval waiting = state.waiting().get(id);
     if (waiting != null) {
       approvals.transfers().again(waiting, submit);
+      return;
+    }
+    Optional<GuardEvent.Declined> declined = state.declined().anyOf(body.records());
+    if (declined.isPresent()) {
+      submit.reply().failed(Declines.refusal(declined.get()));
       return;
     }
     Verdict verdict = judge(body.records(), 0, 0);

@@ -8,6 +8,7 @@ import io.tallystick.account.approval.ApproverKeys;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.account.chain.ChainDocument;
 import io.tallystick.account.policy.WindowUse;
+import io.tallystick.participant.MemberDirectory;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -25,6 +26,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Writes JSON documents about a guarded account: its policy, the usage of its windows, and waiting
@@ -142,6 +144,17 @@ public final class GuardDocument {
         });
   }
 
+  /** Document about a declined request. */
+  static byte[] declined(GuardEvent.Declined declined) {
+    return Documents.of(
+        json -> {
+          json.writeStringField("id", declined.what().toText());
+          json.writeStringField("state", "declined");
+          json.writeStringField("declined_by", KeyIds.text(declined.key()));
+          json.writeStringField("declined_at", Documents.time(declined.at()));
+        });
+  }
+
   /** A policy with its digest, as in the document of its account. */
   public static byte[] of(Policy policy) {
     return Documents.of(json -> policy(json, policy));
@@ -175,6 +188,9 @@ public final class GuardDocument {
     json.writeStringField("approvals_above", Long.toString(policy.approvalsAbove()));
     json.writeNumberField("approval_seconds", policy.approvalSeconds());
     json.writeNumberField("change_approvals", policy.changeApprovals());
+    if (policy.distinctParticipants()) {
+      json.writeBooleanField("distinct_participants", true);
+    }
     json.writeEndObject();
   }
 
@@ -229,12 +245,19 @@ public final class GuardDocument {
       ChainDocument.legs(json, a.subject(), annotations(a));
     } else if (a.kind() == Approval.Kind.TRANSFER) {
       byte[] row = a.subject();
+      json.writeStringField("debit_account_id", account.toText());
       json.writeStringField("credit_account_id", Chain.creditor(row, 0).toText());
       json.writeStringField("amount", Long.toUnsignedString(TransferRequest.amount(row, 0)));
       json.writeNumberField("code", TransferRequest.code(row, 0));
+      ChainDocument.terms(json, row, 0);
       ChainDocument.annotations(json, annotations(a), 0);
     } else if (!a.maker().equals(Id.ZERO)) {
       json.writeStringField("proposed_by", KeyIds.text(a.maker()));
+    }
+    Optional<MemberDirectory.Holder> maker = approvers.maker(a);
+    if (maker.isPresent()) {
+      json.writeStringField("requester", maker.get().participant().code());
+      json.writeStringField("requester_key", KeyIds.text(maker.get().key().id()));
     }
     json.writeNumberField("approvals_needed", a.needed());
     json.writeNumberField("approvals_counted", approvers.counted(a));

@@ -23,6 +23,19 @@ sealed interface GuardEvent {
    */
   record Ended(Id what, End how, int detail) implements GuardEvent {}
 
+  /**
+   * An approver ended a request.
+   *
+   * @param transfer id of its first row that debits the account; {@link Id#ZERO} for a policy
+   * @param at ns since 1970
+   * @param signature empty in snapshots
+   */
+  record Declined(Id what, Id transfer, Id key, long at, byte[] signature) implements GuardEvent {
+    boolean isOfPolicy() {
+      return transfer.equals(Id.ZERO);
+    }
+  }
+
   /** How a request ended. */
   enum End {
     /** The transfer was ordered; {@code detail} is its result. */

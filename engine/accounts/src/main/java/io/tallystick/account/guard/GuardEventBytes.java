@@ -22,6 +22,7 @@ import java.util.List;
  * 5 opened, of a chain: as 2. A release that knows no chains that wait cannot take it for a policy
  * 6 opened, with names or notes beside its transfers: as 2, but in front of the subject i32 length
  *               and bytes of those (Annotations)
+ * 7 declined:   u128 what, u128 transfer, u128 key, i64 at, bytes of the signature
  * </pre>
  */
 final class GuardEventBytes {
@@ -32,6 +33,7 @@ final class GuardEventBytes {
   private static final int ENDED = 4;
   private static final int CHAIN_OPENED = 5;
   private static final int ANNOTATED_OPENED = 6;
+  private static final int DECLINED = 7;
   private static final int FIXED_MAX = 80;
 
   private GuardEventBytes() {}
@@ -57,6 +59,10 @@ final class GuardEventBytes {
       id(id(out, approved.what()), s.key()).putLong(s.at());
       out.putShort((short) s.publicKey().length).put(s.publicKey());
       return exact(out.putShort((short) s.signature().length).put(s.signature()));
+    }
+    if (event instanceof GuardEvent.Declined d) {
+      ByteBuffer out = id(id(begin(DECLINED, d.signature().length), d.what()), d.transfer());
+      return exact(id(out, d.key()).putLong(d.at()).put(d.signature()));
     }
     GuardEvent.Ended ended = (GuardEvent.Ended) event;
     ByteBuffer out = id(begin(ENDED, 0), ended.what());
@@ -141,6 +147,10 @@ final class GuardEventBytes {
         return how < 0 || how >= ends.length
             ? null
             : new GuardEvent.Ended(what, ends[how], in.getInt());
+      }
+      case DECLINED -> {
+        return new GuardEvent.Declined(
+            id(in), id(in), id(in), in.getLong(), bytes(in, in.remaining()));
       }
       default -> {
         return null;

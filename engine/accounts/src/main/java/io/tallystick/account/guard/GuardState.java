@@ -1,6 +1,7 @@
 package io.tallystick.account.guard;
 
 import io.tallystick.account.Documents;
+import io.tallystick.account.chain.AgentDecision;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -30,6 +31,7 @@ final class GuardState {
   private long version;
   private final Map<Id, Approval> waiting = new LinkedHashMap<>();
   private final Set<Id> settledChains = new LinkedHashSet<>();
+  private final DeclinedRequests declined = new DeclinedRequests();
 
   /** The state of an account without events. */
   GuardState(Id account) {
@@ -53,6 +55,7 @@ final class GuardState {
     if (policy != null) {
       events.add(new GuardEvent.PolicySet(version, policy));
     }
+    events.addAll(declined.all());
     for (Approval open : waiting.values()) {
       events.add(new GuardEvent.Opened(open.unsigned()));
       open.signed().forEach(signed -> events.add(new GuardEvent.Approved(open.what(), signed)));
@@ -72,6 +75,10 @@ final class GuardState {
   /** Requests that wait for approvals, oldest first. */
   Map<Id, Approval> waiting() {
     return waiting;
+  }
+
+  DeclinedRequests declined() {
+    return declined;
   }
 
   /** The chain with this {@link ChainSubject#digest} if it is waiting here and has not expired. */
@@ -100,7 +107,9 @@ final class GuardState {
    * policy, not from the one under which it started.
    */
   private Approval underPolicy(Approval open) {
-    return open.kind() == Approval.Kind.POLICY ? open : open.needing(approvalsFor(open.subject()));
+    return open.kind() == Approval.Kind.POLICY
+        ? open
+        : open.needing(approvalsFor(AgentDecision.asJudged(open.subject(), open.annotations())));
   }
 
   /** Total {@link Approval#weight} of the waiting requests. */
@@ -114,11 +123,15 @@ final class GuardState {
       version = set.version();
       // Proposals are for the next version, which is now the current one.
       waiting.values().removeIf(open -> open.kind() == Approval.Kind.POLICY);
+      declined.forgetPolicies();
       waiting.replaceAll((what, open) -> underPolicy(open));
     } else if (event instanceof GuardEvent.Opened opened) {
       waiting.put(opened.approval().what(), underPolicy(opened.approval()));
     } else if (event instanceof GuardEvent.Approved approved) {
       waiting.computeIfPresent(approved.what(), (what, open) -> open.with(approved.signed()));
+    } else if (event instanceof GuardEvent.Declined decline) {
+      waiting.remove(decline.what());
+      declined.add(decline);
     } else if (event instanceof GuardEvent.Ended ended) {
       ended(ended, waiting.remove(ended.what()));
     }

@@ -20,6 +20,7 @@ final class AccountFormat implements RowFormat {
   private static final int USER_DATA_32 = 6;
   private static final int TIMESTAMP = 7;
   private static final int RESTRICTED = 8;
+  private static final int OWNER = 9;
 
   private static final String[] NAMES = {
     "id",
@@ -30,7 +31,8 @@ final class AccountFormat implements RowFormat {
     "user_data_64",
     "user_data_32",
     "timestamp",
-    "restricted"
+    "restricted",
+    "owner"
   };
 
   private static final int[] REQUIRED = {ID, LEDGER, CODE};
@@ -66,6 +68,7 @@ final class AccountFormat implements RowFormat {
       case "user_data_32" -> USER_DATA_32;
       case "timestamp" -> TIMESTAMP;
       case "restricted" -> RESTRICTED;
+      case "owner" -> OWNER;
       default -> NO_FIELD;
     };
   }
@@ -87,6 +90,7 @@ final class AccountFormat implements RowFormat {
       case CODE -> AccountRequest.code(b, at, (int) in.unsigned(U16_MAX));
       case FLAGS -> addFlags(b, at, FlagsField.read(in, AccountFlags::of));
       case RESTRICTED -> addFlags(b, at, in.flag() ? AccountFlags.RESTRICTED : 0);
+      case OWNER -> AccountRequest.owner(b, at, ParticipantField.read(in));
       case USER_DATA_128 -> {
         Id bits = in.bits128();
         AccountRequest.userData128(b, at, bits.high(), bits.low());

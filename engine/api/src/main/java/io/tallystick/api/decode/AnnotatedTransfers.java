@@ -14,7 +14,8 @@ import java.util.List;
 
 /**
  * Decodes the second binary form of transfers (little-endian): u32 rows, u32 zero, the 128-byte
- * request records, then names and notes as items of a side section (docs/batch-format.md).
+ * request records, then names, notes and fulfilments as items of a side section
+ * (docs/batch-format.md).
  */
 public final class AnnotatedTransfers {
   private static final int HEAD_BYTES = 2 * Integer.BYTES;
@@ -76,6 +77,9 @@ public final class AnnotatedTransfers {
     byte[] records = Arrays.copyOfRange(body, HEAD_BYTES, end);
     BinaryTransfers.check(records);
     Annotations annotations = Annotations.read(body, end, body.length - end, (int) rows);
+    if (annotations.marksDecision()) {
+      throw Annotations.malformed();
+    }
     BinaryTransfers.scope(records, submitter.scope());
     ids(records, annotations.names(), submitter.scope());
     return annotations.beside(records, submitter);

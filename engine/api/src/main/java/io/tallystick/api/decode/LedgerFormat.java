@@ -3,6 +3,7 @@ package io.tallystick.api.decode;
 import io.tallystick.api.format.Iso4217;
 import io.tallystick.api.format.Iso4217.Currency;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.settlement.BodyKind;
 import java.io.IOException;
@@ -16,12 +17,16 @@ final class LedgerFormat implements RowFormat {
   private static final int CODE = 0;
   private static final int ID = 1;
   private static final int SCALE = 2;
-  private static final String[] NAMES = {"code", "id", "scale"};
+  private static final int ISSUE_ACCOUNT = 3;
+  private static final int REGISTRAR = 4;
+  private static final String[] NAMES = {"code", "id", "scale", "issue_account", "registrar"};
   private static final long U32_MAX = 0xFFFF_FFFFL;
 
   private String code;
   private long number;
   private int scale;
+  private Id issueAccount;
+  private String registrar;
 
   @Override
   public BodyKind kind() {
@@ -39,6 +44,8 @@ final class LedgerFormat implements RowFormat {
       case "code" -> CODE;
       case "id" -> ID;
       case "scale" -> SCALE;
+      case "issue_account" -> ISSUE_ACCOUNT;
+      case "registrar" -> REGISTRAR;
       default -> NO_FIELD;
     };
   }
@@ -54,6 +61,8 @@ final class LedgerFormat implements RowFormat {
         }
       }
       case ID -> number = in.unsigned(LedgerField.NUMBER_MAX);
+      case ISSUE_ACCOUNT -> issueAccount = issueAccount(in);
+      case REGISTRAR -> registrar = ParticipantField.read(in);
       default -> scale = (int) in.unsigned(U32_MAX);
     }
   }
@@ -82,7 +91,22 @@ final class LedgerFormat implements RowFormat {
     long finalNumber = numberGiven ? number : currency.get().number();
     int finalScale = scaleGiven ? scale : currency.get().scale();
     LedgerRequest.write(in.records(), in.at(), (int) finalNumber, code, finalScale);
+    if ((given & (1L << ISSUE_ACCOUNT)) != 0) {
+      LedgerRequest.issueAccount(in.records(), in.at(), issueAccount);
+    }
+    if ((given & (1L << REGISTRAR)) != 0) {
+      LedgerRequest.registrar(in.records(), in.at(), registrar);
+    }
     in.id(code);
+  }
+
+  /** In the record, zero means that the ledger is not issued. */
+  private static Id issueAccount(RowInput in) throws IOException {
+    Id account = in.reference();
+    if (account.equals(Id.ZERO)) {
+      throw in.refused("id_malformed", "0", "must be the id of an account");
+    }
+    return account;
   }
 
   private void checkNumber(RowInput in, Optional<Currency> currency) {

@@ -71,6 +71,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
     private long approvalsAbove;
     private long approvalSeconds = Policy.APPROVAL_SECONDS_DEFAULT;
     private long changeApprovals;
+    private boolean distinctParticipants;
 
     Reader(JsonParser json, String scope) {
       this.json = json;
@@ -96,7 +97,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               small(approvals),
               approvalsAbove,
               approvalSeconds,
-              small(changeApprovals)),
+              small(changeApprovals),
+              distinctParticipants),
           version);
     }
 
@@ -136,6 +138,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         case "approvals_above" -> approvalsAbove = number(name, approvalsAbove);
         case "approval_seconds" -> approvalSeconds = number(name, approvalSeconds);
         case "change_approvals" -> changeApprovals = number(name, changeApprovals);
+        case "distinct_participants" -> distinctParticipants = bool(name, distinctParticipants);
         default -> throw refused("field_unknown", name, "", "is not a field of a policy");
       }
     }

@@ -29,6 +29,9 @@ final class TransferFormat implements RowFormat {
   private static final int USER_DATA_32 = 11;
   private static final int TIMESTAMP = 12;
   private static final int NOTE = 13;
+  private static final int AGENT = 14;
+  private static final int CONDITION = 15;
+  private static final int FULFILMENT = 16;
 
   private static final String[] NAMES = {
     "id",
@@ -44,7 +47,10 @@ final class TransferFormat implements RowFormat {
     "user_data_64",
     "user_data_32",
     "timestamp",
-    "note"
+    "note",
+    EscrowFields.AGENT,
+    EscrowFields.CONDITION,
+    EscrowFields.FULFILMENT
   };
 
   private static final int[] REQUIRED = {ID, DEBIT_ACCOUNT_ID, CREDIT_ACCOUNT_ID, LEDGER, CODE};
@@ -55,6 +61,7 @@ final class TransferFormat implements RowFormat {
   private static final long U64_MAX = -1L;
 
   private final LedgerField ledgers;
+  private final EscrowFields escrow = new EscrowFields();
 
   TransferFormat(Function<String, Optional<LedgerRow>> ledgers) {
     this.ledgers = new LedgerField(ledgers);
@@ -87,6 +94,9 @@ final class TransferFormat implements RowFormat {
       case "user_data_32" -> USER_DATA_32;
       case "timestamp" -> TIMESTAMP;
       case "note" -> NOTE;
+      case EscrowFields.AGENT -> AGENT;
+      case EscrowFields.CONDITION -> CONDITION;
+      case EscrowFields.FULFILMENT -> FULFILMENT;
       default -> NO_FIELD;
     };
   }
@@ -125,6 +135,9 @@ final class TransferFormat implements RowFormat {
       case USER_DATA_64 -> TransferRequest.userData64(b, at, in.unsigned(U64_MAX));
       case USER_DATA_32 -> TransferRequest.userData32(b, at, (int) in.unsigned(U32_MAX));
       case NOTE -> note(in);
+      case AGENT -> escrow.agent(in);
+      case CONDITION -> escrow.condition(in);
+      case FULFILMENT -> escrow.fulfilment(in);
       default -> TransferRequest.timestamp(b, at, in.unsigned(U64_MAX));
     }
   }
@@ -140,6 +153,7 @@ final class TransferFormat implements RowFormat {
 
   @Override
   public void finish(RowInput in, long given) {
+    escrow.finish(in);
     byte[] b = in.records();
     int at = in.at();
     int flags = TransferRequest.flags(b, at);

@@ -8,6 +8,8 @@ import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.Page;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** Writes accounts, their balances over time, and ledgers. */
 public final class AccountJson {
@@ -85,9 +87,19 @@ public final class AccountJson {
     json.writeEndObject();
   }
 
-  /** Writes all ledgers. Totals are included only for callers who can see all accounts. */
-  public static void writeLedgers(
-      JsonGenerator json, List<LedgerRow> rows, long epoch, boolean totals) throws IOException {
+  /**
+   * Writes ledgers.
+   *
+   * @param totals whether the caller can see all accounts of a ledger, and so its totals
+   * @param participants the code of a participant's number
+   */
+  public void writeLedgers(
+      JsonGenerator json,
+      List<LedgerRow> rows,
+      long epoch,
+      Predicate<LedgerRow> totals,
+      IntFunction<String> participants)
+      throws IOException {
     json.writeStartObject();
     json.writeNumberField("epoch", epoch);
     json.writeArrayFieldStart("ledgers");
@@ -96,7 +108,13 @@ public final class AccountJson {
       json.writeStringField("code", row.code());
       json.writeStringField("id", Integer.toUnsignedString(row.number()));
       json.writeNumberField("scale", row.scale());
-      if (totals) {
+      if (row.issueAccount() != null) {
+        json.writeStringField("issue_account", names.of(row.issueAccount()));
+      }
+      if (row.registrar() > 0) {
+        json.writeStringField("registrar", participants.apply(row.registrar()));
+      }
+      if (totals.test(row)) {
         json.writeNumberField("accounts", row.accounts());
         json.writeStringField("debits_pending", row.debitsPending());
         json.writeStringField("debits_posted", row.debitsPosted());

@@ -1,6 +1,7 @@
 package io.tallystick.api.encode;
 
 import io.tallystick.settlement.Views.AccountRow;
+import io.tallystick.settlement.Views.NamedAccount;
 import java.util.function.IntFunction;
 
 /**
@@ -21,8 +22,18 @@ public record AccountNames(IntFunction<String> scopeOf, String caller) {
     if (name == null) {
       return IdText.of(high, low, caller);
     }
+    if (name.charAt(0) == '@') {
+      // Opened for another owner: the name already contains the opener's scope.
+      String own = "@" + caller + "/";
+      return name.startsWith(own) ? name.substring(own.length()) : name;
+    }
     String scope = scopeOf.apply(owner);
     return scope.equals(caller) ? name : "@" + scope + "/" + name;
+  }
+
+  /** The account's name for the caller, or its id. */
+  String of(NamedAccount account) {
+    return of(account.id().high(), account.id().low(), account.name(), account.owner());
   }
 
   /** The code of an owner; null for the operator. */

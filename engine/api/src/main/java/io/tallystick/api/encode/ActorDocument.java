@@ -1,5 +1,6 @@
 package io.tallystick.api.encode;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
@@ -17,7 +18,7 @@ import java.util.Set;
  */
 public final class ActorDocument {
   private static final Set<String> ACCOUNTS =
-      Set.of("account", "debit_account_id", "credit_account_id", "counterparties");
+      Set.of("account", "debit_account_id", "credit_account_id", "agent", "counterparties");
 
   private static final Set<String> TRANSFERS = Set.of("id", "pending_id");
 
@@ -49,11 +50,18 @@ public final class ActorDocument {
     return Json.bytes(
         out -> {
           try (JsonParser json = Json.factory().createParser(document)) {
+            Set<Id> mentioned = new LinkedHashSet<>();
             while (json.nextToken() != null) {
+              if (json.currentToken() == JsonToken.FIELD_NAME
+                  && json.currentName().equals("statement")) {
+                writeNames(out, mentioned, names);
+                mentioned.clear();
+              }
               if (id != null && isOwnId(json)) {
                 out.writeString(id);
               } else if (isAccount(json)) {
                 Id account = Id.parse(json.getText(), Id.OPERATOR);
+                mentioned.add(account);
                 out.writeString(names.getOrDefault(account, text(account, scope)));
               } else if (isIn(TRANSFERS, json)) {
                 out.writeString(text(Id.parse(json.getText(), Id.OPERATOR), scope));
@@ -63,6 +71,18 @@ public final class ActorDocument {
             }
           }
         });
+  }
+
+  /** A statement has only ids, so each request comes with the names of the accounts in it. */
+  private static void writeNames(JsonGenerator out, Set<Id> accounts, Map<Id, String> names)
+      throws IOException {
+    out.writeObjectFieldStart("names");
+    for (Id account : accounts) {
+      if (names.containsKey(account)) {
+        out.writeStringField(account.toHex(), names.get(account));
+      }
+    }
+    out.writeEndObject();
   }
 
   private static String text(Id id, String scope) {

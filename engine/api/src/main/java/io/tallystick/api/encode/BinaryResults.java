@@ -71,8 +71,13 @@ public final class BinaryResults {
    * closest result that it knows, which does not use up the id either.
    */
   private static int known(int result, int format) {
-    return result == TransferResult.CREDIT_ACCOUNT_RESTRICTED.number()
-            && format < BatchFormat.RESTRICTED
+    int since =
+        switch (TransferResult.of(result)) {
+          case CREDIT_ACCOUNT_RESTRICTED -> BatchFormat.RESTRICTED;
+          case AGENT_REQUIRED, ESCROW_NOT_YOURS, FULFILMENT_WRONG -> BatchFormat.CONTRACTS;
+          default -> BatchFormat.FIRST;
+        };
+    return Math.max(format, BatchFormat.FIRST) < since
         ? TransferResult.ACCOUNT_NOT_OWNED.number()
         : result;
   }

@@ -1,5 +1,6 @@
 package io.tallystick.api.encode;
 
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.TransferRequest;
 
 /** The fields that a post or void inherits from its pending transfer. */
@@ -15,8 +16,9 @@ public record InheritedFields(
     long data64,
     int data32) {
 
-  /** Reads the fields from a record. */
+  /** Reads the fields from a record. A hash lock has no {@code user_data_128}. */
   public static InheritedFields of(byte[] b) {
+    boolean locked = Escrows.hasCondition(b, 0);
     return new InheritedFields(
         TransferRequest.debitAccountIdHigh(b, 0),
         TransferRequest.debitAccountIdLow(b, 0),
@@ -24,8 +26,8 @@ public record InheritedFields(
         TransferRequest.creditAccountIdLow(b, 0),
         TransferRequest.ledger(b, 0),
         TransferRequest.code(b, 0),
-        TransferRequest.userData128High(b, 0),
-        TransferRequest.userData128Low(b, 0),
+        locked ? 0 : TransferRequest.userData128High(b, 0),
+        locked ? 0 : TransferRequest.userData128Low(b, 0),
         TransferRequest.userData64(b, 0),
         TransferRequest.userData32(b, 0));
   }

@@ -1,9 +1,12 @@
 package io.tallystick.api.encode;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.api.format.Times;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.AccountRequest;
+import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
@@ -13,6 +16,7 @@ import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.TransferRow;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Writes stored records: transfers and the other types in a batch. */
 public final class RecordJson {
@@ -101,6 +105,17 @@ public final class RecordJson {
     json.writeEndObject();
   }
 
+  public void writeEscrows(JsonGenerator json, Page<TransferRow> page) throws IOException {
+    json.writeStartObject();
+    json.writeArrayFieldStart("escrows");
+    for (TransferRow row : page.rows()) {
+      write(json, row, PendingState.OPEN, null);
+    }
+    json.writeEndArray();
+    Fields.cursor(json, page.cursor());
+    json.writeEndObject();
+  }
+
   public void writeRecords(JsonGenerator json, long height, List<TransferRow> rows)
       throws IOException {
     json.writeStartObject();
@@ -117,10 +132,18 @@ public final class RecordJson {
     json.writeEndArray();
   }
 
-  private static void ledger(JsonGenerator json, byte[] record) throws IOException {
+  private void ledger(JsonGenerator json, byte[] record) throws IOException {
     json.writeStringField("code", LedgerRequest.code(record, 0));
     json.writeStringField("id", Integer.toUnsignedString(LedgerRequest.ledger(record, 0)));
     Fields.unsigned(json, "scale", LedgerRequest.scale(record, 0));
+    Id issueAccount = LedgerRequest.issueAccount(record, 0);
+    if (!issueAccount.equals(Id.ZERO)) {
+      json.writeStringField(
+          "issue_account", IdText.of(issueAccount.high(), issueAccount.low(), names.caller()));
+    }
+    if (!LedgerRequest.registrar(record, 0).isEmpty()) {
+      json.writeStringField("registrar", LedgerRequest.registrar(record, 0));
+    }
   }
 
   private void accountId(JsonGenerator json, TransferRow row) throws IOException {
@@ -134,6 +157,9 @@ public final class RecordJson {
   private void account(JsonGenerator json, TransferRow row) throws IOException {
     byte[] record = row.record();
     accountId(json, row);
+    if (AccountRequest.namesOwner(record, 0)) {
+      json.writeStringField("owner", names.owner(row.debitOwner()));
+    }
     json.writeStringField("ledger", ledgers.of(AccountRequest.ledger(record, 0)));
     json.writeNumberField("code", AccountRequest.code(record, 0));
     AccountJson.flags(json, AccountRequest.flags(record, 0));
@@ -181,17 +207,38 @@ public final class RecordJson {
     Fields.digits(json, "requested_amount", requested);
     json.writeStringField("ledger", ledgers.of(fields.ledger()));
     json.writeNumberField("code", fields.code());
-    Fields.names(json, "flags", TransferFlags.names(TransferRequest.flags(record, 0)));
-    reference(
-        json,
-        "pending_id",
-        TransferRequest.pendingIdHigh(record, 0),
-        TransferRequest.pendingIdLow(record, 0),
-        null,
-        TransferRow.NO_OWNER);
+    Fields.names(json, "flags", TransferFlags.namesInResponse(TransferRequest.flags(record, 0)));
+    hold(json, row);
     Fields.unsigned(json, "timeout", TransferRequest.timeout(record, 0));
     Fields.userData(
         json, fields.data128High(), fields.data128Low(), fields.data64(), fields.data32());
+  }
+
+  /** Writes {@code pending_id}, or the terms of an escrow that take its place. */
+  private void hold(JsonGenerator json, TransferRow row) throws IOException {
+    byte[] record = row.record();
+    if (row.fulfilment() != null) {
+      Fields.hex(json, "fulfilment", row.fulfilment());
+    }
+    if (!Escrows.isEscrow(record, 0)) {
+      long high = TransferRequest.pendingIdHigh(record, 0);
+      long low = TransferRequest.pendingIdLow(record, 0);
+      reference(json, "pending_id", high, low, null, TransferRow.NO_OWNER);
+      return;
+    }
+    json.writeNullField("pending_id");
+    if (row.agent() != null) {
+      json.writeStringField("agent", names.of(row.agent()));
+      json.writeStringField("agent_owner", names.owner(row.agent().owner()));
+    } else if (Escrows.hasCondition(record, 0)) {
+      Fields.hex(json, "condition", Escrows.condition(record, 0).toBytes());
+    }
+    if (StoredRecord.type(record, 0) == RecordType.TRANSFER_CREATED) {
+      long timeoutNs =
+          TimeUnit.SECONDS.toNanos(Integer.toUnsignedLong(TransferRequest.timeout(record, 0)));
+      json.writeStringField(
+          "expires_at", Times.format(StoredRecord.timestamp(record, 0) + timeoutNs));
+    }
   }
 
   private void reference(

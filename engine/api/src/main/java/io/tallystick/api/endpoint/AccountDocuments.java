@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Builds responses from documents written by account actors. Senders with the role {@code read} get
- * account names instead of ids.
+ * Builds responses from documents written by account actors. Senders with the role {@code read} or
+ * {@code approve} get account names instead of ids.
  */
 final class AccountDocuments {
   private static final int OK = 200;
@@ -64,11 +64,11 @@ final class AccountDocuments {
   }
 
   /**
-   * The sender's names for accounts, without accounts that have none. Empty if the sender may not
-   * read, or the names are currently unavailable.
+   * The sender's names for accounts, without accounts that have none. Empty if the sender may
+   * neither read nor approve, or the names are currently unavailable.
    */
   CompletionStage<Map<Id, String>> names(Collection<Id> accounts, Submitter sender) {
-    if (accounts.isEmpty() || !sender.may(Roles.READ | Roles.AUDITOR)) {
+    if (accounts.isEmpty() || !sender.may(Roles.READ | Roles.AUDITOR | Roles.APPROVE)) {
       return CompletableFuture.completedStage(Map.of());
     }
     List<Id> all = List.copyOf(accounts);

@@ -132,6 +132,19 @@ public final class AccountPolicies {
 
   /** {@code POST /v1/accounts/{id}/approvals/{what}}. */
   public CompletionStage<Answer> approve(ApiRequest request) {
+    return vote(request, accounts::approve);
+  }
+
+  /** {@code POST /v1/accounts/{id}/declines/{what}}. */
+  public CompletionStage<Answer> decline(ApiRequest request) {
+    return vote(request, accounts::decline);
+  }
+
+  private interface Vote {
+    CompletionStage<AccountAnswer> cast(Id account, Id what, Id key, byte[] signature);
+  }
+
+  private CompletionStage<Answer> vote(ApiRequest request, Vote vote) {
     return context
         .jsonBody(request)
         .thenCompose(
@@ -144,8 +157,7 @@ public final class AccountPolicies {
                   request,
                   visibility
                       .account(request, id)
-                      .thenCompose(
-                          seen -> accounts.approve(id, what, order.key(), order.signature())));
+                      .thenCompose(seen -> vote.cast(id, what, order.key(), order.signature())));
             });
   }
 

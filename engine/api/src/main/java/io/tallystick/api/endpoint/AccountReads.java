@@ -9,6 +9,7 @@ import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Consistency;
 import io.tallystick.settlement.HistoryFilter;
@@ -30,9 +31,10 @@ public final class AccountReads {
     this.context = context;
   }
 
-  /** {@code GET /v1/ledgers}. */
+  /** {@code GET /v1/ledgers}. Approvers require the scales to read the amounts that they sign. */
   public CompletionStage<Answer> ledgers(ApiRequest request) {
-    Visibility visibility = ReadContext.visibility(request);
+    request.require(Roles.READ | Roles.AUDITOR | Roles.APPROVE);
+    Visibility visibility = new Visibility(request.submitter());
     Consistency consistency =
         QueryAnswers.consistency(request.parameters(QueryAnswers.CONSISTENCY));
     return context
@@ -40,9 +42,13 @@ public final class AccountReads {
         .answer(
             request,
             consistency,
-            Queries::ledgers,
+            visibility::ledgers,
             rows ->
-                json -> AccountJson.writeLedgers(json, rows, context.epoch(), visibility.all()));
+                json ->
+                    context
+                        .accountJson(request)
+                        .writeLedgers(
+                            json, rows, context.epoch(), visibility::allOf, context::participant));
   }
 
   /** {@code GET /v1/accounts/{id}}. */

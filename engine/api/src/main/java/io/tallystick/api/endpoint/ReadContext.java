@@ -32,6 +32,11 @@ public final class ReadContext {
     return queries.status().epoch();
   }
 
+  /** The code of a participant's number. */
+  String participant(int number) {
+    return queries.members().code(number);
+  }
+
   QueryAnswers asked() {
     return asked;
   }

@@ -14,6 +14,7 @@ import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.query.TransferRetry;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Views.AccountRow;
@@ -53,6 +54,9 @@ final class RowFates {
   CompletionStage<Optional<Fate>> of(Body body, int row) {
     int at = row * Body.RECORD_BYTES;
     byte[] request = body.records();
+    if (hasTermsThatLookupsOmit(body.kind(), request, at)) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
     return switch (body.kind()) {
       case TRANSFERS ->
           TransferRetry.of(request, at, this::record)
@@ -103,6 +107,12 @@ final class RowFates {
                               known -> MemberRetries.key(request, at, known, WallClock.nowNanos()))
                           .map(RowFates::fate));
     };
+  }
+
+  /** The outcome of such a row stays unknown, and the ledger itself compares its retry. */
+  private static boolean hasTermsThatLookupsOmit(BodyKind kind, byte[] request, int at) {
+    return (kind == BodyKind.ACCOUNTS && AccountRequest.namesOwner(request, at))
+        || (kind == BodyKind.LEDGERS && LedgerRequest.hasOptions(request, at));
   }
 
   /** Empty unless the account is restricted and the submitter could have restricted it. */

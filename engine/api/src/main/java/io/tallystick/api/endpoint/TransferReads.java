@@ -164,7 +164,7 @@ public final class TransferReads {
 
   /** {@code GET /v1/ledgers/{id}/proof}: of the record with the ledger's code and scale. */
   public CompletionStage<Answer> ledgerProof(ApiRequest request) {
-    ReadContext.visibility(request);
+    Visibility visibility = ReadContext.visibility(request);
     String id = request.pathValue(0);
     if (!id.matches("[1-9][0-9]{0,9}") || Long.parseLong(id) > LEDGER_MAX) {
       throw Parameters.invalid("parameter_malformed", "id", id, "the number of a ledger");
@@ -176,11 +176,22 @@ public final class TransferReads {
         .answer(
             request,
             QueryAnswers.consistency(parameters),
-            queries -> queries.ledgerProof((int) Long.parseLong(id), treeSize),
+            queries -> ledgerProof(visibility, queries, (int) Long.parseLong(id), treeSize),
             found -> {
               var row = QueryAnswers.orNotFound(found, "ledger_not_found", request);
               return json -> BatchJson.writeProof(json, row);
             });
+  }
+
+  private static CompletionStage<Optional<ProofRow>> ledgerProof(
+      Visibility visibility, Queries queries, int number, long treeSize) {
+    return visibility
+        .ledgers(queries)
+        .thenCompose(
+            listed ->
+                listed.stream().anyMatch(ledger -> ledger.number() == number)
+                    ? queries.ledgerProof(number, treeSize)
+                    : CompletableFuture.completedFuture(Optional.empty()));
   }
 
   private static long treeSize(Parameters parameters) {

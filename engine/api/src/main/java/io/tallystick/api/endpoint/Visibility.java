@@ -4,16 +4,20 @@ import io.tallystick.base.Checks;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.participant.Submitter;
+import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.member.ParticipantRequest;
+import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.AccountRow;
+import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
  * What a submitter may see: everything (operators, auditors, and all senders if no credentials are
- * required), or only its own accounts and the records that concern them. Everything else appears
- * not to exist.
+ * required), or only its own accounts, the ledgers of which it is the registrar, and the records
+ * that concern them. Everything else appears not to exist.
  */
 record Visibility(Submitter submitter) {
   Visibility {
@@ -25,7 +29,17 @@ record Visibility(Submitter submitter) {
   }
 
   boolean of(AccountRow row) {
-    return submitter.sees(row.owner());
+    return submitter.sees(row.owner()) || submitter.sees(row.registrar());
+  }
+
+  /** Whether it may see all accounts of a ledger. */
+  boolean allOf(LedgerRow ledger) {
+    return submitter.sees(ledger.registrar());
+  }
+
+  /** The ledgers that are listed for it. */
+  CompletionStage<List<LedgerRow>> ledgers(Queries queries) {
+    return all() ? queries.ledgers() : queries.ledgersOf(submitter.owner());
   }
 
   /** Whether it may see a participant's code, roles and keys. */
@@ -38,7 +52,9 @@ record Visibility(Submitter submitter) {
     byte[] record = row.record();
     return all()
         || switch (StoredRecord.type(record, 0)) {
-          case RecordType.LEDGER_DECLARED -> true;
+          case RecordType.LEDGER_DECLARED ->
+              LedgerRequest.registrar(record, 0).isEmpty()
+                  || ofParticipant(LedgerRequest.registrar(record, 0));
           // Both kinds of records have the participant's code at the same offset.
           case RecordType.PARTICIPANT_CHANGED, RecordType.KEY_CHANGED ->
               ofParticipant(ParticipantRequest.code(record, 0));
@@ -53,7 +69,9 @@ record Visibility(Submitter submitter) {
   private boolean touches(TransferRow row) {
     boolean refused = StoredRecord.type(row.record(), 0) == RecordType.TRANSFER_REFUSED;
     return submitter.sees(row.debitOwner())
+        || submitter.sees(row.registrar())
         || (!refused && submitter.sees(row.creditOwner()))
+        || (!refused && row.agent() != null && submitter.sees(row.agent().owner()))
         || StoredRecord.submitter(row.record(), 0) == submitter.participant();
   }
 

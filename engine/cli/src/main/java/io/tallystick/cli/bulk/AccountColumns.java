@@ -19,6 +19,11 @@ final class AccountColumns {
   static final String TIMESTAMP = "timestamp";
   static final String LEDGER_ID = "ledger_id";
   static final String LEDGER_SCALE = "ledger_scale";
+  static final String LEDGER_ISSUE_ACCOUNT = "ledger_issue_account";
+  static final String LEDGER_REGISTRAR = "ledger_registrar";
+
+  /** Not "owner": other people's files have a customer's name under that title. */
+  static final String OWNER = "owning_participant";
 
   /**
    * The columns that an import reads. Balances and the timestamp of an export are accepted and
@@ -39,7 +44,10 @@ final class AccountColumns {
           Column.text(CREDITS_POSTED).optional(),
           Column.text(TIMESTAMP).optional(),
           Column.code(LEDGER_ID).optional(),
-          Column.code(LEDGER_SCALE).optional());
+          Column.code(LEDGER_SCALE).optional(),
+          Column.name(LEDGER_ISSUE_ACCOUNT).optional(),
+          Column.text(LEDGER_REGISTRAR).optional(),
+          Column.text(OWNER).optional());
 
   /** Columns in the order in which an export writes them. */
   static final List<String> EXPORTED =
@@ -57,7 +65,10 @@ final class AccountColumns {
           USER_DATA_32,
           TIMESTAMP,
           LEDGER_ID,
-          LEDGER_SCALE);
+          LEDGER_SCALE,
+          LEDGER_ISSUE_ACCOUNT,
+          LEDGER_REGISTRAR,
+          OWNER);
 
   private AccountColumns() {}
 }

@@ -20,6 +20,7 @@ import io.tallystick.client.UserData;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.member.ParticipantCode;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
@@ -78,7 +79,16 @@ final class AccountRows implements RowKind<NewAccount> {
         new UserData(
             RowFields.unsigned128(row, USER_DATA_128),
             RowFields.unsigned64(row, USER_DATA_64),
-            (int) RowFields.number(row, USER_DATA_32, UNSIGNED_32_MAX)));
+            (int) RowFields.number(row, USER_DATA_32, UNSIGNED_32_MAX)),
+        owner(row));
+  }
+
+  private static String owner(Row row) {
+    String code = row.text(AccountColumns.OWNER);
+    if (!code.isEmpty() && !ParticipantCode.acceptable(code)) {
+      throw RowFields.invalid(AccountColumns.OWNER, code, "expected the code of a participant");
+    }
+    return code;
   }
 
   /** The text limit covers names of transfers only; names of accounts have their own. */
@@ -129,11 +139,18 @@ final class AccountRows implements RowKind<NewAccount> {
   private LedgerInfo ledger(Row row) {
     String currency = row.required(CURRENCY);
     long number = RowFields.number(row, LEDGER_ID, UNSIGNED_32_MAX);
+    String issueAccount = row.text(AccountColumns.LEDGER_ISSUE_ACCOUNT);
+    String registrar = row.text(AccountColumns.LEDGER_REGISTRAR);
     if (number == 0 || row.text(LEDGER_SCALE).isEmpty()) {
+      if (!issueAccount.isEmpty() || !registrar.isEmpty()) {
+        // Otherwise the ledger would be declared without them, for good.
+        throw RowFields.invalid(
+            LEDGER_ID, "", "required with ledger_scale for an issued or private ledger");
+      }
       return ledgers.get(currency);
     }
     int scale = (int) RowFields.number(row, LEDGER_SCALE, LedgerRequest.SCALE_MAX);
-    return ledgers.get(new LedgerInfo((int) number, currency, scale));
+    return ledgers.get(new LedgerInfo((int) number, currency, scale, issueAccount, registrar));
   }
 
   /**

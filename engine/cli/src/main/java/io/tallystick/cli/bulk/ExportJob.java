@@ -18,6 +18,7 @@ import io.tallystick.client.Pages;
 import io.tallystick.client.Retries;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Amounts;
+import io.tallystick.protocol.TransferFlags;
 import io.tallystick.tables.DiskFailure;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
@@ -278,7 +279,10 @@ public final class ExportJob {
       unlessZero(row, "user_data_32"),
       Json.text(row, "timestamp"),
       Long.toString(ledger.unsignedNumber()),
-      Integer.toString(ledger.scale())
+      Integer.toString(ledger.scale()),
+      ledger.issueAccount(),
+      ledger.registrar(),
+      ledger.registrar().isEmpty() ? "" : Json.text(row, "owner")
     };
   }
 
@@ -293,7 +297,7 @@ public final class ExportJob {
       ledger.code(),
       Json.text(row, "code"),
       date ? Times.formatValueDate(userData32) : "",
-      String.join("|", Json.texts(row, "flags")),
+      flags(row),
       unlessZero(row, "pending_id"),
       unlessZero(row, "timeout"),
       unlessZero(row, "user_data_128"),
@@ -304,8 +308,23 @@ public final class ExportJob {
       Json.text(row, "note"),
       Json.text(row, "name"),
       Json.text(row, "submitter"),
-      Json.text(row, "key")
+      Json.text(row, "key"),
+      Json.text(row, "agent"),
+      Json.text(row, "condition"),
+      Json.text(row, "fulfilment")
     };
+  }
+
+  /**
+   * With the flag of an escrow, so that an earlier release cannot import it as an ordinary hold.
+   */
+  private static String flags(JsonNode row) {
+    List<String> flags = Json.texts(row, "flags");
+    int terms =
+        (row.has("agent") ? TransferFlags.ESCROW : 0)
+            | (row.has("condition") ? TransferFlags.HASHLOCK : 0);
+    flags.addAll(TransferFlags.names(terms));
+    return String.join("|", flags);
   }
 
   /** The requested amount; empty for a post of the full held amount. */

@@ -35,7 +35,11 @@ final class MovedIds {
             ledger.knownTransfers(),
             rows.stream().flatMap(row -> Stream.of(row.id().name(), row.pendingId().name())));
     Map<String, String> accounts =
-        numbers(rows.stream().flatMap(row -> Stream.of(row.debitAccount(), row.creditAccount())));
+        numbers(
+            rows.stream()
+                .flatMap(
+                    row ->
+                        Stream.of(row.debitAccount(), row.creditAccount(), row.escrow().agent())));
     // Other participants' accounts are invisible here: only an existing plain number proves that
     // the account moved.
     keep(accounts, ledger.knownAccounts().areThere(List.copyOf(accounts.values())));
@@ -80,6 +84,7 @@ final class MovedIds {
         .pendingId(renamed(row.pendingId(), own))
         .debit(accounts.getOrDefault(row.debitAccount(), row.debitAccount()))
         .credit(accounts.getOrDefault(row.creditAccount(), row.creditAccount()))
+        .agent(accounts.getOrDefault(row.escrow().agent(), row.escrow().agent()))
         .build();
   }
 
@@ -94,6 +99,7 @@ final class MovedIds {
         row.ledger(),
         row.code(),
         row.flags(),
-        row.userData());
+        row.userData(),
+        row.owner());
   }
 }

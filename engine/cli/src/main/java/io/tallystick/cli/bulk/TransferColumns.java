@@ -3,12 +3,14 @@ package io.tallystick.cli.bulk;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.format.Times;
+import io.tallystick.client.EscrowTerms;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.NumbersOfNames;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.UserData;
 import io.tallystick.protocol.Amounts;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.tables.Column;
@@ -39,6 +41,11 @@ final class TransferColumns {
   static final String SUBMITTER = "submitter";
   static final String KEY = "key";
 
+  // Prefixed, since other people's files have columns such as "agent" that mean something else.
+  static final String AGENT = "escrow_agent";
+  static final String CONDITION = "escrow_condition";
+  static final String FULFILMENT = "escrow_fulfilment";
+
   /** Columns in export order. */
   static final List<String> EXPORTED =
       List.of(
@@ -60,7 +67,10 @@ final class TransferColumns {
           NOTE,
           NAME,
           SUBMITTER,
-          KEY);
+          KEY,
+          AGENT,
+          CONDITION,
+          FULFILMENT);
 
   /** Usual titles of the column with the payment's text, the most specific first. */
   private static final String[] NOTE_SYNONYMS = {
@@ -122,7 +132,10 @@ final class TransferColumns {
         Column.text(NOTE).optional().harmless().alsoCalled(NOTE_SYNONYMS),
         Column.text(NAME).optional().harmless(),
         Column.text(SUBMITTER).optional().harmless(),
-        Column.text(KEY).optional().harmless());
+        Column.text(KEY).optional().harmless(),
+        Column.name(AGENT).optional(),
+        Column.text(CONDITION).optional(),
+        Column.text(FULFILMENT).optional());
   }
 
   /** Names and notes that were dropped or shortened. */
@@ -172,7 +185,39 @@ final class TransferColumns {
             RowFields.unsigned128(row, USER_DATA_128),
             RowFields.unsigned64(row, USER_DATA_64),
             userData32(row)),
-        notes.of(row));
+        notes.of(row),
+        escrow(row, flags));
+  }
+
+  private EscrowTerms escrow(Row row, int flags) {
+    String agent = row.text(AGENT).isEmpty() ? "" : account(row, AGENT, false);
+    String condition = hex(row, CONDITION);
+    String fulfilment = hex(row, FULFILMENT);
+    // The server would refuse the whole request for such a row.
+    boolean shared = !row.text(PENDING_ID).isEmpty();
+    if (!agent.isEmpty() && (shared || !condition.isEmpty())) {
+      throw RowFields.invalid(AGENT, agent, "cannot be combined with pending_id or a condition");
+    }
+    if (!condition.isEmpty() && (shared || !row.text(USER_DATA_128).isEmpty())) {
+      throw RowFields.invalid(
+          CONDITION, condition, "cannot be combined with pending_id or user_data_128");
+    }
+    if (agent.isEmpty() && condition.isEmpty()) {
+      if ((flags & Escrows.FLAGS) != 0) {
+        throw RowFields.invalid(FLAGS, row.text(FLAGS), "requires " + AGENT + " or " + CONDITION);
+      }
+      return fulfilment.isEmpty() ? EscrowTerms.NONE : new EscrowTerms("", "", fulfilment);
+    }
+    return new EscrowTerms(agent, condition, fulfilment);
+  }
+
+  private static String hex(Row row, String column) {
+    String text = row.text(column);
+    if (!text.isEmpty() && !text.matches("[0-9a-fA-F]{64}")) {
+      throw RowFields.invalid(
+          column, text, "expected 64 hex digits; in a spreadsheet, format the column as text");
+    }
+    return text;
   }
 
   private TransferId pendingId(Row row) {

@@ -28,7 +28,9 @@ final class TransferContent {
           TransferColumns.USER_DATA_128,
           TransferColumns.USER_DATA_64,
           TransferColumns.USER_DATA_32,
-          TransferColumns.NOTE);
+          TransferColumns.NOTE,
+          TransferColumns.AGENT,
+          TransferColumns.CONDITION);
 
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;

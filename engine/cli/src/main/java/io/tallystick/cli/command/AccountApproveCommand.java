@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
           + " their approvals. Exits with 1 if a rule refuses the approved request."
     },
     footer = {"", "Example:", "  ./tallystick account approve treasury:main 7001 --with alice.pem"})
-final class AccountApproveCommand extends ClientCommand {
+class AccountApproveCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "The account.")
   String name;
 
@@ -56,6 +56,16 @@ final class AccountApproveCommand extends ClientCommand {
     super(console);
   }
 
+  /**
+   * @param path the segment after the account
+   * @param signed the bytes that the approver signs
+   */
+  record Vote(String path, byte[] signed) {}
+
+  Vote vote(byte[] statement) {
+    return new Vote("approvals", statement);
+  }
+
   @Override
   int run(LedgerClient client) throws IOException {
     ApiClient api = client.api();
@@ -68,10 +78,11 @@ final class AccountApproveCommand extends ClientCommand {
       view.request(waiting, console().out());
       console().out().println();
     }
+    Vote vote = vote(statement.bytes());
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("key", KeyIds.text(key.id()));
-    body.put("signature", Base64.getEncoder().encodeToString(key.sign(statement.bytes())));
-    JsonNode answer = api.post(account + "/approvals/" + statement.id().toHex(), body);
+    body.put("signature", Base64.getEncoder().encodeToString(key.sign(vote.signed())));
+    JsonNode answer = api.post(account + "/" + vote.path() + "/" + statement.id().toHex(), body);
     boolean refused = answer.has("result") && !RowAnswer.isDone(answer);
     if (view == null) {
       output.print(console(), ProposedPolicy.addTo(answer, statement));

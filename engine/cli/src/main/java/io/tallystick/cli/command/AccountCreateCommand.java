@@ -55,6 +55,13 @@ final class AccountCreateCommand extends ClientCommand {
       description = "Accept credits only from its owner and operators. Cannot be undone.")
   boolean restricted;
 
+  @Option(
+      names = "--owner",
+      paramLabel = "CODE",
+      description =
+          "In a private ledger: the participant that will own and debit it. Its name stays in your scope.")
+  String owner;
+
   @Option(names = "--user-data-128", paramLabel = "N", description = "A number for your own use.")
   String userData128;
 
@@ -75,6 +82,9 @@ final class AccountCreateCommand extends ClientCommand {
     flags.forEach(row.putArray("flags")::add);
     if (restricted) {
       row.put("restricted", true);
+    }
+    if (owner != null) {
+      row.put("owner", owner);
     }
     UserData.put(row, userData128, userData64, userData32);
     ArrayNode body = JsonNodeFactory.instance.arrayNode().add(row);

@@ -98,7 +98,12 @@ final class AccountPolicyCommand extends ClientCommand {
     }
     return policy.remove(
         List.of(
-            "approvers", "approvals", "approvals_above", "approval_seconds", "change_approvals"));
+            "approvers",
+            "approvals",
+            "approvals_above",
+            "approval_seconds",
+            "change_approvals",
+            "distinct_participants"));
   }
 
   private JsonNode policy() throws IOException {

@@ -5,7 +5,12 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.LedgerInfo;
 import io.tallystick.protocol.Id;
+import io.tallystick.tables.TypedAmount;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,6 +74,33 @@ abstract class ClientCommand implements Callable<Integer> {
       return text;
     } catch (TallystickException e) {
       throw usage(what + " \"" + text + "\": expected " + e.getMessage());
+    }
+  }
+
+  /** Returns the text if it is 32 bytes as hex digits; the error does not repeat a secret. */
+  final String hex(String option, String text) {
+    if (!text.matches("[0-9a-fA-F]{64}")) {
+      throw usage(option + ": expected 32 bytes as 64 hex digits; see ./tallystick escrow secret");
+    }
+    return text;
+  }
+
+  /** The value of {@code --amount} in minor units; otherwise a usage error. */
+  final long minorUnits(String amount, LedgerInfo ledger) {
+    try {
+      return TypedAmount.minorUnits(amount, ledger.code(), ledger.scale());
+    } catch (TallystickException e) {
+      throw usage("--amount " + amount + ": expected " + e.getMessage());
+    }
+  }
+
+  /** The first 16 bytes of the SHA-256 of {@code --document}, for {@code user_data_128}. */
+  final Id documentId(Path document) {
+    try {
+      ByteBuffer digest = ByteBuffer.wrap(ReceiptCheckCommand.digest(document));
+      return new Id(digest.getLong(), digest.getLong());
+    } catch (IOException e) {
+      throw usage("--document " + document + " cannot be read: " + e.getMessage());
     }
   }
 }

@@ -84,13 +84,15 @@ public final class CommandTree {
                 .addSubcommand(new AccountRestrictCommand(console))
                 .addSubcommand(new AccountPolicyCommand(console))
                 .addSubcommand(new AccountApprovalsCommand(console))
-                .addSubcommand(new AccountApproveCommand(console)));
+                .addSubcommand(new AccountApproveCommand(console))
+                .addSubcommand(new AccountDeclineCommand(console)));
     commands.put(
         "transfer",
         () ->
             new CommandLine(new TransferCommand(console))
                 .addSubcommand(new TransferSubmitCommand(console))
                 .addSubcommand(new TransferReverseCommand(console)));
+    commands.put("escrow", () -> EscrowCommand.withSubcommands(console));
     commands.put("transfers", () -> new CommandLine(new TransfersCommand(console)));
     commands.put(
         "receipt",

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  ./tallystick ledger create EUR",
       "  ./tallystick ledger create EUR --scale 2",
-      "  ./tallystick ledger create GOLD-G --id 100001 --scale 4"
+      "  ./tallystick ledger create GOLD-G --id 100001 --scale 4",
+      "  ./tallystick ledger create ACME --id 30001 --scale 0 --issue-account @acme/issued"
     })
 final class LedgerCreateCommand extends ClientCommand {
   @Parameters(
@@ -43,6 +44,20 @@ final class LedgerCreateCommand extends ClientCommand {
       description = "Ledger number (default: from ISO 4217; required for other assets).")
   Long id;
 
+  @Option(
+      names = "--issue-account",
+      paramLabel = "ACCOUNT",
+      description =
+          "Make it an issued ledger: only this account, which its owner opens afterwards, can be overdrawn. Cannot be changed.")
+  String issueAccount;
+
+  @Option(
+      names = "--registrar",
+      paramLabel = "CODE",
+      description =
+          "Make it a private ledger: only this participant and operators open accounts. Cannot be changed.")
+  String registrar;
+
   LedgerCreateCommand(Console console) {
     super(console);
   }
@@ -59,6 +74,12 @@ final class LedgerCreateCommand extends ClientCommand {
     }
     if (id != null) {
       request.put("id", id);
+    }
+    if (issueAccount != null) {
+      request.put("issue_account", id("--issue-account", issueAccount));
+    }
+    if (registrar != null) {
+      request.put("registrar", registrar);
     }
     JsonNode answer = RowAnswer.only(client.api().post("/v1/ledgers", request));
     if (output.json) {

@@ -15,12 +15,8 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
-import io.tallystick.tables.TypedAmount;
-import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
@@ -49,8 +45,7 @@ import picocli.CommandLine.Option;
       "  ./tallystick transfer submit --id t-3 --ledger EUR --amount 38.20 \\",
       "      --flags post_pending_transfer --pending-id t-2"
     })
-final class TransferSubmitCommand extends ClientCommand {
-  private static final int DOCUMENT_BYTES = 16;
+class TransferSubmitCommand extends ClientCommand {
 
   @Option(
       names = "--id",
@@ -148,6 +143,7 @@ final class TransferSubmitCommand extends ClientCommand {
     LedgerInfo info = ledgers.get(ledger);
     String chosen = id == null ? UUID.randomUUID().toString() : id("--id", id);
     ObjectNode row = row(chosen, info);
+    addTerms(row);
     if (id == null) {
       console().err().println("id " + chosen);
     }
@@ -156,7 +152,7 @@ final class TransferSubmitCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), answer);
     } else if (waits) {
-      console().out().println("transfer " + chosen + " is waiting for approvals:");
+      console().out().println(subject() + " " + chosen + " is waiting for approvals:");
       new PolicyView(ledgers).waiting(answer).print(console().out());
     } else if (RowAnswer.isDone(answer)) {
       long time = Json.number(answer, "timestamp");
@@ -164,13 +160,23 @@ final class TransferSubmitCommand extends ClientCommand {
           .out()
           .println(
               Json.text(answer, "result")
-                  + ": transfer "
+                  + ": "
+                  + subject()
+                  + " "
                   + chosen
                   + (time == 0 ? "" : ", settled " + Times.formatNanos(time)));
     } else {
-      RowAnswer.tellRefusal(console(), "transfer " + chosen, answer);
+      RowAnswer.tellRefusal(console(), subject() + " " + chosen, answer);
     }
     return waits ? ExitCode.DONE : RowAnswer.exitCode(answer);
+  }
+
+  /** Adds the fields of a more specific command. */
+  void addTerms(ObjectNode row) {}
+
+  /** The word for the transfer in messages. */
+  String subject() {
+    return "transfer";
   }
 
   private JsonNode submit(ApiClient api, String chosen, ObjectNode row) {
@@ -219,7 +225,7 @@ final class TransferSubmitCommand extends ClientCommand {
     }
     row.put("ledger", info.unsignedNumber());
     if (amount != null) {
-      row.put("amount", Long.toString(minorUnits(info)));
+      row.put("amount", Long.toString(minorUnits(amount, info)));
     }
     if (code != null) {
       row.put("code", code);
@@ -246,20 +252,7 @@ final class TransferSubmitCommand extends ClientCommand {
     if (userData128 != null) {
       throw usage("--document and --user-data-128 set the same field: use only one of them");
     }
-    try {
-      byte[] digest = ReceiptCheckCommand.digest(document);
-      return new BigInteger(1, Arrays.copyOf(digest, DOCUMENT_BYTES)).toString();
-    } catch (IOException e) {
-      throw usage("--document " + document + " cannot be read: " + e.getMessage());
-    }
-  }
-
-  private long minorUnits(LedgerInfo info) {
-    try {
-      return TypedAmount.minorUnits(amount, info.code(), info.scale());
-    } catch (TallystickException e) {
-      throw usage("--amount " + amount + ": expected " + e.getMessage());
-    }
+    return documentId(document).toDecimal();
   }
 
   private String dateOrNumber() {

@@ -10,6 +10,7 @@ import io.tallystick.cli.receipt.ReceiptExtra.Proved;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.options.TextTable;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
@@ -22,6 +23,7 @@ import io.tallystick.transparency.receipt.TrustPolicy;
 import io.tallystick.transparency.receipt.TrustPolicy.Vouched;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -174,6 +176,16 @@ public final class CheckedReceipt {
         .orElse(minorUnits + " minor units of ledger " + Integer.toUnsignedString(ledger));
   }
 
+  /** The agent or the condition, if the record is an escrow or ends one. */
+  private Map<String, String> terms() {
+    if (Escrows.hasAgent(accounts, 0)) {
+      return Map.of("agent", Escrows.agent(accounts, 0).toString());
+    }
+    return Escrows.hasCondition(accounts, 0)
+        ? Map.of("condition", HexFormat.of().formatHex(Escrows.condition(accounts, 0).toBytes()))
+        : Map.of();
+  }
+
   private static String shown(String name, Id id) {
     return name.isEmpty() ? id.toString() : name;
   }
@@ -202,6 +214,7 @@ public final class CheckedReceipt {
       table.fact("payer", payer());
       table.fact("payee", payee());
       table.fact("amount", amount());
+      terms().forEach((name, value) -> table.fact("escrow " + name, value));
     }
     table.fact("time", Times.formatNanos(StoredRecord.timestamp(extra.record(), 0)));
     table.fact("signed by", vouched.log().name());
@@ -218,6 +231,7 @@ public final class CheckedReceipt {
       json.put("credit_account", payee());
       json.put("amount", Long.toString(StoredRecord.actualAmount(extra.record(), 0)));
       json.put("ledger", TransferRequest.ledger(accounts, 0));
+      terms().forEach(json::put);
     }
     json.put("timestamp", Long.toString(StoredRecord.timestamp(extra.record(), 0)));
     json.put("log", vouched.log().name());

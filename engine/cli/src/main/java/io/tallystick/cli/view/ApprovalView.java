@@ -9,6 +9,7 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
 import io.tallystick.options.TextTable;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
@@ -16,6 +17,7 @@ import io.tallystick.protocol.hash.Sha256;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /** Shows requests that wait for approvals, with all that an approver must know. */
 public final class ApprovalView {
@@ -66,11 +68,41 @@ public final class ApprovalView {
     subject(waiting).print(out);
     ApprovalStatement statement = ApprovalStatement.of(waiting);
     byte[] rows = statement.isOfTransfers() ? statement.subject() : new byte[0];
+    for (int at = 0; at < rows.length; at += TransferRequest.BYTES) {
+      printTerms(rows, at, out);
+    }
+    if (waiting.has("requester")) {
+      out.println(
+          "requested by: "
+              + Json.text(waiting, "requester")
+              + ", key "
+              + Json.text(waiting, "requester_key"));
+    }
     printAnnotations(waiting, rows, 0, out);
     int at = 0;
     for (JsonNode leg : waiting.path("legs")) {
       printAnnotations(leg, rows, at, out);
       at += TransferRequest.BYTES;
+    }
+  }
+
+  /** Prints the signed terms of an escrow, or the document that a post references. */
+  private void printTerms(byte[] rows, int at, PrintWriter out) {
+    String row = "row " + (at / TransferRequest.BYTES + 1);
+    String until = ", for " + Integer.toUnsignedString(TransferRequest.timeout(rows, at)) + " s";
+    Id data =
+        new Id(TransferRequest.userData128High(rows, at), TransferRequest.userData128Low(rows, at));
+    if (Escrows.hasAgent(rows, at)) {
+      out.println(row + ": escrow with the agent " + names.of(Escrows.agent(rows, at)) + until);
+    } else if (Escrows.hasCondition(rows, at)) {
+      out.println(
+          row
+              + ": escrow with the condition "
+              + HexFormat.of().formatHex(Escrows.condition(rows, at).toBytes())
+              + until);
+    } else if (Chain.resolves(rows, at) && !Chain.debtor(rows, at).equals(Id.ZERO)) {
+      String document = data.equals(Id.ZERO) ? "" : ", document or user_data_128 " + data.toHex();
+      out.println(row + ": ends " + pending(rows, at) + document);
     }
   }
 
@@ -116,9 +148,12 @@ public final class ApprovalView {
     byte[] rows = statement.subject();
     for (int at = 0; at < rows.length; at += TransferRequest.BYTES) {
       LedgerInfo ledger = ledgers.ofNumber(TransferRequest.ledger(rows, at));
+      // A post or void may leave its accounts out; if it names them, the ledger compares them.
+      Id debtor = Chain.debtor(rows, at);
+      Id creditor = Chain.creditor(rows, at);
       table.row(
-          Chain.resolves(rows, at) ? pending(rows, at) : names.of(Chain.debtor(rows, at)),
-          Chain.resolves(rows, at) ? "" : names.of(Chain.creditor(rows, at)),
+          debtor.equals(Id.ZERO) ? pending(rows, at) : names.of(debtor),
+          creditor.equals(Id.ZERO) ? "" : names.of(creditor),
           ledger.amount(Long.toUnsignedString(TransferRequest.amount(rows, at))),
           ledger.code(),
           TransferRequest.code(rows, at),

@@ -24,12 +24,23 @@ public final class LedgerTotals {
             ">credits posted",
             ">debits pending",
             ">credits pending",
+            "",
             "");
     for (JsonNode row : ledgers) {
       LedgerInfo ledger = LedgerInfo.of(row);
       if (!row.has("accounts")) {
         // Only callers who can see all accounts get totals.
-        table.row(ledger.code(), ledger.unsignedNumber(), ledger.scale());
+        table.row(
+            ledger.code(),
+            ledger.unsignedNumber(),
+            ledger.scale(),
+            "",
+            "",
+            "",
+            "",
+            "",
+            "",
+            options(ledger));
         continue;
       }
       table.row(
@@ -43,9 +54,17 @@ public final class LedgerTotals {
           ledger.amount(Json.text(row, "credits_pending")),
           conserved(
               Json.text(row, "debits_posted").equals(Json.text(row, "credits_posted"))
-                  && Json.text(row, "debits_pending").equals(Json.text(row, "credits_pending"))));
+                  && Json.text(row, "debits_pending").equals(Json.text(row, "credits_pending"))),
+          options(ledger));
     }
     return table;
+  }
+
+  private static String options(LedgerInfo ledger) {
+    String issued = ledger.issueAccount().isEmpty() ? "" : "issued by " + ledger.issueAccount();
+    String registrar =
+        ledger.registrar().isEmpty() ? "" : "private, registrar " + ledger.registrar();
+    return issued.isEmpty() || registrar.isEmpty() ? issued + registrar : issued + "; " + registrar;
   }
 
   /** From totals recomputed by {@code verify}. */

@@ -50,12 +50,19 @@ final class PolicyComparison {
     change.list("counterparties", "any", next.counterparties(), old.counterparties(), names::of);
     change.list("approvers", "none", next.approvers(), old.approvers(), KeyIds::text);
     change.row("approvals", change.approvals(next), change.approvals(old));
+    if (next.distinctParticipants() || old.distinctParticipants()) {
+      change.row("counted once per", voter(next), voter(old));
+    }
     change.row("expire after", next.approvalSeconds() + " s", old.approvalSeconds() + " s");
     change.row(
         "policy changes",
         PolicyView.approvals(next.changeApprovals()),
         PolicyView.approvals(old.changeApprovals()));
     return table;
+  }
+
+  private static String voter(Policy policy) {
+    return policy.distinctParticipants() ? "participant" : "person";
   }
 
   private void row(String name, Object proposed, Object now) {

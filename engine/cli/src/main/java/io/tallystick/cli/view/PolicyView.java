@@ -65,6 +65,9 @@ public final class PolicyView {
                 : policy.path("approvals").asInt()
                     + " above "
                     + amount(policy, "approvals_above", ledger))
+        .fact(
+            "counted",
+            policy.path("distinct_participants").asBoolean() ? "once per participant" : null)
         .fact("policy changes", approvals(policy.path("change_approvals").asInt()));
   }
 
@@ -122,7 +125,7 @@ public final class PolicyView {
     if (one.has("result")) {
       return table.fact("result", one.get("result").asText());
     }
-    if (one.has("accounts")) {
+    if (one.has("accounts") || one.has("declined_by")) {
       return table;
     }
     return table

@@ -37,6 +37,11 @@ public final class TransferView {
     table.fact("flags", String.join(", ", Json.texts(transfer, "flags")));
     table.fact("pending id", unlessZero(Json.text(transfer, "pending_id")));
     table.fact("timeout", unlessZero(Json.text(transfer, "timeout")));
+    table.fact("agent", EscrowView.agent(transfer));
+    table.fact("condition", Json.text(transfer, "condition"));
+    table.fact("expires", Json.text(transfer, "expires_at"));
+    JsonNode post = transfer.has("resolved_by") ? transfer.get("resolved_by") : transfer;
+    table.fact("fulfilment", Json.text(post, "fulfilment"));
     table.fact("pending state", Json.text(transfer, "pending_state"));
     int userData32 = (int) Json.number(transfer, "user_data_32");
     if (Times.isValueDate(userData32)) {
@@ -105,7 +110,8 @@ public final class TransferView {
   /** A summary of its flags or record type. */
   public static String what(JsonNode row) {
     String type = Json.text(row, "type");
-    String flags = String.join(" ", Json.texts(row, "flags"));
+    boolean escrow = row.has("agent") || row.has("condition");
+    String flags = String.join(" ", Json.texts(row, "flags")) + (escrow ? " escrow" : "");
     return type.isEmpty() || type.equals("transfer_created") ? flags : type;
   }
 

@@ -21,7 +21,7 @@ import java.util.List;
  * <pre>
  * u8   kind (BodyKind's wire number)
  * u8   flags: 1 balances are wanted, 2 notes or names stand beside transfers,
- *      4 the rows require format 3
+ *      4 the rows require format 3, 8 they require format 4
  * i32  rows, 1 … 8190
  *      rows × 128 bytes, the request records as they are
  * i32  names; each: i32 row (ascending), u8 length 1 … 64, that many bytes of UTF-8
@@ -39,6 +39,7 @@ final class BodyCodec {
   private static final int BALANCES = 1;
   private static final int ANNOTATED = 2;
   private static final int RESTRICTED = 4;
+  private static final int CONTRACTS = 8;
   private static final int FIXED_BYTES = 2 + 3 * Integer.BYTES;
   private static final int NAME_HEAD_BYTES = Integer.BYTES + 1;
 
@@ -83,7 +84,9 @@ final class BodyCodec {
 
   static void write(WireWriter out, Body body) {
     int flags = (body.balances() ? BALANCES : 0) | (body.isAnnotated() ? ANNOTATED : 0);
-    flags |= body.rowsFormat() >= BatchFormat.RESTRICTED ? RESTRICTED : 0;
+    int format = body.rowsFormat();
+    flags |= format >= BatchFormat.RESTRICTED ? RESTRICTED : 0;
+    flags |= format >= BatchFormat.CONTRACTS ? CONTRACTS : 0;
     out.u8(body.kind().wireNumber()).u8(flags).i32(body.rows());
     out.bytes(body.records(), 0, body.rows() * Body.RECORD_BYTES);
     List<String> names = body.names();
@@ -109,7 +112,7 @@ final class BodyCodec {
   static Body read(WireReader in) throws Unknown {
     BodyKind kind = kind(in.u8());
     int flags = in.u8();
-    if ((flags & ~(BALANCES | ANNOTATED | RESTRICTED)) != 0) {
+    if ((flags & ~(BALANCES | ANNOTATED | RESTRICTED | CONTRACTS)) != 0) {
       throw new Unknown("a body with the unknown flags " + flags);
     }
     int rows = in.count(1, Body.ROWS_MAX, "rows of a body");

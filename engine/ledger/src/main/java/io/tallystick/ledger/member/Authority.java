@@ -118,11 +118,13 @@ public final class Authority {
 
   /** The owner of the accounts that it creates. */
   public int owner() {
-    return participant == ParticipantTable.NOBODY ? OPERATORS : ownerOf(participants, participant);
+    return ownerOf(participants, participant);
   }
 
-  /** The owner's number of a participant: 0 if it uses the operator's scope. */
+  /** The owner's number of a participant: 0 if it uses the operator's scope, or is none. */
   public static int ownerOf(ParticipantTable participants, int number) {
-    return (participants.roles(number) & Roles.OPERATOR) != 0 ? OPERATORS : number;
+    return number == ParticipantTable.NOBODY || (participants.roles(number) & Roles.OPERATOR) != 0
+        ? OPERATORS
+        : number;
   }
 }

@@ -12,14 +12,20 @@ package io.tallystick.ledger.state;
  * </pre>
  *
  * Word 9: user_data_32 below, index of the ledger above. Word 10: code, flags from bit 16, number
- * of the owning participant from bit 32 (0 for the operator's). Words 12 and 13: -1 for none. Words
- * 14 and 15: see {@link HistoryHeads} and {@link NameStore}.
+ * of the owning participant from bit 32 (0 for the operator's), {@link #openedBy} from bit 48.
+ * Words 12 and 13: -1 for none. Words 14 and 15: see {@link HistoryHeads} and {@link NameStore}.
  */
 public final class AccountTable {
   public static final int DEBITS_PENDING = 2;
   public static final int DEBITS_POSTED = 3;
   public static final int CREDITS_PENDING = 4;
   public static final int CREDITS_POSTED = 5;
+
+  /** Values of {@link #openedBy}. */
+  public static final int BY_OWNER = 0;
+
+  public static final int BY_REGISTRAR = 1;
+  public static final int BY_OPERATOR = 2;
 
   static final int SHIFT = 4;
   private static final int ID_LOW = 0;
@@ -36,6 +42,7 @@ public final class AccountTable {
   private static final int NAME = 15;
   private static final int FLAGS_SHIFT = 16;
   private static final int OWNER_SHIFT = 32;
+  private static final int OPENED_BY_SHIFT = 48;
   private static final int SHORT_MASK = 0xFFFF;
   private static final long NONE = -1;
 
@@ -147,13 +154,25 @@ public final class AccountTable {
   }
 
   public void flags(int slot, int flags) {
-    words.set(
-        ((long) slot << SHIFT) + CODE_AND_FLAGS, codeAndFlags(code(slot), flags, owner(slot)));
+    long others = word(slot, CODE_AND_FLAGS) & ~((long) SHORT_MASK << FLAGS_SHIFT);
+    words.set(((long) slot << SHIFT) + CODE_AND_FLAGS, others | ((long) flags << FLAGS_SHIFT));
   }
 
   /** Number of the owning participant; 0 for the operator. */
   public int owner(int slot) {
-    return (int) (word(slot, CODE_AND_FLAGS) >>> OWNER_SHIFT);
+    return (int) (word(slot, CODE_AND_FLAGS) >>> OWNER_SHIFT) & SHORT_MASK;
+  }
+
+  /** Who opened the account. Its name is in the scope of that party, not always the owner's. */
+  public int openedBy(int slot) {
+    return (int) (word(slot, CODE_AND_FLAGS) >>> OPENED_BY_SHIFT);
+  }
+
+  /** Sets who opened an account that was just added. */
+  public void openedBy(int slot, int party) {
+    words.set(
+        ((long) slot << SHIFT) + CODE_AND_FLAGS,
+        word(slot, CODE_AND_FLAGS) | ((long) party << OPENED_BY_SHIFT));
   }
 
   private static long codeAndFlags(int code, int flags, int owner) {

@@ -3,6 +3,7 @@ package io.tallystick.ledger.state;
 import io.tallystick.base.Checks;
 import io.tallystick.batch.BatchFormat;
 import io.tallystick.protocol.AccountFlags;
+import io.tallystick.protocol.Id;
 import java.util.BitSet;
 
 /**
@@ -203,7 +204,26 @@ public final class LedgerState {
   /** Makes an account refuse credits from everyone but its owner and operators. */
   public void restrict(int slot) {
     accounts.flags(slot, accounts.flags(slot) | AccountFlags.RESTRICTED);
-    scalars.set(Scalars.FORMAT, Math.max(format(), BatchFormat.RESTRICTED));
+    requireFormat(BatchFormat.RESTRICTED);
+  }
+
+  /** Makes releases that do not support a batch format refuse checkpoints of this state. */
+  public void requireFormat(int format) {
+    if (format > format()) {
+      scalars.set(Scalars.FORMAT, format);
+    }
+  }
+
+  /** Makes a ledger that was just added issued, private or both. */
+  public void ledgerOptions(int index, Id issueAccount, int registrar) {
+    ledgers.options(index, issueAccount, registrar);
+    requireFormat(BatchFormat.CONTRACTS);
+  }
+
+  /** The number of the registrar of an account's ledger; -1 unless the ledger is private. */
+  public int registrarOf(int slot) {
+    int registrar = ledgers.registrar(accounts.ledgerIndex(slot));
+    return registrar == ParticipantTable.NOBODY ? -1 : registrar;
   }
 
   /** T of the last batch, ns since 1970; 0 before the first. */

@@ -1,6 +1,9 @@
 package io.tallystick.ledger.state;
 
+import io.tallystick.protocol.Id;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Declared ledgers in order of declaration, with running 128-bit totals. 16 words each:
@@ -9,7 +12,10 @@ import java.util.Arrays;
  * 0 number | scale &lt;&lt; 32     3 timestamp      8, 9   debits posted (low, high)
  * 1 code, bytes 0 … 7         4 accounts       10, 11 credits pending
  * 2 code, bytes 8 … 15        6, 7 debits pending  12, 13 credits posted
+ *                             5 registrar      14, 15 issue account (low, high)
  * </pre>
+ *
+ * The registrar is a participant's number. Both options are zero if the ledger does not have them.
  */
 public final class LedgerTable {
   public static final int ABSENT = -1;
@@ -20,12 +26,16 @@ public final class LedgerTable {
   private static final int CODE_SECOND = 2;
   private static final int TIMESTAMP = 3;
   private static final int ACCOUNTS = 4;
+  private static final int REGISTRAR = 5;
   private static final int TOTALS = 6;
+  private static final int ISSUE_LOW = 14;
+  private static final int ISSUE_HIGH = 15;
 
   private final PagedLongs words;
   private final PagedLongs scalars;
   // Derived: open addressing from a ledger's number to its index + 1.
   private int[] byNumber;
+  private final Map<Id, Integer> byIssueAccount = new HashMap<>();
   private int lastNumber;
   private int lastIndex = ABSENT;
 
@@ -83,12 +93,49 @@ public final class LedgerTable {
     return index;
   }
 
-  /** Recomputes the index of numbers after a restore. */
+  /** Sets the options of a ledger that was just added. They never change. */
+  void options(int index, Id issueAccount, int registrar) {
+    long at = (long) index << SHIFT;
+    words.set(at + REGISTRAR, registrar);
+    words.set(at + ISSUE_LOW, issueAccount.low());
+    words.set(at + ISSUE_HIGH, issueAccount.high());
+    enterIssueAccount(index);
+  }
+
+  private void enterIssueAccount(int index) {
+    if (isIssued(index)) {
+      byIssueAccount.put(issueAccount(index), index);
+    }
+  }
+
+  /** The index of the ledger with this issue account, or {@link #ABSENT}. */
+  public int issuedBy(long idHigh, long idLow) {
+    return byIssueAccount.isEmpty()
+        ? ABSENT
+        : byIssueAccount.getOrDefault(new Id(idHigh, idLow), ABSENT);
+  }
+
+  public boolean isIssued(int index) {
+    return (word(index, ISSUE_HIGH) | word(index, ISSUE_LOW)) != 0;
+  }
+
+  /** The issue account; {@link Id#ZERO} for none. */
+  public Id issueAccount(int index) {
+    return new Id(word(index, ISSUE_HIGH), word(index, ISSUE_LOW));
+  }
+
+  /** The registrar's number; {@link ParticipantTable#NOBODY} unless the ledger is private. */
+  public int registrar(int index) {
+    return (int) word(index, REGISTRAR);
+  }
+
+  /** Recomputes the derived indexes after a restore. */
   void rebuild() {
     Arrays.fill(byNumber, 0);
     lastIndex = ABSENT;
     for (int i = 0; i < count(); i++) {
       enter(i);
+      enterIssueAccount(i);
     }
   }
 

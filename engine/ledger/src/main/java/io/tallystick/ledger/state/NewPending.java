@@ -25,4 +25,15 @@ public final class NewPending {
   public long userData128High;
   public long userData128Low;
   public int userData32;
+
+  /** Only for escrows: number of the submitting participant. */
+  public int submitter;
+
+  /** Only for an escrow with an agent. */
+  public int agentSlot;
+
+  /** Only for a hash lock: the array with its condition, and the condition's offset. */
+  public byte[] condition;
+
+  public int conditionAt;
 }

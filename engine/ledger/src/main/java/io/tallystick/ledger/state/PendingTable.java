@@ -1,5 +1,9 @@
 package io.tallystick.ledger.state;
 
+import io.tallystick.base.LittleEndian;
+import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.TransferFlags;
+
 /**
  * Open pending transfers. 16 words a slot:
  *
@@ -11,6 +15,9 @@ package io.tallystick.ledger.state;
  *
  * Word 3: debit account's slot above. Word 6: place in the {@link ExpiryHeap} + 1 above, code from
  * bit 16, flags below. A free slot is zero but for word 15.
+ *
+ * <p>An escrow has the number of its submitter above in word 10, and the slot of its agent in word
+ * 11 or its condition in words 11 to 14.
  */
 public final class PendingTable {
   private static final int SHIFT = 4;
@@ -26,6 +33,8 @@ public final class PendingTable {
   private static final int USER_DATA_128_HIGH = 9;
   private static final int USER_DATA_32 = 10;
   private static final int USED_WORDS = 11;
+  private static final int TERMS = 11;
+  private static final int CONDITION_WORDS = Escrows.CONDITION_BYTES / Long.BYTES;
   private static final int NEXT_FREE = 15;
   private static final long LOW_HALF = 0xFFFF_FFFFL;
   private static final int SHORT_MASK = 0xFFFF;
@@ -92,12 +101,30 @@ public final class PendingTable {
     words.set(at + USER_DATA_128_LOW, pending.userData128Low);
     words.set(at + USER_DATA_128_HIGH, pending.userData128High);
     words.set(at + USER_DATA_32, Integer.toUnsignedLong(pending.userData32));
+    if ((pending.flags & Escrows.FLAGS) != 0) {
+      addTerms(at, pending);
+    }
     map.put(pending.idHigh, pending.idLow, slot);
     if (pending.expiry != 0) {
       expiries.add(pending.expiry, pending.number, slot);
     }
     scalars.set(Scalars.PENDINGS_OPEN, open() + 1L);
     byOwner.add(accounts.owner(pending.debitSlot), 1);
+  }
+
+  private void addTerms(long at, NewPending escrow) {
+    words.set(
+        at + USER_DATA_32,
+        Integer.toUnsignedLong(escrow.userData32) | ((long) escrow.submitter << Integer.SIZE));
+    if ((escrow.flags & TransferFlags.ESCROW) != 0) {
+      words.set(at + TERMS, escrow.agentSlot);
+      return;
+    }
+    for (int i = 0; i < CONDITION_WORDS; i++) {
+      words.set(
+          at + TERMS + i,
+          LittleEndian.getLong(escrow.condition, escrow.conditionAt + i * Long.BYTES));
+    }
   }
 
   /** Removes a pending transfer; its slot becomes zero and free. */
@@ -108,7 +135,8 @@ public final class PendingTable {
     map.remove(idHigh(slot), idLow(slot));
     byOwner.add(accounts.owner(debitSlot(slot)), -1);
     long at = (long) slot << SHIFT;
-    for (int i = 0; i < USED_WORDS; i++) {
+    int used = (flags(slot) & Escrows.FLAGS) == 0 ? USED_WORDS : TERMS + CONDITION_WORDS;
+    for (int i = 0; i < used; i++) {
       words.set(at + i, 0);
     }
     words.set(at + NEXT_FREE, scalars.get(Scalars.PENDING_FREE));
@@ -197,6 +225,25 @@ public final class PendingTable {
 
   public int userData32(int slot) {
     return (int) word(slot, USER_DATA_32);
+  }
+
+  /** Number of the participant that submitted an escrow; 0 for none. */
+  public int submitter(int slot) {
+    return (int) (word(slot, USER_DATA_32) >>> Integer.SIZE);
+  }
+
+  /** The slot of the agent's account, for an escrow that has one. */
+  public int agentSlot(int slot) {
+    return (int) word(slot, TERMS);
+  }
+
+  /** Whether a hash lock has this condition. */
+  public boolean hasCondition(int slot, byte[] condition) {
+    long differs = 0;
+    for (int i = 0; i < CONDITION_WORDS; i++) {
+      differs |= word(slot, TERMS + i) ^ LittleEndian.getLong(condition, i * Long.BYTES);
+    }
+    return differs == 0;
   }
 
   private long word(int slot, int which) {

@@ -33,8 +33,11 @@ public final class GroupFormat {
   /** Adds restricted accounts. */
   public static final int RESTRICTED = 3;
 
+  /** Adds escrows, issued and private ledgers, {@code distinct_participants} and declines. */
+  public static final int CONTRACTS = 4;
+
   /** The newest format that this release writes. */
-  public static final int NEWEST = RESTRICTED;
+  public static final int NEWEST = CONTRACTS;
 
   /**
    * A node that announces itself for this long without a report is running an earlier release

@@ -17,6 +17,9 @@ public final class ValueKind {
   /** A transfer's note, see {@link io.tallystick.protocol.Notes}. */
   public static final int NOTE = 7;
 
+  /** The 32-byte secret with which a payee posts a hash lock. */
+  public static final int FULFILMENT = 8;
+
   public static final int DISPLAY_NAME_BYTES_MAX = 128;
 
   private ValueKind() {}

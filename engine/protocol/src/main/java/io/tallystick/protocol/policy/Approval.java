@@ -1,7 +1,9 @@
 package io.tallystick.protocol.policy;
 
 import io.tallystick.protocol.Id;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -72,6 +74,17 @@ public record Approval(
    * @param publicKey of the key, as it was then
    */
   public record Signed(Id key, long at, byte[] publicKey, byte[] signature) {}
+
+  /**
+   * The bytes that an approver signs to decline a request: {@code tallystick decline}, a line feed,
+   * and the statement that an approval would sign.
+   */
+  public static byte[] decline(byte[] statement) {
+    byte[] prefix = "tallystick decline\n".getBytes(StandardCharsets.US_ASCII);
+    byte[] bytes = Arrays.copyOf(prefix, prefix.length + statement.length);
+    System.arraycopy(statement, 0, bytes, prefix.length, statement.length);
+    return bytes;
+  }
 
   /** A copy with a further approval. */
   public Approval with(Signed more) {

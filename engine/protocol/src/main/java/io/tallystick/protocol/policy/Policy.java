@@ -17,10 +17,13 @@ import java.util.List;
  *     #COUNTERPARTIES_MAX}
  * @param approvers ids of the approvers' keys; at most {@link #APPROVERS_MAX}
  * @param approvals number of approvals that a transfer requires; 0 for none
- * @param approvalsAbove transfers up to this amount require none, unless they close an account
+ * @param approvalsAbove transfers up to this amount require none, unless they close an account or
+ *     end an escrow
  * @param approvalSeconds how long a transfer or policy change waits for approvals
  * @param changeApprovals number of approvals that a policy change requires, not counting the
  *     proposer's own key; 0 for none
+ * @param distinctParticipants whether approvals count once per participant instead of once per
+ *     person. Requires format 4
  */
 public record Policy(
     boolean frozen,
@@ -31,7 +34,8 @@ public record Policy(
     int approvals,
     long approvalsAbove,
     long approvalSeconds,
-    int changeApprovals) {
+    int changeApprovals,
+    boolean distinctParticipants) {
   /** Value for no limit. */
   public static final long NO_LIMIT = Long.MAX_VALUE;
 
@@ -82,6 +86,30 @@ public record Policy(
     atMostApprovers(changeApprovals, approvers.size(), "change_approvals");
   }
 
+  /** A policy whose approvals count once per person. */
+  public Policy(
+      boolean frozen,
+      long transferMax,
+      List<WindowLimit> windows,
+      List<Id> counterparties,
+      List<Id> approvers,
+      int approvals,
+      long approvalsAbove,
+      long approvalSeconds,
+      int changeApprovals) {
+    this(
+        frozen,
+        transferMax,
+        windows,
+        counterparties,
+        approvers,
+        approvals,
+        approvalsAbove,
+        approvalSeconds,
+        changeApprovals,
+        false);
+  }
+
   /** The longest window in ns; 0 without windows. */
   public long longestWindowNanos() {
     return windows.stream().mapToLong(WindowLimit::nanos).max().orElse(0);
@@ -89,7 +117,7 @@ public record Policy(
 
   /** Number of approvals that a debit requires. */
   public int approvalsFor(Debit debit) {
-    return debit.closes() || debit.amount() > approvalsAbove ? approvals : 0;
+    return debit.closes() || debit.decides() || debit.amount() > approvalsAbove ? approvals : 0;
   }
 
   private static void atMostApprovers(int value, int approvers, String field) {

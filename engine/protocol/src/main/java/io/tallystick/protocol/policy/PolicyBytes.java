@@ -15,7 +15,7 @@ import java.util.List;
  * equal bytes:
  *
  * <pre>
- * u8 layout = 1 | u8 frozen | i64 transfer max
+ * u8 layout: 1, or 2 with distinct participants | u8 frozen | i64 transfer max
  * u16 windows; each: i64 seconds, i64 amount max, i64 count max
  * u16 counterparties; each: u128
  * u16 approvers; each: u128 | u16 approvals | i64 approvals above | i64 approval seconds
@@ -24,6 +24,7 @@ import java.util.List;
  */
 public final class PolicyBytes {
   private static final int LAYOUT = 1;
+  private static final int DISTINCT_LAYOUT = 2;
   private static final int FIXED_BYTES = 2 + 3 * Long.BYTES + 5 * Short.BYTES;
   private static final int ID_BYTES = 2 * Long.BYTES;
   private static final int WINDOW_BYTES = 3 * Long.BYTES;
@@ -38,7 +39,8 @@ public final class PolicyBytes {
                     + policy.windows().size() * WINDOW_BYTES
                     + (policy.counterparties().size() + policy.approvers().size()) * ID_BYTES)
             .order(ByteOrder.LITTLE_ENDIAN);
-    out.put((byte) LAYOUT).put((byte) (policy.frozen() ? 1 : 0)).putLong(policy.transferMax());
+    out.put((byte) (policy.distinctParticipants() ? DISTINCT_LAYOUT : LAYOUT));
+    out.put((byte) (policy.frozen() ? 1 : 0)).putLong(policy.transferMax());
     out.putShort((short) policy.windows().size());
     for (WindowLimit window : policy.windows()) {
       out.putLong(window.seconds()).putLong(window.amountMax()).putLong(window.countMax());
@@ -79,7 +81,9 @@ public final class PolicyBytes {
       long above = in.getLong();
       long seconds = in.getLong();
       int changeApprovals = in.getShort() & COUNT_MASK;
-      if (layout != LAYOUT || (frozen & ~1) != 0 || in.hasRemaining()) {
+      if ((layout != LAYOUT && layout != DISTINCT_LAYOUT)
+          || (frozen & ~1) != 0
+          || in.hasRemaining()) {
         throw damaged();
       }
       return new Policy(
@@ -91,7 +95,8 @@ public final class PolicyBytes {
           approvals,
           above,
           seconds,
-          changeApprovals);
+          changeApprovals,
+          layout == DISTINCT_LAYOUT);
     } catch (BufferUnderflowException shorter) {
       throw damaged();
     }

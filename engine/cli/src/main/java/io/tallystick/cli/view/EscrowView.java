@@ -1,0 +1,51 @@
+package io.tallystick.cli.view;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.client.Json;
+import io.tallystick.client.LedgerInfo;
+import io.tallystick.client.Ledgers;
+import io.tallystick.options.TextTable;
+import io.tallystick.protocol.Id;
+import java.util.List;
+
+/** Shows escrows with their terms. */
+public final class EscrowView {
+  private EscrowView() {}
+
+  /** Open escrows, one per line. */
+  public static TextTable list(List<JsonNode> escrows, Ledgers ledgers) {
+    TextTable table =
+        TextTable.titled("id", "payer", "payee", ">amount", "", "expires", "released by");
+    for (JsonNode row : escrows) {
+      LedgerInfo ledger = ledgers.ofAnswer(row);
+      table.row(
+          reference(row),
+          Json.text(row, "debit_account_id"),
+          Json.text(row, "credit_account_id"),
+          ledger.amount(Json.text(row, "amount")),
+          ledger.code(),
+          Json.text(row, "expires_at"),
+          row.has("agent") ? agent(row) : "secret of " + Json.text(row, "condition"));
+    }
+    return table;
+  }
+
+  /** The hold's name with its sender's scope, if that is the id; every party can use either. */
+  private static String reference(JsonNode hold) {
+    String id = Json.text(hold, "id");
+    String name = Json.text(hold, "name");
+    for (String scope : List.of(Json.text(hold, "submitter"), Id.OPERATOR)) {
+      if (!name.isEmpty() && Id.parse(name, scope).equals(Id.parse(id, Id.OPERATOR))) {
+        return "@" + scope + "/" + name;
+      }
+    }
+    return id;
+  }
+
+  /** The agent's account and its owner; empty if the transfer has no agent. */
+  static String agent(JsonNode hold) {
+    return hold.has("agent")
+        ? Json.text(hold, "agent") + " of " + Json.text(hold, "agent_owner", "the operator")
+        : "";
+  }
+}

@@ -1,0 +1,61 @@
+package io.tallystick.query;
+
+import io.tallystick.ledger.EscrowScan;
+import io.tallystick.ledger.LedgerReads;
+import io.tallystick.settlement.EscrowFilter;
+import io.tallystick.settlement.Views.Page;
+import io.tallystick.settlement.Views.TransferRow;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Lists open escrows. A cursor is the record number below which the next page starts. */
+final class EscrowQueries {
+  /** Holds checked between two batches: about two milliseconds. */
+  private static final int SLOTS_PER_SLICE = 1 << 17;
+
+  private static final char CURSOR = 'e';
+
+  private final ReadDesk desk;
+  private final LedgerReads ledger;
+  private final SettledRecords records;
+  private final ShownRecords shown;
+
+  EscrowQueries(ReadDesk desk, LedgerReads ledger, SettledRecords records, ShownRecords shown) {
+    this.desk = desk;
+    this.ledger = ledger;
+    this.records = records;
+    this.shown = shown;
+  }
+
+  CompletionStage<Page<TransferRow>> open(EscrowFilter filter) {
+    long below =
+        filter.cursor() == null
+            ? Long.MAX_VALUE
+            : Cursors.position(CURSOR, filter.cursor(), Long.MAX_VALUE);
+    // One more than requested, to decide whether the page has a cursor.
+    return desk.onApplyThread(() -> ledger.escrows(filter, below, filter.limit() + 1))
+        .thenCompose(this::complete)
+        .thenCompose(numbers -> page(numbers, filter.limit()));
+  }
+
+  private CompletionStage<List<Long>> complete(EscrowScan scan) {
+    return desk.pipelines()
+        .read(() -> scan.advance(SLOTS_PER_SLICE))
+        .thenCompose(
+            done -> done ? CompletableFuture.completedStage(scan.numbers()) : complete(scan));
+  }
+
+  private CompletionStage<Page<TransferRow>> page(List<Long> numbers, int limit) {
+    String cursor = numbers.size() > limit ? Cursors.of(CURSOR, numbers.get(limit - 1)) : null;
+    return desk.pipelines()
+        .sealedThroughApplied()
+        .thenCompose(sealed -> desk.local(() -> numbers.stream().limit(limit).map(this::hold).toList()))
+        .thenCompose(shown::whole)
+        .thenApply(rows -> new Page<>(rows, cursor));
+  }
+
+  private HistoryWalk.Step hold(long number) {
+    return new HistoryWalk.Step(number, records.raw(number));
+  }
+}
