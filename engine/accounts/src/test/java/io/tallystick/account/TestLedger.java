@@ -4,6 +4,8 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SideKind;
+import io.tallystick.batch.SideNames;
+import io.tallystick.batch.SideReader;
 import io.tallystick.ledger.ApplyOutput;
 import io.tallystick.ledger.Grants;
 import io.tallystick.ledger.Ledger;
@@ -21,6 +23,7 @@ import io.tallystick.protocol.Names;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -178,7 +181,7 @@ public final class TestLedger {
     int key = Authority.NO_KEY;
     switch (body.kind()) {
       case TRANSFERS ->
-          ledger.applyTransfers(b, 0, body.rows(), false, grants(body), Names.EMPTY, key);
+          ledger.applyTransfers(b, 0, body.rows(), false, grants(body), values(body), key);
       case ACCOUNTS -> ledger.applyAccounts(b, 0, body.rows(), Names.EMPTY, key, false);
       case LEDGERS -> ledger.applyLedgers(b, 0, body.rows(), key);
       case CLAIMS -> ledger.applyClaims(b, 0, body.rows(), key);
@@ -193,6 +196,13 @@ public final class TestLedger {
         null,
         null,
         null);
+  }
+
+  private static Names values(Body body) {
+    byte[] items = Annotations.of(body).bytes();
+    SideNames values = new SideNames();
+    values.take(SideReader.ofChecked(items), 0, body.rows());
+    return values;
   }
 
   private static Grants grants(Body body) {

@@ -726,6 +726,70 @@ paths:
                   - $ref: '#/components/schemas/WaitingChain'
         '403': {$ref: '#/components/responses/Forbidden'}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/accounts/{id}/declines/{what}:
+    post:
+      operationId: decline
+      tags: [settling]
+      summary: Ends a waiting transfer, chain or policy change for good.
+      description: |
+        One of the policy's approvers signs `tallystick decline`, a line feed, and the request's `statement`. Sending
+        the request again then gets 422 `request_declined`.
+      parameters:
+        - $ref: '#/components/parameters/AccountId'
+        - $ref: '#/components/parameters/IdInQuery'
+        - name: what
+          in: path
+          required: true
+          description: Id of the transfer, or of the waiting chain or policy change.
+          schema: {type: string}
+        - $ref: '#/components/parameters/RequestTimeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+            examples:
+              decline:
+                value: {key: '7532bb0ecd5f7e3af54caa15c43253cf', signature: 'base64'}
+      responses:
+        '200':
+          description: The request is declined, by this or an earlier decline.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Declined'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        default: {$ref: '#/components/responses/Problem'}
+
+  /v1/escrows:
+    get:
+      operationId: listEscrows
+      tags: [reading]
+      summary: Open escrows of which the sender is payer, payee or agent, newest first.
+      parameters:
+        - $ref: '#/components/parameters/Ledger'
+        - name: account
+          in: query
+          description: The account of the payer, the payee or the agent.
+          schema: {type: string}
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Consistency'
+        - $ref: '#/components/parameters/RequestTimeout'
+      responses:
+        '200':
+          description: One page.
+          headers:
+            Tallystick-Height: {$ref: '#/components/headers/ReadHeight'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EscrowPage'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+
   /v1/transfers:
     post:
       operationId: createTransfers
@@ -1977,6 +2041,12 @@ components:
         scale:
           $ref: '#/components/schemas/DigitsIn'
           description: Decimal places of a major unit, 0 to 18; optional for most ISO 4217 codes.
+        issue_account:
+          $ref: '#/components/schemas/IdIn'
+          description: Makes it an issued ledger, in which only this account can be overdrawn. It must not exist yet.
+        registrar:
+          type: string
+          description: Makes it a private ledger, in which only this participant and operators open accounts.
     NewAccount:
       type: object
       additionalProperties: false
@@ -1995,6 +2065,9 @@ components:
         restricted:
           type: boolean
           description: Whether only its owner and operators can credit it. The same as the flag `restricted`.
+        owner:
+          type: string
+          description: In a private ledger, the code of the participant that owns and debits it.
         user_data_128: {$ref: '#/components/schemas/IdIn'}
         user_data_64: {$ref: '#/components/schemas/DigitsIn'}
         user_data_32: {$ref: '#/components/schemas/DigitsIn'}
@@ -2050,6 +2123,19 @@ components:
           description: |
             Free text of up to 1,024 bytes of UTF-8 without control characters. Retries are not compared by it; the
             first text is kept.
+        agent:
+          $ref: '#/components/schemas/IdIn'
+          description: Makes it an escrow that the owner of this account releases. Implies `pending`; requires `timeout`.
+        condition:
+          type: string
+          pattern: '^[0-9a-fA-F]{64}$'
+          description: |
+            Makes it an escrow that the payee posts with the preimage of this SHA-256. Implies `pending`; requires
+            `timeout`; excludes `user_data_128`.
+        fulfilment:
+          type: string
+          pattern: '^[0-9a-fA-F]{64}$'
+          description: For the post of a hash lock, the 32 bytes whose SHA-256 is its condition.
     LedgerAnswer:
       type: object
       additionalProperties: true
@@ -2129,6 +2215,7 @@ components:
         approvals_above: {$ref: '#/components/schemas/Digits'}
         approval_seconds: {type: integer, format: int64}
         change_approvals: {type: integer}
+        distinct_participants: {type: boolean, description: Whether approvals count once per participant; missing if not.}
     GuardedAccount:
       type: object
       additionalProperties: true
@@ -2161,8 +2248,8 @@ components:
       type: object
       additionalProperties: true
       description: |
-        A transfer, chain or policy change waiting for approval at an account. Keys with the role `read` see the names
-        of accounts.
+        A transfer, chain or policy change waiting for approval at an account. Keys with the role `read` or `approve`
+        see the names of accounts.
       required: [id, kind, state, approvals_needed, approvals_counted, opened_at, expires_at, statement, approved]
       properties:
         id:
@@ -2176,7 +2263,16 @@ components:
         amount: {$ref: '#/components/schemas/Digits'}
         code: {type: integer}
         name: {type: string, description: The transfer's id as the sender wrote it.}
-        note: {type: string, description: What its sender said with it.}
+        note: {type: string, description: The sender's note.}
+        debit_account_id: {$ref: '#/components/schemas/Id'}
+        agent: {$ref: '#/components/schemas/Id'}
+        condition: {type: string}
+        requester: {type: string, description: Code of the participant that made the request; missing if it was not signed.}
+        requester_key: {type: string, pattern: '^[0-9a-f]{32}$'}
+        names:
+          type: object
+          description: Names of the accounts in the transfers, by internal id.
+          additionalProperties: {type: string}
         legs:
           type: array
           description: The transfers of a chain.
@@ -2192,6 +2288,8 @@ components:
               ledger: {type: integer}
               code: {type: integer}
               pending_id: {$ref: '#/components/schemas/Id'}
+              agent: {$ref: '#/components/schemas/Id'}
+              condition: {type: string}
               name: {type: string}
               note: {type: string}
               flags:
@@ -2287,6 +2385,15 @@ components:
           type: string
           description: |
             `created`, `exists`, or the reason for the refusal.
+    Declined:
+      type: object
+      additionalProperties: true
+      required: [id, state, declined_by, declined_at]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        state: {type: string, enum: [declined]}
+        declined_by: {type: string, pattern: '^[0-9a-f]{32}$'}
+        declined_at: {type: string}
     Ledgers:
       type: object
       additionalProperties: true
@@ -2301,12 +2408,14 @@ components:
           items:
             type: object
             additionalProperties: true
-            description: Totals are only shown to callers who may see all accounts.
+            description: Totals are only shown to callers who may see all its accounts.
             required: [code, id, scale, timestamp, time]
             properties:
               code: {type: string}
               id: {$ref: '#/components/schemas/Digits'}
               scale: {type: integer}
+              issue_account: {$ref: '#/components/schemas/Id'}
+              registrar: {type: string}
               accounts: {type: integer, format: int64}
               debits_pending: {$ref: '#/components/schemas/Digits'}
               debits_posted: {$ref: '#/components/schemas/Digits'}
@@ -2467,11 +2576,19 @@ components:
           type: boolean
           description: Whether an account was created as a restricted one.
         pending_id: {type: [string, 'null']}
+        agent: {type: string, description: The agent's account of an escrow.}
+        agent_owner: {type: [string, 'null'], description: Code of that account's owner; null for the operator.}
+        condition: {type: string, description: The SHA-256 of a hash lock.}
+        expires_at: {type: string, description: When an escrow returns to its payer.}
+        fulfilment: {type: string, description: The secret with which a hash lock was posted.}
+        issue_account: {type: string}
+        registrar: {type: string}
+        owner: {type: [string, 'null'], description: For an account that was opened for another owner.}
         timeout: {type: integer, format: int64}
         pending_state:
           type: string
           x-extensible-enum: [open, posted, voided, expired]
-          description: State of a pending transfer; only in responses with a single transfer.
+          description: State of a pending transfer; only in responses with a single transfer, and for open escrows.
         resolved_by:
           $ref: '#/components/schemas/Record'
           description: The post, void or expiry that resolved it; present with `pending_state`, unless that is `open`.
@@ -2514,6 +2631,15 @@ components:
       required: [transfers, cursor]
       properties:
         transfers:
+          type: array
+          items: {$ref: '#/components/schemas/Record'}
+        cursor: {type: [string, 'null']}
+    EscrowPage:
+      type: object
+      additionalProperties: true
+      required: [escrows, cursor]
+      properties:
+        escrows:
           type: array
           items: {$ref: '#/components/schemas/Record'}
         cursor: {type: [string, 'null']}

@@ -73,6 +73,18 @@ class GoldenAdditionsTest {
       List<byte[]> sealedByHand() {
         return GoldenMembers.restricted().sealed();
       }
+    },
+    /** Escrows, issued and private ledgers. */
+    CONTRACTS("golden-contracts-v4.txt") {
+      @Override
+      List<byte[]> entriesByHand() {
+        return GoldenMembers.contracts().entries();
+      }
+
+      @Override
+      List<byte[]> sealedByHand() {
+        return GoldenMembers.contracts().sealed();
+      }
     };
 
     private final String resource;

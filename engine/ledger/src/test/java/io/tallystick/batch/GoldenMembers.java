@@ -72,6 +72,23 @@ final class GoldenMembers {
     return new GoldenMembers(new GoldenRestrictions());
   }
 
+  private GoldenMembers(GoldenContracts second) {
+    firstHeight();
+    second.height(writer, refusals);
+    finish(
+        GoldenContracts.STAMP_NS,
+        second.records,
+        GoldenContracts.RECORDS,
+        second.side,
+        second.balances,
+        4);
+  }
+
+  /** The same height 1, and a height 2 with the additions of format version 4. */
+  static GoldenMembers contracts() {
+    return new GoldenMembers(new GoldenContracts());
+  }
+
   List<byte[]> entries() {
     return entries;
   }

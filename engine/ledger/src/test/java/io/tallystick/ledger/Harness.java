@@ -46,9 +46,20 @@ final class Harness {
    * @param names of accounts, and notes of transfers, by row
    * @param owner submitter of accounts, restrictions and transfers: number of a participant and of
    *     its key. 0 and everything else is submitted without a key, which allows everything.
+   * @param values fulfilments and marks of decisions
    */
   record Body(
-      Kind kind, byte[] bytes, Map<Integer, String> names, Map<Integer, Long> grants, int owner) {
+      Kind kind,
+      byte[] bytes,
+      Map<Integer, String> names,
+      Map<Integer, Long> grants,
+      int owner,
+      List<ValuesBeside.Value> values) {
+    Body(
+        Kind kind, byte[] bytes, Map<Integer, String> names, Map<Integer, Long> grants, int owner) {
+      this(kind, bytes, names, grants, owner, List.of());
+    }
+
     Body(Kind kind, byte[] bytes, Map<Integer, String> names) {
       this(kind, bytes, names, Map.of(), 0);
     }
@@ -140,11 +151,14 @@ final class Harness {
       }
       case TRANSFERS -> {
         long[] grants = grants(body);
-        Names beside = body.names().isEmpty() ? Names.EMPTY : MemoryLog.notesOf(body.names());
+        Names beside =
+            body.names().isEmpty() && body.values().isEmpty()
+                ? Names.EMPTY
+                : MemoryLog.notesOf(body.names(), body.values());
         ledger.applyTransfers(
             body.bytes(), 0, body.rows(), true, row -> grants[row], beside, body.owner());
         List<NaiveLedger.Answer> answers =
-            naive.transfers(body.bytes(), 0, body.rows(), grants, body.owner());
+            naive.transfers(body.bytes(), 0, body.rows(), grants, beside, body.owner());
         notes.take(body.bytes(), body.names(), answers);
         yield answers;
       }
@@ -160,7 +174,7 @@ final class Harness {
         byte[] name = body.names().get(0).getBytes(StandardCharsets.US_ASCII);
         Names beside = MemberBench.beside(Map.of(ValueKind.DISPLAY_NAME, name));
         ledger.applyParticipants(body.bytes(), 0, 1, beside, Authority.NO_KEY);
-        yield naive.members(1);
+        yield naive.participant(body.bytes(), 0);
       }
       case KEYS -> {
         byte[] key = MemberBench.publicKey(body.names().get(0));

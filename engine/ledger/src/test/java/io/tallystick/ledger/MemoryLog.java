@@ -61,14 +61,16 @@ final class MemoryLog implements TransferLookup {
   }
 
   /** Notes by row, in the form in which a body of transfers contains them. */
-  static Names notesOf(Map<Integer, String> notes) {
-    List<ValuesBeside.Value> values = new ArrayList<>();
+  static Names notesOf(Map<Integer, String> notes, List<ValuesBeside.Value> others) {
+    List<ValuesBeside.Value> values = new ArrayList<>(others);
     notes.forEach(
         (row, note) ->
             values.add(
                 new ValuesBeside.Value(
                     row, ValueKind.NOTE, note.getBytes(StandardCharsets.UTF_8))));
-    values.sort(Comparator.comparingInt(ValuesBeside.Value::row));
+    values.sort(
+        Comparator.comparingInt(ValuesBeside.Value::row)
+            .thenComparingInt(ValuesBeside.Value::kind));
     Map<Integer, String> names = new HashMap<>();
     notes.forEach((row, note) -> names.put(row, NaiveNotes.nameOf(note)));
     return namesOf(names, values);

@@ -34,7 +34,15 @@ class ModelPropertyTest {
       Harness harness = run(seed, 60, 25);
       seen.addAll(resultsOf(harness, seed));
     }
-    assertThat(seen).hasSizeGreaterThan(50).contains(TransferResult.CREDIT_ACCOUNT_RESTRICTED);
+    assertThat(seen)
+        .hasSizeGreaterThan(50)
+        .contains(
+            TransferResult.CREDIT_ACCOUNT_RESTRICTED,
+            TransferResult.ESCROW_NEEDS_TIMEOUT,
+            TransferResult.AGENT_ACCOUNT_NOT_FOUND,
+            TransferResult.AGENT_REQUIRED,
+            TransferResult.ESCROW_NOT_YOURS,
+            TransferResult.FULFILMENT_WRONG);
   }
 
   private static Set<TransferResult> resultsOf(Harness done, long seed) {

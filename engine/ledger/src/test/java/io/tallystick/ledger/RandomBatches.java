@@ -28,11 +28,13 @@ final class RandomBatches {
   private static final long[] AMOUNTS = {0, 1, 2, 5, 10, Long.MAX_VALUE, Long.MAX_VALUE - 3, -1};
 
   private final Random random;
+  private final RandomContracts contracts;
   private final int ids;
   private final List<byte[]> earlier = new ArrayList<>();
 
   RandomBatches(long seed, int ids) {
     this.random = new Random(seed);
+    this.contracts = new RandomContracts(random);
     this.ids = ids;
   }
 
@@ -73,7 +75,8 @@ final class RandomBatches {
     int count = random.nextInt(4) + 1;
     for (int i = 0; i < count; i++) {
       bodies.add(
-          switch (random.nextInt(12)) {
+          switch (random.nextInt(18)) {
+            case 12, 13, 14, 15, 16, 17 -> contracts.next();
             case 0 -> accounts();
             case 1 -> claims();
             case 2 -> rare(3) ? restrictions() : transfers();

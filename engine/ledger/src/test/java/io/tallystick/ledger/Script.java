@@ -3,6 +3,7 @@ package io.tallystick.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.LittleEndian;
+import io.tallystick.batch.SideKind;
 import io.tallystick.ledger.guard.ClaimRequest;
 import io.tallystick.ledger.guard.ClaimResult;
 import io.tallystick.ledger.model.NaiveLedger;
@@ -10,6 +11,7 @@ import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.Amounts;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.LedgerResult;
@@ -33,6 +35,10 @@ import java.util.Map;
  * post     t2 of=t1 amount=4                         =&gt; created
  * void     t3 of=t1                                  =&gt; pending_transfer_already_posted
  * claim    vault c1 version=1 digest=2               =&gt; created
+ * transfer e1 alice bob 10 agent=carol timeout=5     =&gt; created    or lock=7: a hash lock
+ * post     t4 of=h1 secret=7                         =&gt; created
+ * ledger   2 ACME issue=issued registrar=bank-1      =&gt; created    participant 1 is bank-1
+ * account  carol for=bank-2                          =&gt; created
  * restrict alice                                     =&gt; created
  * body                            starts a new body
  * batch                           starts a new batch
@@ -61,6 +67,7 @@ final class Script {
   private final List<byte[]> rows = new ArrayList<>();
   private final Map<Integer, String> names = new HashMap<>();
   private final Map<Integer, Long> grants = new HashMap<>();
+  private final List<ValuesBeside.Value> values = new ArrayList<>();
   private final List<Expected> expected = new ArrayList<>();
   private Harness.Kind kind = Harness.Kind.LEDGERS;
   private int owner;
@@ -169,6 +176,12 @@ final class Script {
     for (String word : words) {
       if (word.startsWith("grant=")) {
         grants.put(rows.size(), grant(word.substring(6)));
+      } else if (word.startsWith("secret=")) {
+        values.add(
+            new ValuesBeside.Value(
+                rows.size(), SideKind.FULFILMENT, secret(Integer.parseInt(word.substring(7)))));
+      } else if (word.startsWith("decision=")) {
+        values.add(new ValuesBeside.Value(rows.size(), SideKind.DECISION, new byte[] {1}));
       }
     }
     rows.add(row);
@@ -179,8 +192,10 @@ final class Script {
     LedgerRequest.write(row, 0, Integer.parseUnsignedInt(words[1]), words[2], 0);
     for (int i = 3; i < words.length; i++) {
       String[] field = words[i].split("=");
-      int value = Integer.parseInt(field[1]);
+      int value = field[1].matches("-?[0-9]+") ? Integer.parseInt(field[1]) : 0;
       switch (field[0]) {
+        case "issue" -> LedgerRequest.issueAccount(row, 0, Id.parse(field[1], ""));
+        case "registrar" -> LedgerRequest.registrar(row, 0, field[1]);
         case "scale" -> LittleEndian.putInt(row, LedgerRequest.SCALE, value);
         case "timestamp" -> LedgerRequest.timestamp(row, 0, value);
         case "number" -> LittleEndian.putLong(row, LedgerRequest.ID, value);
@@ -202,6 +217,7 @@ final class Script {
       String v = field[1];
       switch (field[0]) {
         case "flags" -> AccountRequest.flags(row, 0, flags(v, AccountFlags::of));
+        case "for" -> AccountRequest.owner(row, 0, v);
         case "ledger" -> AccountRequest.ledger(row, 0, Integer.parseInt(v));
         case "code" -> AccountRequest.code(row, 0, Integer.parseInt(v));
         case "ud128" -> AccountRequest.userData128(row, 0, Long.parseLong(v), 0);
@@ -295,9 +311,28 @@ final class Script {
       case "ud32" -> TransferRequest.userData32(row, 0, Integer.parseInt(v));
       case "timestamp" -> TransferRequest.timestamp(row, 0, Long.parseLong(v));
       case "byte" -> row[Integer.parseInt(v)] = 1;
-      case "grant" -> {}
+      case "agent" -> {
+        field(row, "of", v, flags);
+        addFlags(row, TransferFlags.PENDING | TransferFlags.ESCROW);
+      }
+      case "lock" -> {
+        Escrows.condition(row, 0, Escrows.conditionOf(secret(Integer.parseInt(v))));
+        addFlags(row, TransferFlags.PENDING | TransferFlags.HASHLOCK);
+      }
+      case "grant", "secret", "decision" -> {}
       default -> throw new IllegalArgumentException(name);
     }
+  }
+
+  private static void addFlags(byte[] row, int flags) {
+    TransferRequest.flags(row, 0, TransferRequest.flags(row, 0) | flags);
+  }
+
+  /** A fulfilment that a number stands for. */
+  static byte[] secret(int number) {
+    byte[] secret = new byte[Escrows.CONDITION_BYTES];
+    LittleEndian.putInt(secret, 0, number);
+    return secret;
   }
 
   /** Digits, {@code max} = 2^63-1, {@code max-5}, or {@code 2^63}. */
@@ -330,7 +365,10 @@ final class Script {
       System.arraycopy(rows.get(i), 0, bytes, i * 128, 128);
     }
     int whose = kind == Harness.Kind.ACCOUNTS ? owner : submitter;
-    bodies.add(new Harness.Body(kind, bytes, Map.copyOf(names), Map.copyOf(grants), whose));
+    bodies.add(
+        new Harness.Body(
+            kind, bytes, Map.copyOf(names), Map.copyOf(grants), whose, List.copyOf(values)));
+    values.clear();
     rows.clear();
     names.clear();
     grants.clear();

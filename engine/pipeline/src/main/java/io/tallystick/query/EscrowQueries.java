@@ -50,7 +50,8 @@ final class EscrowQueries {
     String cursor = numbers.size() > limit ? Cursors.of(CURSOR, numbers.get(limit - 1)) : null;
     return desk.pipelines()
         .sealedThroughApplied()
-        .thenCompose(sealed -> desk.local(() -> numbers.stream().limit(limit).map(this::hold).toList()))
+        .thenCompose(
+            reached -> desk.local(() -> numbers.stream().limit(limit).map(this::hold).toList()))
         .thenCompose(shown::whole)
         .thenApply(rows -> new Page<>(rows, cursor));
   }

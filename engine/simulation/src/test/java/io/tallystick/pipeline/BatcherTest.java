@@ -18,6 +18,9 @@ import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
+import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -177,6 +180,39 @@ class BatcherTest {
     }
     submit(BodyKind.ACCOUNTS, Long.MAX_VALUE);
     assertThat(settled).extracting(EntryReader::version).containsExactly(1, 3, 3, 1);
+  }
+
+  @Test
+  void escrowsAndOptionsOfLedgersWaitUntilEveryNodeReadsFormatFour() throws Exception {
+    byte[] escrow = new byte[Body.RECORD_BYTES];
+    TransferRequest.flags(escrow, 0, TransferFlags.ESCROW);
+    byte[] ledger = new byte[Body.RECORD_BYTES];
+    LedgerRequest.registrar(ledger, 0, "acme");
+    byte[] account = new byte[Body.RECORD_BYTES];
+    AccountRequest.owner(account, 0, "acme");
+    List<Body> bodies =
+        List.of(
+            new Body(BodyKind.TRANSFERS, 1, escrow, List.of(), false),
+            new Body(BodyKind.TRANSFERS, 1, new byte[Body.RECORD_BYTES], List.of(), false)
+                .with(List.of(new Body.Value(0, SideKind.FULFILMENT, new byte[32]))),
+            new Body(BodyKind.LEDGERS, 1, ledger, List.of(), false),
+            new Body(BodyKind.ACCOUNTS, 1, account, List.of(), false));
+    format.reported(2, GroupFormat.RESTRICTED, 0);
+    for (Body body : bodies) {
+      CompletableFuture<Outcome> refused = new CompletableFuture<>();
+      submit(body, refused, Long.MAX_VALUE);
+      assertThat(refused)
+          .failsWithin(Duration.ZERO)
+          .withThrowableThat()
+          .withMessageContaining("once all nodes");
+    }
+
+    format.reported(2, GroupFormat.CONTRACTS, 0);
+    for (Body body : bodies) {
+      submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
+    }
+    submit(BodyKind.TRANSFERS, Long.MAX_VALUE);
+    assertThat(settled).extracting(EntryReader::version).containsExactly(4, 4, 4, 4, 1);
   }
 
   /** The stages pass the version of a batch to the group as its format. */

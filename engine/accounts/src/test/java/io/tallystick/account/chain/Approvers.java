@@ -51,6 +51,33 @@ public final class Approvers {
                 SampleMembers.key(3, carol, Roles.APPROVE, 0, 0, false)));
   }
 
+  /** Adds another bank with one approver, who is not listed in {@link #policy}. */
+  public SigningKey ofOtherBank() {
+    SigningKey key = SigningKey.generate();
+    KeyView sample = SampleMembers.key(9, key, Roles.APPROVE, 0, 0, false);
+    ledger
+        .members()
+        .take(
+            new ParticipantView(
+                2, "bank-b", "Bank B", Roles.APPROVE, false, 0, 1, SampleMembers.ADDED, 0, 1),
+            List.of(
+                new KeyView(
+                    9,
+                    key.id(),
+                    2,
+                    1,
+                    key.publicKey(),
+                    Roles.APPROVE,
+                    0,
+                    0,
+                    SampleMembers.ADDED,
+                    0,
+                    false,
+                    false,
+                    sample.asked())));
+    return key;
+  }
+
   /** Revokes alice's key. */
   public void revokeAlice() {
     KeyView revoked = SampleMembers.key(1, alice, Roles.APPROVE, 0, ledger.now(), true);

@@ -1,6 +1,5 @@
 package io.tallystick.ledger.model;
 
-import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.AccountResult;
@@ -22,10 +21,6 @@ final class NaiveDeclarations {
     AccountResult.EXISTS_WITH_DIFFERENT_CODE
   };
 
-  interface Maker<T> {
-    T make(List<Object> fields, long timestamp);
-  }
-
   private NaiveDeclarations() {}
 
   /** The fields by which accounts are compared, in the order of {@code DIFFERENT}. */
@@ -46,14 +41,9 @@ final class NaiveDeclarations {
   }
 
   static AccountResult judgeAccount(
-      int format,
-      byte[] b,
-      int at,
-      BigInteger id,
-      List<Object> existing,
-      boolean ledgerDeclared,
-      boolean full) {
-    int flags = AccountRequest.flags(b, at);
+      int format, byte[] b, int at, BigInteger id, List<Object> existing, boolean ledgerDeclared) {
+    boolean named = format >= 4 && (AccountRequest.flags(b, at) & 1024) != 0;
+    int flags = AccountRequest.flags(b, at) & ~(named ? 1024 : 0);
     int limits =
         flags
             & (AccountFlags.DEBITS_MUST_NOT_EXCEED_CREDITS
@@ -84,9 +74,11 @@ final class NaiveDeclarations {
       return AccountResult.DEBITS_PENDING_MUST_BE_ZERO;
     } else if (NaiveTransfer.number(b, at + AccountRequest.DEBITS_POSTED, 16).signum() != 0) {
       return AccountResult.DEBITS_POSTED_MUST_BE_ZERO;
-    } else if (NaiveTransfer.number(b, at + AccountRequest.CREDITS_PENDING, 16).signum() != 0) {
+    } else if (!named
+        && NaiveTransfer.number(b, at + AccountRequest.CREDITS_PENDING, 16).signum() != 0) {
       return AccountResult.CREDITS_PENDING_MUST_BE_ZERO;
-    } else if (NaiveTransfer.number(b, at + AccountRequest.CREDITS_POSTED, 16).signum() != 0) {
+    } else if (!named
+        && NaiveTransfer.number(b, at + AccountRequest.CREDITS_POSTED, 16).signum() != 0) {
       return AccountResult.CREDITS_POSTED_MUST_BE_ZERO;
     } else if (AccountRequest.ledger(b, at) == 0) {
       return AccountResult.LEDGER_MUST_NOT_BE_ZERO;
@@ -95,27 +87,27 @@ final class NaiveDeclarations {
     } else if (AccountRequest.code(b, at) == 0) {
       return AccountResult.CODE_MUST_NOT_BE_ZERO;
     }
-    return full ? AccountResult.TOO_MANY_ACCOUNTS : AccountResult.CREATED;
+    return AccountResult.CREATED;
   }
 
-  static <T> T read(byte[] b, int at, long timestamp, Maker<T> maker) {
-    return maker.make(
-        List.of(
-            NaiveTransfer.number(b, at + LedgerRequest.CODE, LedgerRequest.CODE_BYTES),
-            LedgerRequest.scale(b, at)),
-        timestamp);
+  static List<Object> ledgerFields(byte[] b, int at) {
+    return List.of(
+        NaiveTransfer.number(b, at + LedgerRequest.CODE, LedgerRequest.CODE_BYTES),
+        LedgerRequest.scale(b, at));
   }
 
-  static int judge(
+  /** Decides a ledger without its options, and with room for it. */
+  static LedgerResult judge(
+      int format,
       byte[] b,
       int at,
       List<Object> fields,
       List<Object> existing,
-      List<List<Object>> declared,
-      LedgerLimits limits) {
+      List<List<Object>> declared) {
     BigInteger id = NaiveTransfer.number(b, at, 16);
     boolean zeros =
-        NaiveTransfer.number(b, at + LedgerRequest.ZERO, 76).signum() == 0
+        NaiveTransfer.number(b, at + LedgerRequest.ZERO, format >= 4 ? 12 : 76).signum() == 0
+            && NaiveTransfer.number(b, at + 96, 16).signum() == 0
             && NaiveTransfer.number(b, at + LedgerRequest.ZERO_TAIL, 4).signum() == 0;
     LedgerResult result;
     if (LedgerRequest.timestamp(b, at) != 0) {
@@ -140,11 +132,9 @@ final class NaiveDeclarations {
       result = LedgerResult.SCALE_OUT_OF_RANGE;
     } else if (declared.stream().anyMatch(other -> other.get(0).equals(fields.get(0)))) {
       result = LedgerResult.CODE_ALREADY_USED;
-    } else if (declared.size() >= limits.ledgersMax()) {
-      result = LedgerResult.TOO_MANY_LEDGERS;
     } else {
       result = LedgerResult.CREATED;
     }
-    return result.number();
+    return result;
   }
 }

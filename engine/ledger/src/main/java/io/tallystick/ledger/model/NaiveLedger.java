@@ -12,8 +12,7 @@ import static java.math.BigInteger.ZERO;
 import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
-import io.tallystick.protocol.AccountResult;
-import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.Names;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferResult;
 import java.math.BigInteger;
@@ -33,14 +32,15 @@ public final class NaiveLedger {
   public record Answer(int result, long timestamp, int firstResult, long firstTimestamp) {}
 
   private record Past(
-      NaiveTransfer request, BigInteger amount, long timestamp, TransferResult result) {}
+      NaiveTransfer request,
+      BigInteger amount,
+      long timestamp,
+      TransferResult result,
+      int submitter) {}
 
   private record Open(Past transfer, BigInteger expiry) {}
 
-  private record Declared(List<Object> fields, long timestamp) {}
-
   private final LedgerLimits limits;
-  private final Map<Long, Declared> ledgers = new LinkedHashMap<>();
   private final Map<BigInteger, NaiveAccount> accounts = new LinkedHashMap<>();
   private final Map<BigInteger, Past> transfers = new HashMap<>();
   private final Map<BigInteger, TransferResult> resolved = new HashMap<>();
@@ -48,6 +48,8 @@ public final class NaiveLedger {
   private final TreeMap<NaiveRules.Due, BigInteger> due = new TreeMap<>();
   private final NaiveChains chains = new NaiveChains();
   private final NaiveGuards guards = new NaiveGuards();
+  private final NaiveEscrows escrows = new NaiveEscrows(accounts);
+  private final NaiveOpenings openings;
   private final List<BigInteger> releasedInBatch = new ArrayList<>();
   private int format;
   private int pendingsMax;
@@ -55,6 +57,7 @@ public final class NaiveLedger {
 
   public NaiveLedger(LedgerLimits limits) {
     this.limits = limits;
+    this.openings = new NaiveOpenings(limits, chains, accounts);
   }
 
   /**
@@ -125,7 +128,8 @@ public final class NaiveLedger {
   /**
    * Applies a body of transfers of a participant, 0 for an operator. Grants are by row, 0 for none.
    */
-  public List<Answer> transfers(byte[] b, int offset, int count, long[] grants, int submitter) {
+  public List<Answer> transfers(
+      byte[] b, int offset, int count, long[] grants, Names beside, int submitter) {
     List<NaiveTransfer> rows = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       rows.add(NaiveTransfer.of(b, offset + i * 128));
@@ -133,13 +137,14 @@ public final class NaiveLedger {
     return chains.run(
         count,
         i -> rows.get(i).is(TransferFlags.LINKED),
-        i -> transfer(rows.get(i), grants[i], submitter),
+        i -> transfer(new NaiveEscrows.Row(rows, i, grants[i], beside, submitter)),
         i -> {
           NaiveTransfer t = rows.get(i);
           return result -> {
             if (TransferResult.of(result).transientResult()) {
               chains.record();
-              Past refused = new Past(t, ZERO, chains.timestamp(), TransferResult.of(result));
+              Past refused =
+                  new Past(t, ZERO, chains.timestamp(), TransferResult.of(result), submitter);
               transfers.put(t.id(), refused);
             }
           };
@@ -151,7 +156,7 @@ public final class NaiveLedger {
     return chains.run(
         count,
         i -> (AccountRequest.flags(b, offset + i * 128) & AccountFlags.LINKED) != 0,
-        i -> account(b, offset + i * 128, owner, full),
+        i -> openings.account(format, b, offset + i * 128, owner, full),
         i -> result -> {});
   }
 
@@ -166,7 +171,13 @@ public final class NaiveLedger {
     return NaiveOwners.restrict(b, at, account, submitter, chains);
   }
 
-  /** Applies new participants or keys that the rules have accepted. */
+  /** Applies a new participant that the rules have accepted. */
+  public List<Answer> participant(byte[] b, int offset) {
+    openings.participant(b, offset);
+    return members(1);
+  }
+
+  /** Applies new keys that the rules have accepted. */
   public List<Answer> members(int count) {
     return chains.run(count, i -> false, i -> member(), i -> result -> {});
   }
@@ -187,59 +198,17 @@ public final class NaiveLedger {
 
   /** Applies a body of declarations. */
   public List<Answer> ledgers(byte[] b, int offset, int count) {
-    return chains.run(count, i -> false, i -> ledger(b, offset + i * 128), i -> result -> {});
+    return chains.run(
+        count, i -> false, i -> openings.ledger(format, b, offset + i * 128), i -> result -> {});
   }
 
   private Answer own(int result) {
     return chains.own(result);
   }
 
-  private Answer ledger(byte[] b, int at) {
-    Declared wanted = NaiveDeclarations.read(b, at, chains.timestamp(), Declared::new);
-    long number = LedgerRequest.idLow(b, at);
-    boolean numberFits = LedgerRequest.idHigh(b, at) == 0 && number >>> 32 == 0;
-    Declared existing = numberFits ? ledgers.get(number) : null;
-    List<List<Object>> others = ledgers.values().stream().map(Declared::fields).toList();
-    int result =
-        NaiveDeclarations.judge(
-            b, at, wanted.fields(), existing == null ? null : existing.fields(), others, limits);
-    if (result == 0) {
-      ledgers.put(number, wanted);
-      chains.record();
-    }
-    return result == AccountResult.EXISTS.number()
-        ? new Answer(result, existing.timestamp(), 0, 0)
-        : own(result);
-  }
-
-  private Answer account(byte[] b, int at, int owner, boolean full) {
-    BigInteger id = NaiveTransfer.number(b, at, 16);
-    List<Object> fields = NaiveDeclarations.accountFields(b, at);
-    NaiveAccount e = accounts.get(id);
-    long ledger = Integer.toUnsignedLong(AccountRequest.ledger(b, at));
-    AccountResult result =
-        NaiveDeclarations.judgeAccount(
-            format,
-            b,
-            at,
-            id,
-            e == null ? null : NaiveDeclarations.withFlags(e.fields, e.flags),
-            ledgers.containsKey(ledger),
-            full || accounts.size() >= limits.accountsMax());
-    if (result == AccountResult.EXISTS) {
-      return new Answer(result.number(), e.timestamp, 0, 0);
-    }
-    if (result == AccountResult.CREATED) {
-      int flags = AccountRequest.flags(b, at);
-      accounts.put(id, new NaiveAccount(fields, ledger, flags, chains.timestamp(), owner));
-      chains.undo(() -> accounts.remove(id));
-      chains.record();
-    }
-    return own(result.number());
-  }
-
-  private Answer transfer(NaiveTransfer t, long grant, int submitter) {
-    TransferResult early = NaiveRules.beforeId(t);
+  private Answer transfer(NaiveEscrows.Row row) {
+    NaiveTransfer t = row.transfer();
+    TransferResult early = NaiveRules.beforeId(t, format);
     if (early != null) {
       return own(early.number());
     }
@@ -264,19 +233,20 @@ public final class NaiveLedger {
           ? new Answer(same.number(), e.timestamp(), 0, 0)
           : own(same.number());
     }
-    TransferResult result = t.resolves() ? resolve(t, submitter) : move(t, grant, submitter);
+    TransferResult result = t.resolves() ? resolve(t, row) : move(t, row);
     return own(result.number());
   }
 
-  private TransferResult move(NaiveTransfer t, long grant, int submitter) {
-    TransferResult malformed = NaiveRules.fields(t, ledgers.containsKey(t.ledger()));
+  private TransferResult move(NaiveTransfer t, NaiveEscrows.Row row) {
+    int submitter = row.submitter();
+    TransferResult malformed = NaiveRules.fields(t, openings.isDeclared(t.ledger()));
     if (malformed != null) {
       return malformed;
     }
     NaiveAccount dr = accounts.get(t.debit());
     NaiveAccount cr = accounts.get(t.credit());
     boolean guarded = dr != null && dr.is(AccountFlags.GUARDED);
-    TransferResult unauthorised = guarded ? guards.judge(t.debit(), grant) : null;
+    TransferResult unauthorised = guarded ? guards.judge(t.debit(), row.grant()) : null;
     if (NaiveOwners.trespasses(t, dr, cr, submitter)) {
       return TransferResult.ACCOUNT_NOT_OWNED;
     } else if (unauthorised != null) {
@@ -293,7 +263,16 @@ public final class NaiveLedger {
     TransferResult refused = NaiveOwners.accept(dr, cr, submitter);
     if (refused != null) {
       return refused;
+    } else if (row.fulfilment() != null) {
+      return TransferResult.FULFILMENT_WRONG;
+    } else if (t.is(TransferFlags.ESCROW) && !accounts.containsKey(t.pendingId())) {
+      return TransferResult.AGENT_ACCOUNT_NOT_FOUND;
     }
+    return moveAmount(t, dr, cr, submitter);
+  }
+
+  private TransferResult moveAmount(
+      NaiveTransfer t, NaiveAccount dr, NaiveAccount cr, int submitter) {
     BigInteger amount = t.amount();
     if (t.is(BALANCING_DEBIT)) {
       amount = amount.min(dr.creditsPosted.subtract(dr.debits()).max(ZERO));
@@ -309,16 +288,17 @@ public final class NaiveLedger {
       return TransferResult.CREDIT_ACCOUNT_GUARDED;
     }
     if (limit == null) {
-      carryOut(t, dr, cr, amount);
-      if (guarded) {
+      carryOut(new Past(t, amount, chains.timestamp(), TransferResult.CREATED, submitter), dr, cr);
+      if (dr.is(AccountFlags.GUARDED)) {
         guards.debited(t.debit(), amount, chains);
       }
     }
     return limit == null ? TransferResult.CREATED : limit;
   }
 
-  private void carryOut(NaiveTransfer t, NaiveAccount dr, NaiveAccount cr, BigInteger amount) {
-    Past past = new Past(t, amount, chains.timestamp(), TransferResult.CREATED);
+  private void carryOut(Past past, NaiveAccount dr, NaiveAccount cr) {
+    NaiveTransfer t = past.request();
+    BigInteger amount = past.amount();
     chains.undo(dr.memory());
     chains.undo(cr.memory());
     transfers.put(t.id(), past);
@@ -337,7 +317,8 @@ public final class NaiveLedger {
     }
   }
 
-  private TransferResult resolve(NaiveTransfer t, int submitter) {
+  private TransferResult resolve(NaiveTransfer t, NaiveEscrows.Row row) {
+    int submitter = row.submitter();
     TransferResult malformed = NaiveRules.resolutionFields(t);
     if (malformed != null) {
       return malformed;
@@ -348,7 +329,10 @@ public final class NaiveLedger {
     }
     NaiveAccount dr = accounts.get(p.request().debit());
     NaiveAccount cr = accounts.get(p.request().credit());
-    TransferResult foreign = NaiveOwners.resolves(dr, cr, submitter);
+    TransferResult foreign =
+        p.request().isEscrow()
+            ? escrows.party(row, p.request())
+            : NaiveOwners.resolves(dr, cr, submitter);
     if (foreign != null) {
       return foreign;
     }
@@ -365,11 +349,15 @@ public final class NaiveLedger {
       return TransferResult.PENDING_TRANSFER_EXPIRED;
     }
     boolean post = t.is(POST_PENDING_TRANSFER);
-    TransferResult refused = post ? NaiveOwners.accept(dr, cr, submitter) : null;
+    TransferResult refused =
+        p.request().isEscrow()
+            ? escrows.end(row, p.request(), p.submitter())
+            : NaiveOwners.end(row, dr, cr);
     if (refused != null) {
       return refused;
     }
-    transfers.put(t.id(), new Past(t, amount, chains.timestamp(), TransferResult.CREATED));
+    transfers.put(
+        t.id(), new Past(t, amount, chains.timestamp(), TransferResult.CREATED, submitter));
     chains.undo(() -> transfers.remove(t.id()));
     chains.record();
     release(

@@ -33,6 +33,16 @@ final class NaiveOwners {
         : TransferResult.PENDING_TRANSFER_NOT_FOUND;
   }
 
+  /** Whether the payer's post or void of an ordinary hold is accepted. */
+  static TransferResult end(NaiveEscrows.Row row, NaiveAccount dr, NaiveAccount cr) {
+    if (row.fulfilment() != null) {
+      return TransferResult.FULFILMENT_WRONG;
+    }
+    return row.transfer().is(TransferFlags.POST_PENDING_TRANSFER)
+        ? accept(dr, cr, row.submitter())
+        : null;
+  }
+
   /** Whether both accounts accept a transfer, hold or post. */
   static TransferResult accept(NaiveAccount dr, NaiveAccount cr, int submitter) {
     if (dr.is(AccountFlags.CLOSED)) {

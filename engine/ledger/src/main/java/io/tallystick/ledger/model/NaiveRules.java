@@ -4,6 +4,8 @@ import static io.tallystick.protocol.TransferFlags.BALANCING_CREDIT;
 import static io.tallystick.protocol.TransferFlags.BALANCING_DEBIT;
 import static io.tallystick.protocol.TransferFlags.CLOSING_CREDIT;
 import static io.tallystick.protocol.TransferFlags.CLOSING_DEBIT;
+import static io.tallystick.protocol.TransferFlags.ESCROW;
+import static io.tallystick.protocol.TransferFlags.HASHLOCK;
 import static io.tallystick.protocol.TransferFlags.PENDING;
 import static io.tallystick.protocol.TransferFlags.POST_PENDING_TRANSFER;
 import static io.tallystick.protocol.TransferFlags.VOID_PENDING_TRANSFER;
@@ -33,10 +35,10 @@ final class NaiveRules {
 
   private NaiveRules() {}
 
-  static TransferResult beforeId(NaiveTransfer t) {
+  static TransferResult beforeId(NaiveTransfer t, int format) {
     if (t.timestamp().signum() != 0) {
       return TransferResult.TIMESTAMP_MUST_BE_ZERO;
-    } else if (t.is(~KNOWN_FLAGS)) {
+    } else if (t.is(~(KNOWN_FLAGS | (format >= 4 ? 512 | 1024 : 0)))) {
       return TransferResult.RESERVED_FLAG;
     } else if (t.id().signum() == 0) {
       return TransferResult.ID_MUST_NOT_BE_ZERO;
@@ -45,7 +47,10 @@ final class NaiveRules {
   }
 
   static TransferResult fields(NaiveTransfer t, boolean ledgerDeclared) {
-    if (t.debit().signum() == 0) {
+    if ((t.is(ESCROW) && t.is(HASHLOCK))
+        || (t.isEscrow() && t.is(CLOSING_DEBIT | CLOSING_CREDIT))) {
+      return TransferResult.FLAGS_ARE_MUTUALLY_EXCLUSIVE;
+    } else if (t.debit().signum() == 0) {
       return TransferResult.DEBIT_ACCOUNT_ID_MUST_NOT_BE_ZERO;
     } else if (NaiveTransfer.isIntMax(t.debit())) {
       return TransferResult.DEBIT_ACCOUNT_ID_MUST_NOT_BE_INT_MAX;
@@ -55,12 +60,14 @@ final class NaiveRules {
       return TransferResult.CREDIT_ACCOUNT_ID_MUST_NOT_BE_INT_MAX;
     } else if (t.debit().equals(t.credit())) {
       return TransferResult.ACCOUNTS_MUST_BE_DIFFERENT;
-    } else if (t.pendingId().signum() != 0) {
+    } else if (t.pendingId().signum() != 0 && !t.isEscrow()) {
       return TransferResult.PENDING_ID_MUST_BE_ZERO;
     } else if (!t.is(PENDING) && t.timeoutSeconds() != 0) {
       return TransferResult.TIMEOUT_RESERVED_FOR_PENDING_TRANSFER;
     } else if (!t.is(PENDING) && t.is(CLOSING_DEBIT | CLOSING_CREDIT)) {
       return TransferResult.CLOSING_TRANSFER_MUST_BE_PENDING;
+    } else if (t.isEscrow() && t.timeoutSeconds() == 0) {
+      return TransferResult.ESCROW_NEEDS_TIMEOUT;
     } else if (t.ledger() == 0) {
       return TransferResult.LEDGER_MUST_NOT_BE_ZERO;
     } else if (!ledgerDeclared) {
@@ -72,6 +79,7 @@ final class NaiveRules {
   static TransferResult resolutionFields(NaiveTransfer t) {
     boolean both = t.is(POST_PENDING_TRANSFER) && t.is(VOID_PENDING_TRANSFER);
     if (both
+        || t.isEscrow()
         || t.is(PENDING | BALANCING_DEBIT | BALANCING_CREDIT | CLOSING_DEBIT | CLOSING_CREDIT)) {
       return TransferResult.FLAGS_ARE_MUTUALLY_EXCLUSIVE;
     } else if (t.pendingId().signum() == 0) {
@@ -103,7 +111,7 @@ final class NaiveRules {
       return TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_CODE;
     } else if (amount.compareTo(held) > 0) {
       return TransferResult.EXCEEDS_PENDING_TRANSFER_AMOUNT;
-    } else if (t.is(VOID_PENDING_TRANSFER) && !amount.equals(held)) {
+    } else if ((t.is(VOID_PENDING_TRANSFER) || p.is(HASHLOCK)) && !amount.equals(held)) {
       return TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_AMOUNT;
     }
     return null;

@@ -43,6 +43,10 @@ public record NaiveTransfer(
     return (flags & flag) != 0;
   }
 
+  boolean isEscrow() {
+    return is(TransferFlags.ESCROW) || is(TransferFlags.HASHLOCK);
+  }
+
   boolean resolves() {
     return is(TransferFlags.POST_PENDING_TRANSFER) || is(TransferFlags.VOID_PENDING_TRANSFER);
   }

@@ -2,6 +2,8 @@ package io.tallystick.simulation.check;
 
 import io.tallystick.batch.BodyFlags;
 import io.tallystick.batch.EntryReader;
+import io.tallystick.batch.SideNames;
+import io.tallystick.batch.SideReader;
 import io.tallystick.ledger.ApplyOutput;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.ledger.model.NaiveLedger;
@@ -31,6 +33,7 @@ public final class Model {
   private final Findings findings;
   private final NaiveLedger ledger = new NaiveLedger(Bounds.LEDGER);
   private final EntryReader reader = new EntryReader();
+  private final SideNames beside = new SideNames();
   private final List<SettledBatch> batches = new ArrayList<>();
   private final List<Hash> hashes = new ArrayList<>();
   private final Set<BigInteger> created = new HashSet<>();
@@ -152,7 +155,9 @@ public final class Model {
         reader.sharesPendings());
     List<SettledBatch.SettledBody> bodies = new ArrayList<>();
     List<NaiveLedger.Answer> answers = new ArrayList<>();
+    SideReader side = reader.side();
     while (reader.nextBody()) {
+      beside.take(side, reader.bodyFirstEvent(), reader.bodyRows());
       int at = reader.recordsOffset();
       int rows = reader.bodyRows();
       BodyKey key = new BodyKey(entry.bytes(), at, at + rows * Body.RECORD_BYTES);
@@ -166,7 +171,7 @@ public final class Model {
     int kind = reader.bodyKind();
     if (kind == BodyKind.TRANSFERS.wireNumber()) {
       // Simulated clients have no grants: none of their accounts is guarded.
-      return ledger.transfers(bytes, at, rows, new long[rows], 0);
+      return ledger.transfers(bytes, at, rows, new long[rows], beside, 0);
     }
     if (kind == BodyKind.RESTRICTIONS.wireNumber()) {
       return ledger.restrictions(bytes, at, rows, 0);

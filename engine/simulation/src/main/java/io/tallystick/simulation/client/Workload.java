@@ -1,11 +1,14 @@
 package io.tallystick.simulation.client;
 
+import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Amounts;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.simulation.node.Bounds;
@@ -16,7 +19,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Creates random requests: single and bulk transfers, pending ones with posts and voids, chains
- * that may break, repeated rows, restrictions of accounts, and rows that must be refused.
+ * that may break, repeated rows, escrows, restrictions of accounts, and rows that must be refused.
  */
 public final class Workload {
   private static final int ROW = Body.RECORD_BYTES;
@@ -76,6 +79,8 @@ public final class Workload {
     if (shape == 0) {
       return random.nextInt(4) == 0 ? restrictions() : moreAccounts();
     }
+    // Derived from the ids, so that a seed of a past failure keeps its sequence of random numbers.
+    boolean escrows = nextId % 7 == 0;
     int rows = shape < 11 ? 1 : random.nextInt(2, Bounds.BODY_ROWS_MAX + 1);
     byte[] records = new byte[rows * ROW];
     int row = 0;
@@ -83,8 +88,39 @@ public final class Workload {
       row += shape > 16 ? chain(records, row, rows) : single(records, row);
     }
     remember(records, rows);
+    List<Body.Value> secrets = escrows ? addEscrows(records) : List.of();
     List<String> names = rows == 1 && nextId % 4 == 0 ? List.of("transfer:" + nextId) : List.of();
-    return new Body(BodyKind.TRANSFERS, rows, records, names, random.nextInt(4) == 0);
+    return new Body(
+        BodyKind.TRANSFERS,
+        rows,
+        records,
+        names,
+        random.nextInt(4) == 0,
+        secrets,
+        Submitter.NOBODY);
+  }
+
+  /**
+   * Turns the holds of a body into escrows, and adds a fulfilment to its posts. Ordinary chains
+   * then act as agents' decisions by chance, since all accounts have one owner.
+   */
+  private static List<Body.Value> addEscrows(byte[] records) {
+    List<Body.Value> secrets = new ArrayList<>();
+    for (int at = 0; at < records.length; at += ROW) {
+      int flags = TransferRequest.flags(records, at);
+      long id = TransferRequest.idLow(records, at);
+      if ((flags & TransferFlags.POST_PENDING_TRANSFER) != 0) {
+        secrets.add(
+            new Body.Value(at / ROW, ValueKind.FULFILMENT, new byte[Escrows.CONDITION_BYTES]));
+      } else if ((flags & TransferFlags.PENDING) != 0 && id % 2 == 0) {
+        TransferRequest.flags(records, at, flags | TransferFlags.HASHLOCK);
+        Escrows.condition(records, at, Escrows.conditionOf(new byte[Escrows.CONDITION_BYTES]));
+      } else if ((flags & TransferFlags.PENDING) != 0) {
+        TransferRequest.flags(records, at, flags | TransferFlags.ESCROW);
+        TransferRequest.pendingId(records, at, 0, 1 + id % 3);
+      }
+    }
+    return secrets;
   }
 
   private Body moreAccounts() {
