@@ -18,6 +18,7 @@ import io.tallystick.api.endpoint.PublicLogReads;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.ReplicaProxy;
 import io.tallystick.api.endpoint.Reversals;
+import io.tallystick.api.endpoint.SumReads;
 import io.tallystick.api.endpoint.TransferReads;
 import io.tallystick.api.endpoint.Writes;
 import io.tallystick.api.http.ApiSettings;
@@ -78,6 +79,7 @@ final class Routes {
         .get("/v1/transfers/{id}", transfers::transfer)
         .get("/v1/transfers/{id}/proof", transfers::proof)
         .get("/v1/transfers/{id}/chain", transfers::chain)
+        .get("/v1/sums", new SumReads(reads)::sums)
         .get("/v1/changes", new ChangeReads(reads)::changes)
         .get("/v1/batches", batches::batches)
         .get(STREAM, stream::open)
@@ -137,6 +139,7 @@ final class Routes {
         .get("/v1/transfers/{id}", proxy::get)
         .get("/v1/transfers/{id}/proof", proxy::get)
         .get("/v1/transfers/{id}/chain", proxy::get)
+        .get("/v1/sums", proxy::get)
         .get("/v1/changes", proxy::get)
         .get("/v1/batches", proxy::get)
         .get(STREAM, proxy::open)

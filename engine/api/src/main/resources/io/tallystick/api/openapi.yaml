@@ -531,6 +531,8 @@ paths:
         - $ref: '#/components/parameters/From'
         - $ref: '#/components/parameters/To'
         - $ref: '#/components/parameters/Side'
+        - $ref: '#/components/parameters/AmountMin'
+        - $ref: '#/components/parameters/AmountMax'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Consistency'
@@ -822,6 +824,8 @@ paths:
         - $ref: '#/components/parameters/SubmittingKey'
         - $ref: '#/components/parameters/From'
         - $ref: '#/components/parameters/To'
+        - $ref: '#/components/parameters/AmountMin'
+        - $ref: '#/components/parameters/AmountMax'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Consistency'
@@ -1128,6 +1132,56 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sums:
+    get:
+      operationId: sumTransfers
+      tags: [reading]
+      summary: Count and sum of the posted transfers that match all conditions, per ledger and group.
+      description: |
+        Holds, voids and expiries do not count. With a `cursor` the sums are partial: add those of the following pages,
+        which cover only older transfers. More than 10,000 groups are refused (422 groups_too_many).
+      parameters:
+        - name: group_by
+          in: query
+          description: Without it, there is one sum per ledger.
+          schema: {type: string, enum: [code, day, month, debit_account, credit_account]}
+        - name: zone
+          in: query
+          description: Time zone of days and months, such as Europe/Prague or +01:00.
+          schema: {type: string, default: UTC}
+        - name: account
+          in: query
+          description: Only transfers that debit or credit this account.
+          schema: {type: string}
+        - $ref: '#/components/parameters/Side'
+        - $ref: '#/components/parameters/Ledger'
+        - $ref: '#/components/parameters/Code'
+        - $ref: '#/components/parameters/UserData128'
+        - $ref: '#/components/parameters/UserData64'
+        - $ref: '#/components/parameters/UserData32'
+        - $ref: '#/components/parameters/Submitter'
+        - $ref: '#/components/parameters/SubmittingKey'
+        - $ref: '#/components/parameters/From'
+        - $ref: '#/components/parameters/To'
+        - $ref: '#/components/parameters/AmountMin'
+        - $ref: '#/components/parameters/AmountMax'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Consistency'
+        - $ref: '#/components/parameters/RequestTimeout'
+      responses:
+        '200':
+          description: The sums of one page.
+          headers:
+            Tallystick-Height: {$ref: '#/components/headers/ReadHeight'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SumPage'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/changes:
@@ -1624,6 +1678,16 @@ components:
       in: query
       description: Latest time (inclusive), in the same forms.
       schema: {type: string}
+    AmountMin:
+      name: amount_min
+      in: query
+      description: Lowest `amount` (inclusive), in minor units.
+      schema: {$ref: '#/components/schemas/Digits'}
+    AmountMax:
+      name: amount_max
+      in: query
+      description: Highest `amount` (inclusive), in minor units.
+      schema: {$ref: '#/components/schemas/Digits'}
     Side:
       name: side
       in: query
@@ -2517,6 +2581,26 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Record'}
         cursor: {type: [string, 'null']}
+    SumPage:
+      type: object
+      additionalProperties: true
+      required: [sums, cursor]
+      properties:
+        sums:
+          type: array
+          items: {$ref: '#/components/schemas/Sum'}
+        cursor: {type: [string, 'null']}
+    Sum:
+      type: object
+      additionalProperties: true
+      required: [ledger, group, count, sum]
+      properties:
+        ledger: {type: string}
+        group:
+          type: [string, 'null']
+          description: A code, a day (2026-03-01), a month (2026-03) or an account; null without `group_by`.
+        count: {type: integer, format: int64}
+        sum: {$ref: '#/components/schemas/Digits'}
     ChangePage:
       type: object
       additionalProperties: true

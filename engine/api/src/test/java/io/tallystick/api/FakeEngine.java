@@ -12,6 +12,8 @@ import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.ReadPoint;
+import io.tallystick.settlement.SumFilter;
+import io.tallystick.settlement.SumRow;
 import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.AccountsAt;
@@ -25,6 +27,7 @@ import io.tallystick.settlement.Views.ProofRow;
 import io.tallystick.settlement.Views.SealedRecord;
 import io.tallystick.settlement.Views.StatusRow;
 import io.tallystick.settlement.Views.TransferRow;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -233,6 +236,12 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
             .filter(row -> filter.visible() == null || filter.visible().test(row))
             .toList();
     return now(new Page<>(seen, null));
+  }
+
+  @Override
+  public CompletionStage<Page<SumRow>> sums(SumFilter filter) {
+    lastTransfers = filter.transfers();
+    return now(new Page<>(List.of(new SumRow(978, "1", null, 2, BigInteger.TWO.pow(64))), null));
   }
 
   @Override

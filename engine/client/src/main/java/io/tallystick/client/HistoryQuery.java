@@ -35,6 +35,16 @@ public final class HistoryQuery {
     return with("side", "credit");
   }
 
+  /** Restricts to amounts of at least this many minor units. */
+  public HistoryQuery amountMin(long minorUnits) {
+    return with("amount_min", Long.toString(minorUnits));
+  }
+
+  /** Restricts to amounts of at most this many minor units. */
+  public HistoryQuery amountMax(long minorUnits) {
+    return with("amount_max", Long.toString(minorUnits));
+  }
+
   String on(String path) {
     return text.on(path);
   }

@@ -309,6 +309,15 @@ public final class LedgerClient implements AutoCloseable {
     return PageStream.of(api, query.on(TRANSFERS), "transfers", SettledTransfer::of);
   }
 
+  /**
+   * Counts and adds up posted transfers, as of the start of the call; sorted by ledger and group.
+   *
+   * @throws TallystickException {@code groups_too_many} (UNPROCESSABLE) beyond 10,000 groups
+   */
+  public List<Sum> sums(SumQuery query) {
+    return SumPages.addUp(api, query, counted -> {});
+  }
+
   // --- accounts ---
 
   /** Finds an account; empty if it does not exist or the caller may not see it. */

@@ -1,6 +1,8 @@
 package io.tallystick.client;
 
 import io.tallystick.protocol.Id;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Conditions for transfers, all of which must hold. Immutable: each method returns a changed copy.
@@ -17,6 +19,11 @@ public final class TransferQuery {
 
   private TransferQuery(QueryText text) {
     this.text = text;
+  }
+
+  /** Conditions under their names in the HTTP API, such as {@code code}; the server checks them. */
+  public static TransferQuery ofParameters(Map<String, String> conditions) {
+    return new TransferQuery(new QueryText(new TreeMap<>(conditions)));
   }
 
   private TransferQuery with(String name, String value) {
@@ -68,7 +75,22 @@ public final class TransferQuery {
     return with("to", Long.toString(timestampNs));
   }
 
-  String on(String path) {
+  /** Restricts to amounts of at least this many minor units. */
+  public TransferQuery amountMin(long minorUnits) {
+    return with("amount_min", Long.toString(minorUnits));
+  }
+
+  /** Restricts to amounts of at most this many minor units. */
+  public TransferQuery amountMax(long minorUnits) {
+    return with("amount_max", Long.toString(minorUnits));
+  }
+
+  QueryText text() {
+    return text;
+  }
+
+  /** A path followed by the conditions, for {@link ApiClient#get}. */
+  public String on(String path) {
     return text.on(path);
   }
 }

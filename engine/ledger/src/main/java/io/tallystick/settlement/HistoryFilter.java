@@ -14,4 +14,17 @@ public record HistoryFilter(
     boolean debits,
     boolean credits,
     String cursor,
-    int limit) {}
+    int limit,
+    AmountRange amounts) {
+
+  /** Conditions for any amount. */
+  public HistoryFilter(
+      long fromTimestamp,
+      long toTimestamp,
+      boolean debits,
+      boolean credits,
+      String cursor,
+      int limit) {
+    this(fromTimestamp, toTimestamp, debits, credits, cursor, limit, AmountRange.ANY);
+  }
+}

@@ -76,6 +76,13 @@ public interface Queries extends Lookups {
 
   CompletionStage<Page<TransferRow>> transfers(TransferFilter filter);
 
+  /**
+   * Sums of posted transfers, by ledger and group. With a cursor they are partial: the following
+   * pages cover only older transfers, so all pages add up to the sums at the first page's height.
+   * Fails with {@code groups_too_many} (UNPROCESSABLE).
+   */
+  CompletionStage<Page<SumRow>> sums(SumFilter filter);
+
   /** The record that posted, voided or expired a pending transfer; empty while it is open. */
   CompletionStage<Optional<TransferRow>> resolution(long idHigh, long idLow);
 

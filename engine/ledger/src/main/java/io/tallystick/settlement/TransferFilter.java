@@ -24,7 +24,8 @@ public record TransferFilter(
     long toTimestamp,
     String cursor,
     int limit,
-    Predicate<TransferRow> visible) {
+    Predicate<TransferRow> visible,
+    AmountRange amounts) {
 
   /**
    * A copy that starts at a cursor and returns this number of rows, whatever the caller may see.
@@ -42,6 +43,7 @@ public record TransferFilter(
         toTimestamp,
         from,
         rows,
-        null);
+        null,
+        amounts);
   }
 }

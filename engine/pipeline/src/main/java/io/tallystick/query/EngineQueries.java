@@ -13,6 +13,8 @@ import io.tallystick.settlement.Consistency;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.ReadPoint;
+import io.tallystick.settlement.SumFilter;
+import io.tallystick.settlement.SumRow;
 import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.AccountsAt;
@@ -47,6 +49,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
   private final LedgerQueries ledgers;
   private final AccountQueries accounts;
   private final TransferQueries transfers;
+  private final SumQueries sums;
   private final BatchQueries batches;
   private final EngineQueries unguarded;
 
@@ -86,6 +89,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
     this.ledgers = new LedgerQueries(desk, ledger);
     this.accounts = new AccountQueries(desk, ledger, files, pages, shown);
     this.transfers = new TransferQueries(desk, files, shown);
+    this.sums = new SumQueries(desk, ledger, files, pages, shown);
     this.batches = new BatchQueries(desk, files, shown);
     // The same queries without barriers, for a request that has waited for one.
     this.unguarded =
@@ -195,6 +199,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
   @Override
   public CompletionStage<Page<TransferRow>> transfers(TransferFilter filter) {
     return transfers.page(filter);
+  }
+
+  @Override
+  public CompletionStage<Page<SumRow>> sums(SumFilter filter) {
+    return sums.page(filter);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.segment.CheckedRecords;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.settlement.AmountRange;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Views.BalanceRow;
 import io.tallystick.settlement.Views.DebitRecords;
@@ -33,7 +34,17 @@ final class HistoryPages {
   HistoryWalk.Found transfers(AccountView account, HistoryFilter filter) {
     HistoryWalk walk = new HistoryWalk(records, account.idHigh(), account.idLow());
     boolean keepsHistory = (account.flags() & AccountFlags.HISTORY) != 0;
-    return walk.find(start(account, filter), filter, keepsHistory);
+    boolean byAmount = !filter.amounts().equals(AmountRange.ANY);
+    return walk.find(start(account, filter), filter, keepsHistory || byAmount);
+  }
+
+  /**
+   * Visits as many of the account's records as one page may read. Returns the next cursor, or null.
+   */
+  String scan(AccountView account, HistoryFilter filter, TransferScan.Visitor visitor) {
+    SettledRecords ahead = new SettledRecords(records.readAhead(recordCount.getAsLong()));
+    HistoryWalk walk = new HistoryWalk(ahead, account.idHigh(), account.idLow());
+    return cursor(walk.visit(start(account, filter), filter, true, visitor));
   }
 
   /** The account's newest debits since a time, as far back as one scan reaches. */
@@ -50,7 +61,11 @@ final class HistoryPages {
   }
 
   static String cursor(HistoryWalk.Found found) {
-    return found.next() == StoredRecord.NONE ? null : Cursors.of('h', found.next());
+    return cursor(found.next());
+  }
+
+  private static String cursor(long next) {
+    return next == StoredRecord.NONE ? null : Cursors.of('h', next);
   }
 
   private long start(AccountView account, HistoryFilter filter) {

@@ -41,10 +41,22 @@ final class HistoryWalk {
    */
   Found find(long newest, HistoryFilter filter, boolean endsEarly) {
     List<Step> steps = new ArrayList<>();
+    long next =
+        visit(
+            newest,
+            filter,
+            endsEarly,
+            (number, record, at) ->
+                steps.size() < filter.limit() && steps.add(new Step(number, record)));
+    return new Found(steps, next);
+  }
+
+  /** The same for a visitor, which may keep the bytes. Returns the start of the next page. */
+  long visit(long newest, HistoryFilter filter, boolean endsEarly, TransferScan.Visitor visitor) {
     long number = newest;
     for (int looked = 0; number != StoredRecord.NONE; looked++) {
       if (endsEarly && looked == STEPS_MAX) {
-        return new Found(steps, number);
+        return number;
       }
       requireNear(
           looked,
@@ -55,17 +67,17 @@ final class HistoryWalk {
       byte[] record = records.effective(number);
       long timestamp = StoredRecord.timestamp(record, 0);
       if (timestamp < filter.fromTimestamp()) {
-        return new Found(steps, StoredRecord.NONE);
+        return StoredRecord.NONE;
       }
-      if (timestamp <= filter.toTimestamp() && wanted(record, filter)) {
-        if (steps.size() == filter.limit()) {
-          return new Found(steps, number);
-        }
-        steps.add(new Step(number, record));
+      if (timestamp <= filter.toTimestamp()
+          && wanted(record, filter)
+          && filter.amounts().contains(StoredRecord.actualAmount(record, 0))
+          && !visitor.take(number, record, 0)) {
+        return number;
       }
       number = previous(record);
     }
-    return new Found(steps, StoredRecord.NONE);
+    return StoredRecord.NONE;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.tallystick.query;
 import io.tallystick.pipeline.Pipelines;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -26,16 +27,27 @@ record ReadDesk(Pipelines pipelines, ReadThreads threads, boolean behindBarrier)
 
   /** Reads the files once they contain everything settled before the call. */
   <T> CompletionStage<T> onReadThread(Supplier<T> read) {
-    CompletionStage<Long> sealed =
-        behindBarrier ? pipelines.sealedBarrier() : pipelines.sealedThroughApplied();
-    return sealed.thenCompose(ignored -> local(read));
+    return sealed().thenCompose(ignored -> local(read));
+  }
+
+  /** The same for a read of up to 128 MiB. */
+  <T> CompletionStage<T> onScanThread(Supplier<T> read) {
+    return sealed().thenCompose(ignored -> run(threads::scan, read));
+  }
+
+  private CompletionStage<Long> sealed() {
+    return behindBarrier ? pipelines.sealedBarrier() : pipelines.sealedThroughApplied();
   }
 
   /** Reads the files in their current state. */
   <T> CompletionStage<T> local(Supplier<T> read) {
+    return run(threads::execute, read);
+  }
+
+  private static <T> CompletionStage<T> run(Consumer<Runnable> thread, Supplier<T> read) {
     CompletableFuture<T> reply = new CompletableFuture<>();
     try {
-      threads.execute(
+      thread.accept(
           () -> {
             try {
               reply.complete(read.get());

@@ -16,21 +16,36 @@ final class ReadThreads implements AutoCloseable {
   private static final int WAITING_MAX = 1_000;
   private static final long RETRY_AFTER_MS = 1_000;
 
-  private final ThreadPoolExecutor pool;
+  /** Each takes about 0.2 s, so the last in the queue still meets the default deadline. */
+  private static final int SCANS_WAITING_MAX = 32;
 
-  ReadThreads() {
-    pool =
+  private final ThreadPoolExecutor reads = pool(THREADS, WAITING_MAX, "record-reads");
+
+  /** One thread of their own: scans neither delay short reads nor take more than one core. */
+  private final ThreadPoolExecutor scans = pool(1, SCANS_WAITING_MAX, "record-scans");
+
+  private static ThreadPoolExecutor pool(int threads, int waitingMax, String name) {
+    ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
+            threads,
+            threads,
             30,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            new DaemonThreads("record-reads"));
+            new ArrayBlockingQueue<>(waitingMax),
+            new DaemonThreads(name));
     pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   void execute(Runnable work) {
+    execute(reads, work);
+  }
+
+  void scan(Runnable work) {
+    execute(scans, work);
+  }
+
+  private static void execute(ThreadPoolExecutor pool, Runnable work) {
     try {
       pool.execute(work);
     } catch (RejectedExecutionException full) {
@@ -44,6 +59,7 @@ final class ReadThreads implements AutoCloseable {
 
   @Override
   public void close() {
-    pool.shutdownNow();
+    reads.shutdownNow();
+    scans.shutdownNow();
   }
 }

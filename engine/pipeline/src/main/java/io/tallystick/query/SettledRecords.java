@@ -19,6 +19,11 @@ final class SettledRecords {
     this.records = records;
   }
 
+  /** A source for one query that reads many records below {@code recordCount}. */
+  ReadAhead readAhead(long recordCount) {
+    return new ReadAhead(records, recordCount);
+  }
+
   /** The 176 bytes as hashed. */
   byte[] raw(long number) {
     byte[] record = new byte[StoredRecord.BYTES];

@@ -84,8 +84,8 @@ public final class TransferColumns implements AutoCloseable {
   }
 
   /**
-   * Transfers that match the filter's values, newest first; its key, times, cursor and limit are
-   * ignored.
+   * Transfers that match the filter's values, newest first; its key, amounts, times, cursor and
+   * limit are ignored.
    *
    * @param from lowest record number, inclusive
    * @param below highest record number, exclusive
@@ -93,6 +93,15 @@ public final class TransferColumns implements AutoCloseable {
    * @param workMax approximate number of 4 KiB pages to read; see {@link ColumnQuery#WORK_MAX}
    */
   ColumnHits find(TransferFilter filter, long from, long below, int limit, int workMax) {
+    return columns.find(new ColumnQuery(matches(filter), from, below, limit, workMax));
+  }
+
+  /** Whether the filter has a condition for which there are columns. */
+  static boolean narrows(TransferFilter filter) {
+    return !matches(filter).isEmpty();
+  }
+
+  private static List<ColumnMatch> matches(TransferFilter filter) {
     List<ColumnMatch> matches = new ArrayList<>();
     if (filter.userData128() != null) {
       matches.add(new ColumnMatch(USER_DATA_128, filter.userData128()[0], filter.userData128()[1]));
@@ -112,7 +121,7 @@ public final class TransferColumns implements AutoCloseable {
     if (filter.submitter() != null) {
       matches.add(new ColumnMatch(SUBMITTER, 0, filter.submitter()));
     }
-    return columns.find(new ColumnQuery(matches, from, below, limit, workMax));
+    return matches;
   }
 
   /**

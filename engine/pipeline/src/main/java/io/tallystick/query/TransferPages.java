@@ -1,9 +1,12 @@
 package io.tallystick.query;
 
+import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.index.column.ColumnHits;
 import io.tallystick.persistence.index.column.ColumnQuery;
 import io.tallystick.settlement.TransferFilter;
+import io.tallystick.settlement.Views.Page;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.LongToIntFunction;
@@ -60,10 +63,7 @@ final class TransferPages {
 
   Found find(TransferFilter filter) {
     long count = recordCount.getAsLong();
-    long below = endOf(filter.toTimestamp(), count);
-    if (filter.cursor() != null) {
-      below = Math.min(below, Cursors.position('t', filter.cursor(), count - 1) + 1);
-    }
+    long below = end(filter, count);
     long from = columns.firstNumberAtOrAfter(filter.fromTimestamp(), count);
     // One more than requested, to decide whether the page has a cursor.
     ColumnHits hits = find(filter, from, below, filter.limit() + 1);
@@ -73,6 +73,43 @@ final class TransferPages {
       steps.add(new HistoryWalk.Step(hits.numbers()[i], records.effective(hits.numbers()[i])));
     }
     return new Found(steps, next(hits, rows));
+  }
+
+  /** A page of the transfers that the caller may see, for a filter with amounts. */
+  Page<HistoryWalk.Step> findByAmount(TransferFilter filter, TransferScan.Owners owners) {
+    List<HistoryWalk.Step> steps = new ArrayList<>();
+    String cursor =
+        scan(
+            filter,
+            owners,
+            (number, bytes, at) ->
+                steps.size() < filter.limit()
+                    && steps.add(
+                        new HistoryWalk.Step(
+                            number, Arrays.copyOfRange(bytes, at, at + StoredRecord.BYTES))));
+    return new Page<>(steps, cursor);
+  }
+
+  /** Visits one page of the transfers that the caller may see. Returns the next cursor, or null. */
+  String scan(TransferFilter filter, TransferScan.Owners owners, TransferScan.Visitor visitor) {
+    long count = recordCount.getAsLong();
+    long next =
+        new TransferScan(
+                columns, records.readAhead(count), new TransferMatch(filter, keys.get()), owners)
+            .run(
+                columns.firstNumberAtOrAfter(filter.fromTimestamp(), count),
+                end(filter, count),
+                workMax,
+                visitor);
+    return next == StoredRecord.NONE ? null : cursor(next);
+  }
+
+  /** The number after the newest record that the page may contain. */
+  private long end(TransferFilter filter, long count) {
+    long below = endOf(filter.toTimestamp(), count);
+    return filter.cursor() == null
+        ? below
+        : Math.min(below, Cursors.position('t', filter.cursor(), count - 1) + 1);
   }
 
   private ColumnHits find(TransferFilter filter, long from, long below, int limit) {

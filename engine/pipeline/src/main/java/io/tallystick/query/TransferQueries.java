@@ -6,6 +6,7 @@ import io.tallystick.persistence.segment.NumberRange;
 import io.tallystick.pipeline.SegmentFamilies;
 import io.tallystick.pipeline.SegmentSubtrees;
 import io.tallystick.protocol.hash.InclusionProof;
+import io.tallystick.settlement.AmountRange;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.BatchRow;
@@ -44,6 +45,11 @@ final class TransferQueries {
   }
 
   CompletionStage<Page<TransferRow>> page(TransferFilter filter) {
+    if (!filter.amounts().equals(AmountRange.ANY)) {
+      return desk.onScanThread(() -> files.transferPages().findByAmount(filter, shown::owned))
+          .thenCompose(
+              page -> shown.whole(page.rows()).thenApply(rows -> new Page<>(rows, page.cursor())));
+    }
     CompletionStage<Page<TransferRow>> found =
         filter.visible() == null ? all(filter) : new VisibleTransfers(filter, this::all).page();
     return found.thenCompose(

@@ -79,7 +79,8 @@ class TransferPagesTest {
         f.toTimestamp(),
         cursor,
         limit,
-        null);
+        null,
+        f.amounts());
   }
 
   /** Reads all pages, each with a different size, and runs an action between them. */

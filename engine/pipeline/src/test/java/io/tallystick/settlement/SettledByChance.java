@@ -55,6 +55,7 @@ public final class SettledByChance implements ColumnHost, AutoCloseable {
   private static final int[] DATA_32 = {0, 1, 20_270_115, -1};
   private static final int[] CODES = {1, 2, 256, 65_535};
   private static final int[] LEDGERS = {1, 2, -7};
+  private static final long[] AMOUNTS = {0, 1, 3_820, 5_000, 10_000, Long.MAX_VALUE, 7};
   private static final int KEYS = 8;
   private static final long START = 1_790_000_000_000_000_000L;
 
@@ -150,7 +151,12 @@ public final class SettledByChance implements ColumnHost, AutoCloseable {
     TransferRequest.flags(record, 0, flags);
     TransferRequest.timestamp(record, 0, of.time);
     long number = related == null ? StoredRecord.NONE : related.number;
-    StoredRecord.tail(record, 0, type, 0, 0, StoredRecord.NONE, StoredRecord.NONE, 0, number);
+    if (related == null) {
+      TransferRequest.debitAccountId(record, 0, 0, 1 + of.number % 5);
+      TransferRequest.creditAccountId(record, 0, -1, 1 + of.number % 3);
+    }
+    long amount = AMOUNTS[(int) (of.time % AMOUNTS.length)];
+    StoredRecord.tail(record, 0, type, 0, amount, StoredRecord.NONE, StoredRecord.NONE, 0, number);
     StoredRecord.submitter(record, 0, of.submitter());
   }
 
@@ -173,7 +179,8 @@ public final class SettledByChance implements ColumnHost, AutoCloseable {
         random.nextBoolean() ? Long.MAX_VALUE : to,
         null,
         1 + random.nextInt(20),
-        null);
+        null,
+        AmountRange.ANY);
   }
 
   /** Number of the submitting key stored with a transfer; 0 for none. */

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The GET endpoints for ledgers and accounts, with their balances and histories. */
 public final class AccountReads {
@@ -165,7 +166,9 @@ public final class AccountReads {
         request,
         "transfers",
         (queries, id, filter) -> queries.accountTransfers(id.high(), id.low(), filter),
-        (json, page) -> context.recordJson(request).writePage(json, page));
+        (json, page) -> context.recordJson(request).writePage(json, page),
+        ReadContext.AMOUNT_MIN,
+        ReadContext.AMOUNT_MAX);
   }
 
   /** {@code GET /v1/accounts/{id}/balances}. */
@@ -189,14 +192,19 @@ public final class AccountReads {
    * Responds with a page of an account's history.
    *
    * @param rest last segment of the path
+   * @param more parameters that only this list has
    */
   private <T> CompletionStage<Answer> history(
-      ApiRequest request, String rest, HistoryRead<T> read, HistoryText<T> text) {
+      ApiRequest request, String rest, HistoryRead<T> read, HistoryText<T> text, String... more) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
     Parameters p =
-        request.parameters("from", "to", "side", "cursor", "limit", QueryAnswers.CONSISTENCY);
-    HistoryFilter filter = filter(p);
+        request.parameters(
+            Stream.concat(
+                    Stream.of("from", "to", "side", "cursor", "limit", QueryAnswers.CONSISTENCY),
+                    Stream.of(more))
+                .toArray(String[]::new));
+    HistoryFilter filter = context.history(p);
     return context
         .asked()
         .answer(
@@ -228,19 +236,5 @@ public final class AccountReads {
                 visibility.account(found).isPresent()
                     ? ask.get()
                     : CompletableFuture.completedFuture(Optional.empty()));
-  }
-
-  private HistoryFilter filter(Parameters p) {
-    String side = p.text("side");
-    if (side != null && !side.equals("debit") && !side.equals("credit")) {
-      throw Parameters.invalid("parameter_malformed", "side", side, "debit or credit");
-    }
-    return new HistoryFilter(
-        ReadContext.from(p),
-        ReadContext.to(p),
-        !"credit".equals(side),
-        !"debit".equals(side),
-        p.text("cursor"),
-        context.limit(p));
   }
 }

@@ -4,16 +4,23 @@ import io.tallystick.api.encode.AccountJson;
 import io.tallystick.api.encode.AccountNames;
 import io.tallystick.api.encode.RecordJson;
 import io.tallystick.api.encode.SubmitterText;
+import io.tallystick.api.encode.SumJson;
 import io.tallystick.api.format.Times;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.Roles;
+import io.tallystick.settlement.AmountRange;
+import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
+import java.util.Objects;
 
 /** Context shared by the GET endpoints for accounts, transfers and batches. */
 public final class ReadContext {
+  static final String AMOUNT_MIN = "amount_min";
+  static final String AMOUNT_MAX = "amount_max";
+
   private final EdgeContext edge;
   private final Queries queries;
   private final QueryAnswers asked;
@@ -58,6 +65,10 @@ public final class ReadContext {
         new SubmitterText(queries.members(), new Visibility(request.submitter())::ofParticipant));
   }
 
+  SumJson sumJson(ApiRequest request) {
+    return new SumJson(edge.ledgerText(), names(request));
+  }
+
   /** Names accounts for the sender. */
   private AccountNames names(ApiRequest request) {
     return new AccountNames(queries.members()::scope, request.submitter().scope());
@@ -77,6 +88,32 @@ public final class ReadContext {
   static long to(Parameters p) {
     String to = p.text("to");
     return to == null ? Long.MAX_VALUE : Times.parseOfHistory(to, "to");
+  }
+
+  /** Times, side, amounts and page of a list; conditions that are missing match everything. */
+  HistoryFilter history(Parameters p) {
+    String side = p.text("side");
+    if (side != null && !side.equals("debit") && !side.equals("credit")) {
+      throw Parameters.invalid("parameter_malformed", "side", side, "debit or credit");
+    }
+    return new HistoryFilter(
+        from(p),
+        to(p),
+        !"credit".equals(side),
+        !"debit".equals(side),
+        p.text("cursor"),
+        limit(p),
+        amounts(p));
+  }
+
+  private static AmountRange amounts(Parameters p) {
+    long min = Objects.requireNonNullElse(p.unsigned(AMOUNT_MIN, Long.MAX_VALUE), 0L);
+    long max = Objects.requireNonNullElse(p.unsigned(AMOUNT_MAX, Long.MAX_VALUE), Long.MAX_VALUE);
+    if (min > max) {
+      throw Parameters.invalid(
+          "parameter_malformed", AMOUNT_MIN, p.text(AMOUNT_MIN), "must not exceed amount_max");
+    }
+    return new AmountRange(min, max);
   }
 
   /** Maximum number of rows in a page. */

@@ -6,9 +6,7 @@ import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Consistency;
-import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
-import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.ProofRow;
 import java.util.Optional;
@@ -53,64 +51,15 @@ public final class TransferReads {
   /** {@code GET /v1/transfers}. */
   public CompletionStage<Answer> transfers(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
-    Parameters p =
-        request.parameters(
-            "user_data_128",
-            "user_data_64",
-            "user_data_32",
-            "code",
-            "ledger",
-            SearchedSubmitter.PARTICIPANT,
-            SearchedSubmitter.KEY,
-            "from",
-            "to",
-            "cursor",
-            "limit",
-            QueryAnswers.CONSISTENCY);
-    SearchedValues values = SearchedValues.read(p);
-    SearchedSubmitter.Wanted wanted = SearchedSubmitter.Wanted.read(p);
-    HistoryFilter times =
-        new HistoryFilter(
-            ReadContext.from(p), ReadContext.to(p), true, true, p.text("cursor"), context.limit(p));
+    Parameters p = request.parameters(TransferSearch.parametersAnd("limit"));
+    TransferSearch search = TransferSearch.read(p, context);
     return context
         .asked()
         .answer(
             request,
             QueryAnswers.consistency(p),
-            queries ->
-                new LedgerCodes(queries)
-                    .parameter(p)
-                    .thenCompose(
-                        ledger ->
-                            queries.transfers(
-                                filter(
-                                    values,
-                                    ledger,
-                                    wanted.in(queries.members(), visibility),
-                                    times,
-                                    visibility))),
+            queries -> search.filter(queries, visibility).thenCompose(queries::transfers),
             page -> json -> context.recordJson(request).writePage(json, page));
-  }
-
-  private static TransferFilter filter(
-      SearchedValues values,
-      Integer ledger,
-      SearchedSubmitter submitter,
-      HistoryFilter times,
-      Visibility visibility) {
-    return new TransferFilter(
-        values.userData64(),
-        values.userData32(),
-        values.userData128(),
-        values.code(),
-        ledger,
-        submitter.participant(),
-        submitter.keyNumber(),
-        submitter.from(times.fromTimestamp()),
-        submitter.to(times.toTimestamp()),
-        times.cursor(),
-        times.limit(),
-        visibility.all() ? null : visibility::of);
   }
 
   /** {@code GET /v1/transfers/{id}/proof}. */

@@ -79,17 +79,9 @@ final class AccountCommand extends ClientCommand {
     if (history) {
       showHistory(api, path);
     } else {
-      showBalances(api, path + (at == null ? "" : "?at=" + nanos(at)));
+      showBalances(api, path + (at == null ? "" : "?at=" + nanos("--at", at)));
     }
     return ExitCode.DONE;
-  }
-
-  private long nanos(String text) {
-    try {
-      return Times.parseNanos(text);
-    } catch (TallystickException e) {
-      throw usage("--at " + text + ": " + e.getMessage());
-    }
   }
 
   private void showBalances(ApiClient api, String path) {
@@ -111,7 +103,7 @@ final class AccountCommand extends ClientCommand {
       throw TallystickException.of(
           ErrorKind.NOT_FOUND,
           e.code(),
-          "Account " + name + " did not exist at " + Times.formatNanos(nanos(at)) + ".");
+          "Account " + name + " did not exist at " + Times.formatNanos(nanos("--at", at)) + ".");
     }
   }
 

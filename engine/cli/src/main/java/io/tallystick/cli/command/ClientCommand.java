@@ -4,8 +4,11 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
+import io.tallystick.cli.format.Times;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.LedgerInfo;
 import io.tallystick.protocol.Id;
+import io.tallystick.tables.TypedAmount;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,6 +72,24 @@ abstract class ClientCommand implements Callable<Integer> {
       return text;
     } catch (TallystickException e) {
       throw usage(what + " \"" + text + "\": expected " + e.getMessage());
+    }
+  }
+
+  /** The time in an option, in nanoseconds since 1970; otherwise a usage error. */
+  final long nanos(String option, String text) {
+    try {
+      return Times.parseNanos(text);
+    } catch (TallystickException e) {
+      throw usage(option + " " + text + ": " + e.getMessage());
+    }
+  }
+
+  /** The decimal amount in an option, in minor units; otherwise a usage error. */
+  final long minorUnits(String option, String text, LedgerInfo ledger) {
+    try {
+      return TypedAmount.minorUnits(text, ledger.code(), ledger.scale());
+    } catch (TallystickException e) {
+      throw usage(option + " " + text + ": expected " + e.getMessage());
     }
   }
 }

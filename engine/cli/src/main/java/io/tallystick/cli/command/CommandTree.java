@@ -92,6 +92,7 @@ public final class CommandTree {
                 .addSubcommand(new TransferSubmitCommand(console))
                 .addSubcommand(new TransferReverseCommand(console)));
     commands.put("transfers", () -> new CommandLine(new TransfersCommand(console)));
+    commands.put("sums", () -> new CommandLine(new SumsCommand(console)));
     commands.put(
         "receipt",
         () ->

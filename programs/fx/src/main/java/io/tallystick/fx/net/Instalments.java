@@ -3,11 +3,10 @@ package io.tallystick.fx.net;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.LargestRemainder;
 import io.tallystick.fx.calendar.CutOff;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -81,23 +80,6 @@ public record Instalments(List<Integer> weights, List<CutOff> times) {
 
   /** Splits an amount by the largest remainder method. Ties go to the earlier instalment. */
   public List<Long> split(long amount) {
-    Checks.inRange(amount, 0, Long.MAX_VALUE, "amount to split");
-    BigInteger sum = BigInteger.valueOf(weights.stream().mapToLong(Integer::longValue).sum());
-    List<Long> parts = new ArrayList<>();
-    List<Long> remainders = new ArrayList<>();
-    long left = amount;
-    for (int weight : weights) {
-      BigInteger[] part =
-          BigInteger.valueOf(amount).multiply(BigInteger.valueOf(weight)).divideAndRemainder(sum);
-      parts.add(part[0].longValueExact());
-      remainders.add(part[1].longValueExact());
-      left -= part[0].longValueExact();
-    }
-    IntStream.range(0, parts.size())
-        .boxed()
-        .sorted(Comparator.comparing((Integer part) -> -remainders.get(part)))
-        .limit(left)
-        .forEach(part -> parts.set(part, parts.get(part) + 1));
-    return parts;
+    return LargestRemainder.split(amount, weights.stream().map(BigInteger::valueOf).toList());
   }
 }

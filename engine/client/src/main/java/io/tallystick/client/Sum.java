@@ -1,0 +1,24 @@
+package io.tallystick.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigInteger;
+
+/**
+ * The posted transfers of one group in one ledger.
+ *
+ * @param group a code, {@code 2026-03-01}, {@code 2026-03} or an account; empty for a whole ledger
+ * @param amount minor units; may exceed 2^63
+ */
+public record Sum(String ledger, String group, long count, BigInteger amount) {
+  static Sum of(JsonNode json) {
+    return new Sum(
+        Json.text(json, "ledger"),
+        Json.text(json, "group"),
+        Json.number(json, "count"),
+        new BigInteger(Json.text(json, "sum")));
+  }
+
+  Sum plus(Sum other) {
+    return new Sum(ledger, group, count + other.count, amount.add(other.amount));
+  }
+}
