@@ -10,6 +10,7 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-simulation</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

@@ -146,7 +146,7 @@ run_program() {
 run_command() {
   heap=
   command=${1:-}
-  case $command in cluster | tls) command="$command ${2:-}" ;; esac
+  case $command in cluster | tls | transfer | ledger | receipt) command="$command ${2:-}" ;; esac
   case $command in
     cards)
       shift
@@ -207,10 +207,15 @@ run_command() {
       options=$simulate_options
       class_path=$(whole_class_path)
       ;;
-    # Spreadsheets require libraries that no other client command needs.
-    import)
+    # Spreadsheets and report pages require libraries that no other client command needs.
+    import | "transfer split" | screen | trace)
       options=$bulk_options
       class_path=$(whole_class_path)
+      ;;
+    # A register or a supply receipt is held in memory.
+    "ledger register" | "ledger supply" | "receipt check")
+      options="$brief_options $(archive_option "$client_archive")"
+      class_path=$(client_class_path)
       ;;
     export | net)
       options=$bulk_options

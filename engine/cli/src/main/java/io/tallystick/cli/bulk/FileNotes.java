@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reports what the import guessed about a file and which parts it skipped. */
-final class FileNotes {
+public final class FileNotes {
   private final String file;
   private final TableSummary found;
 
-  FileNotes(String file, TableSummary found) {
+  public FileNotes(String file, TableSummary found) {
     this.file = file;
     this.found = found;
   }
 
   /** The notes as sentences; none for a clean file. */
-  List<String> sentences() {
+  public List<String> sentences() {
     List<String> sentences = new ArrayList<>();
     if (found.encodingGuessed()) {
       add(sentences, "read as " + found.encoding() + " (a guess); set --encoding to override it");

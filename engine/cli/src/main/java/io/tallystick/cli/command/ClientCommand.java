@@ -2,6 +2,7 @@ package io.tallystick.cli.command;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.format.Times;
@@ -91,5 +92,10 @@ abstract class ClientCommand implements Callable<Integer> {
     } catch (TallystickException e) {
       throw usage(option + " " + text + ": expected " + e.getMessage());
     }
+  }
+
+  /** Prints a remark beside the results; it may contain text from users. */
+  final void note(String text) {
+    console.err().println(TerminalText.of(text));
   }
 }

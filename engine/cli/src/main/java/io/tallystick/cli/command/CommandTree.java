@@ -82,6 +82,8 @@ public final class CommandTree {
             new CommandLine(new AccountCommand(console))
                 .addSubcommand(new AccountCreateCommand(console))
                 .addSubcommand(new AccountRestrictCommand(console))
+                .addSubcommand(new AccountBlockCommand(console))
+                .addSubcommand(new AccountUnblockCommand(console))
                 .addSubcommand(new AccountPolicyCommand(console))
                 .addSubcommand(new AccountApprovalsCommand(console))
                 .addSubcommand(new AccountApproveCommand(console)));
@@ -90,9 +92,12 @@ public final class CommandTree {
         () ->
             new CommandLine(new TransferCommand(console))
                 .addSubcommand(new TransferSubmitCommand(console))
+                .addSubcommand(new TransferSplitCommand(console))
                 .addSubcommand(new TransferReverseCommand(console)));
     commands.put("transfers", () -> new CommandLine(new TransfersCommand(console)));
     commands.put("sums", () -> new CommandLine(new SumsCommand(console)));
+    commands.put("trace", () -> new CommandLine(new TraceCommand(console)));
+    commands.put("screen", () -> new CommandLine(new ScreenCommand(console)));
     commands.put(
         "receipt",
         () ->

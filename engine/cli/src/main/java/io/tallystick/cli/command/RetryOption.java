@@ -6,6 +6,9 @@ import picocli.CommandLine.Option;
 
 /** {@code --retry-for} of long-running commands, which should survive a server's outage. */
 final class RetryOption {
+  /** For commands that send many requests: enough for an election or a full queue. */
+  static final Duration BRIEF = Duration.ofSeconds(15);
+
   @Option(
       names = "--retry-for",
       paramLabel = "SECONDS",
