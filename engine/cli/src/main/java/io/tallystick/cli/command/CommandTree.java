@@ -86,7 +86,8 @@ public final class CommandTree {
                 .addSubcommand(new AccountUnblockCommand(console))
                 .addSubcommand(new AccountPolicyCommand(console))
                 .addSubcommand(new AccountApprovalsCommand(console))
-                .addSubcommand(new AccountApproveCommand(console)));
+                .addSubcommand(new AccountApproveCommand(console))
+                .addSubcommand(new AccountDeclineCommand(console)));
     commands.put(
         "transfer",
         () ->
@@ -94,6 +95,7 @@ public final class CommandTree {
                 .addSubcommand(new TransferSubmitCommand(console))
                 .addSubcommand(new TransferSplitCommand(console))
                 .addSubcommand(new TransferReverseCommand(console)));
+    commands.put("escrow", () -> EscrowCommand.withSubcommands(console));
     commands.put("transfers", () -> new CommandLine(new TransfersCommand(console)));
     commands.put("sums", () -> new CommandLine(new SumsCommand(console)));
     commands.put("trace", () -> new CommandLine(new TraceCommand(console)));
