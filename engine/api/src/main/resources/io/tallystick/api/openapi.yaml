@@ -939,6 +939,10 @@ paths:
         - $ref: '#/components/parameters/TransferId'
         - $ref: '#/components/parameters/IdInQuery'
         - $ref: '#/components/parameters/Consistency'
+        - name: resolution
+          in: query
+          description: Prove the post, void or expiry of this pending transfer instead; 404 while it is open.
+          schema: {type: boolean, default: false}
         - name: tree_size
           in: query
           description: |

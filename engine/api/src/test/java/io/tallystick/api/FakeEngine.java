@@ -261,6 +261,11 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   }
 
   @Override
+  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+    return now(Optional.empty());
+  }
+
+  @Override
   public CompletionStage<Optional<Page<TransferRow>>> chain(
       long idHigh, long idLow, String cursor, int limit) {
     return transfer(idHigh, idLow)

@@ -113,6 +113,9 @@ public interface Queries extends Lookups {
    */
   CompletionStage<Optional<ProofRow>> proof(long idHigh, long idLow, long treeSize);
 
+  /** The same for the post, void or expiry of a pending transfer; empty while it is open. */
+  CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize);
+
   /** The same for the record that declared a ledger, with its code and scale. */
   CompletionStage<Optional<ProofRow>> ledgerProof(int ledger, long treeSize);
 

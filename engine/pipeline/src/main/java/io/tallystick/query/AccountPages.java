@@ -92,25 +92,6 @@ final class AccountPages {
     };
   }
 
-  /**
-   * Apply thread: a transfer with its accounts' owners, which decide who sees it; no names or
-   * height.
-   */
-  TransferRow owned(byte[] record, long number) {
-    return new TransferRow(
-        record,
-        number,
-        0,
-        null,
-        null,
-        ledger.accountOwner(
-            TransferRequest.debitAccountIdHigh(record, 0),
-            TransferRequest.debitAccountIdLow(record, 0)),
-        ledger.accountOwner(
-            TransferRequest.creditAccountIdHigh(record, 0),
-            TransferRequest.creditAccountIdLow(record, 0)));
-  }
-
   private TransferRow ofTransfer(byte[] record, long number, long height) {
     long debitHigh = TransferRequest.debitAccountIdHigh(record, 0);
     long debitLow = TransferRequest.debitAccountIdLow(record, 0);

@@ -236,6 +236,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
   }
 
   @Override
+  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+    return transfers.resolutionProof(idHigh, idLow, treeSize);
+  }
+
+  @Override
   public CompletionStage<Optional<ProofRow>> ledgerProof(int ledger, long treeSize) {
     return ledgers
         .known(ledger)

@@ -41,13 +41,13 @@ final class ShownRecords {
     return accounts.named(step.record(), step.number(), store.heightOfNumber(step.number()));
   }
 
-  /** Adds only the owners of transfers' accounts. Blocks; for the scan thread. */
+  /** Adds the parties who may see the records, but no heights. Blocks; for the scan thread. */
   List<TransferRow> owned(List<HistoryWalk.Step> steps) {
     try {
       return desk.pipelines()
           .read(
               () ->
-                  steps.stream().map(step -> accounts.owned(step.record(), step.number())).toList())
+                  steps.stream().map(step -> accounts.named(step.record(), step.number(), 0)).toList())
           .toCompletableFuture()
           .get(OWNERS_WAIT_S, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {

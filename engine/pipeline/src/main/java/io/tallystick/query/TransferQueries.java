@@ -1,5 +1,7 @@
 package io.tallystick.query;
 
+import java.util.function.LongSupplier;
+
 import io.tallystick.batch.merkle.MerkleProver;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.segment.NumberRange;
@@ -93,9 +95,17 @@ final class TransferQueries {
   }
 
   CompletionStage<Optional<ProofRow>> proof(long idHigh, long idLow, long treeSize) {
+    return proof(() -> files.transfers().find(idHigh, idLow), treeSize);
+  }
+
+  CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+    return proof(() -> files.transfers().resolution(idHigh, idLow), treeSize);
+  }
+
+  private CompletionStage<Optional<ProofRow>> proof(LongSupplier find, long treeSize) {
     return desk.onReadThread(
         () -> {
-          long number = files.transfers().find(idHigh, idLow);
+          long number = find.getAsLong();
           return number == StoredRecord.NONE ? Optional.empty() : prove(number, treeSize);
         });
   }

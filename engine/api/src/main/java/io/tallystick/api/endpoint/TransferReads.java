@@ -1,5 +1,7 @@
 package io.tallystick.api.endpoint;
 
+import java.util.function.Supplier;
+
 import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
@@ -16,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 /** The GET endpoints for transfers. */
 public final class TransferReads {
   private static final String TREE_SIZE = "tree_size";
+  private static final String RESOLUTION = "resolution";
   private static final long LEDGER_MAX = 0xFFFF_FFFFL;
 
   private final ReadContext context;
@@ -66,7 +69,8 @@ public final class TransferReads {
   public CompletionStage<Answer> proof(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
-    Parameters parameters = request.parameters(QueryAnswers.CONSISTENCY, TREE_SIZE);
+    Parameters parameters = request.parameters(QueryAnswers.CONSISTENCY, TREE_SIZE, RESOLUTION);
+    boolean ofResolution = parameters.flag(RESOLUTION);
     Consistency consistency = QueryAnswers.consistency(parameters);
     long treeSize = treeSize(parameters);
     return context
@@ -77,7 +81,7 @@ public final class TransferReads {
             queries ->
                 AmbiguousPath.check(
                         request, "proof", other -> queries.transfer(other.high(), other.low()))
-                    .thenCompose(bare -> proof(visibility, queries, id, treeSize)),
+                    .thenCompose(bare -> proof(visibility, queries, id, treeSize, ofResolution)),
             found -> {
               var row = QueryAnswers.orNotFound(found, "transfer_not_found", request);
               return json -> BatchJson.writeProof(json, row);
@@ -156,16 +160,17 @@ public final class TransferReads {
   }
 
   private static CompletionStage<Optional<ProofRow>> proof(
-      Visibility visibility, Queries queries, Id id, long treeSize) {
+      Visibility visibility, Queries queries, Id id, long treeSize, boolean ofResolution) {
+    Supplier<CompletionStage<Optional<ProofRow>>> proof =
+        () -> ofResolution ? queries.resolutionProof(id.high(), id.low(), treeSize) : queries.proof(id.high(), id.low(), treeSize);
     if (visibility.all()) {
-      return queries.proof(id.high(), id.low(), treeSize);
+      return proof.get();
     }
     return queries
         .transfer(id.high(), id.low())
         .thenCompose(
             found ->
-                visibility.transfer(found).isPresent()
-                    ? queries.proof(id.high(), id.low(), treeSize)
+                visibility.transfer(found).isPresent() ? proof.get()
                     : CompletableFuture.completedFuture(Optional.empty()));
   }
 }

@@ -39,12 +39,4 @@ abstract class KeyChangeCommand extends ClientCommand {
     }
     return RowAnswer.exitCode(answer);
   }
-
-  final String nanos(String option, String text) {
-    try {
-      return Long.toString(Times.parseNanos(text));
-    } catch (TallystickException e) {
-      throw usage(option + " " + text + ": " + e.getMessage());
-    }
-  }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** {@code ledger}: requires a subcommand. */
 @Command(
     name = "ledger",
-    description = "Declare and list ledgers (currencies).",
+    description = "Declare and list ledgers; show the holders and supply of issued ones.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -23,6 +23,6 @@ final class LedgerCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "missing subcommand: create or list");
+    throw new ParameterException(spec.commandLine(), "missing subcommand: create, list, register or supply");
   }
 }

@@ -37,7 +37,7 @@ final class ParticipantKeyRevokeCommand extends KeyChangeCommand {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
     row.put("action", "revoke").put("id", id);
     if (at != null) {
-      row.put("not_after", nanos("--at", at));
+      row.put("not_after", Long.toString(nanos("--at", at)));
     }
     return submit(client.api(), row, "revoked");
   }

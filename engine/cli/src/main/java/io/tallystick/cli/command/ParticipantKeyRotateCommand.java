@@ -49,7 +49,7 @@ final class ParticipantKeyRotateCommand extends KeyChangeCommand {
     row.put("action", "rotate").put("replaces", replaces);
     added.put(row);
     if (replacedUntil != null) {
-      row.put("replaced_until", nanos("--replaced-until", replacedUntil));
+      row.put("replaced_until", Long.toString(nanos("--replaced-until", replacedUntil)));
     }
     return submit(client.api(), row, "rotated");
   }

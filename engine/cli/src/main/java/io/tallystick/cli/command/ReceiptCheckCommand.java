@@ -1,5 +1,12 @@
 package io.tallystick.cli.command;
 
+import io.tallystick.cli.receipt.CheckedSupply;
+import io.tallystick.base.ErrorKind;
+import java.util.Optional;
+import io.tallystick.cli.receipt.Signers;
+import io.tallystick.cli.receipt.SupplyReceipt;
+import io.tallystick.base.TallystickException;
+
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.receipt.CheckedReceipt;
@@ -25,7 +32,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Check a receipt against a policy of trusted keys. Requires no server and no data folder.",
       "Exits with 0 if the payment was made; with 1 if the receipt is invalid, or proves a refusal,"
-          + " a hold or its release."
+          + " a hold or its release. A supply receipt exits with 0 if it is valid and complete."
     },
     footer = {
       "",
@@ -64,7 +71,26 @@ final class ReceiptCheckCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     TrustPolicy trusted = TrustPolicy.parse(SavedText.read(policy));
-    CheckedReceipt receipt = CheckedReceipt.of(LogProof.read(SavedText.read(file)), trusted);
+    String text = SupplyReceipt.readText(file);
+    Optional<SupplyReceipt> supply = SupplyReceipt.parse(text);
+    return supply.isPresent() ? checkSupply(supply.get(), trusted) : checkPayment(CheckedReceipt.of(LogProof.read(text), trusted));
+  }
+
+  private int checkSupply(SupplyReceipt receipt, TrustPolicy trusted) {
+    if (document != null) {
+      throw TallystickException.of(ErrorKind.UNPROCESSABLE, "receipt_not_a_payment", "This is a supply receipt, so it references no document.");
+    }
+    Signers signers = new Signers(trusted.check(receipt.checkpoint()));
+    CheckedSupply supply = CheckedSupply.of(receipt);
+    if (output.json) {
+      output.print(console, signers.addTo(supply.toJson()));
+    } else {
+      signers.addTo(supply.facts()).print(console.out());
+    }
+    return ExitCode.DONE;
+  }
+
+  private int checkPayment(CheckedReceipt receipt) throws IOException {
     boolean isAbout = document == null || receipt.isAbout(digest(document));
     if (output.json) {
       var json = receipt.toJson();

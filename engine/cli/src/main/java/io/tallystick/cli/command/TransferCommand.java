@@ -36,11 +36,6 @@ import picocli.CommandLine.Parameters;
       "      --amount 12.50 --ledger EUR --code 1"
     })
 final class TransferCommand extends ClientCommand {
-  /** A checkpoint is signed every second; the journal may lag behind it. */
-  private static final long CHECKPOINT_S_MAX = 60;
-
-  private static final long BETWEEN_ATTEMPTS_MS = 200;
-
   @Parameters(
       index = "0",
       arity = "0..1",
@@ -98,24 +93,9 @@ final class TransferCommand extends ClientCommand {
   }
 
   private void writeReceipt(ApiClient api, String path, JsonNode transfer) throws IOException {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHECKPOINT_S_MAX);
-    ReceiptFetch fetch =
-        new ReceiptFetch(
-            api,
-            server.options().participant(),
-            () -> {
-              LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BETWEEN_ATTEMPTS_MS));
-              return System.nanoTime() < until;
-            });
+    ReceiptFetch fetch = ReceiptFetch.patient(api, server.options().participant());
     Files.writeString(receiptFile, fetch.fetch(path, transfer).write());
-    LogState log = LogState.of(api);
-    if (log.isForked()) {
-      console()
-          .err()
-          .println(
-              "Warning: this receipt may contradict another signed history. "
-                  + TerminalText.of(log.text()));
-    }
+    LogState.of(api).receiptWarning().ifPresent(this::note);
     console().err().println("receipt in " + receiptFile);
   }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     description = {
       "Divide an amount among payees in proportion to their weights, and pay each share once.",
       "Repeating the command is safe, and retries refused shares. Exits with 0 if all shares are"
-          + " paid (with --return: paid or returned), otherwise with 1, also while waiting for approvals."
+          + " paid (with --return: paid or returned), with 4 while it waits for approvals, and otherwise with 1."
     },
     footer = {
       "",
@@ -133,6 +133,9 @@ final class TransferSplitCommand extends ClientCommand {
     } else {
       view.print(console().out());
     }
+    if (!outcome.waitingId().isEmpty()) {
+ return ExitCode.WAITS;
+}
     int done =
         outcome.in(SplitOutcome.State.PAID).size()
             + (returns ? outcome.in(SplitOutcome.State.RETURNED).size() : 0);

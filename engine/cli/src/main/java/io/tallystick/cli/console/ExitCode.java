@@ -18,6 +18,9 @@ public final class ExitCode {
    */
   public static final int UNREACHABLE = Failure.UNREACHABLE;
 
+  /** Nothing has moved, since a second person must approve. */
+  public static final int WAITS = 4;
+
   /**
    * Done, but the reader of the output, such as {@code head}, stopped early. Shells report this
    * code, 128 + SIGPIPE, for programs that the signal ends.

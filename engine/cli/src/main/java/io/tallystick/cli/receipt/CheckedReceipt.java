@@ -33,7 +33,6 @@ import java.util.stream.Collectors;
  * ledger: everything shown comes from the record, which the signed checkpoint covers.
  */
 public final class CheckedReceipt {
-  private static final long SECOND_NANOS = 1_000_000_000L;
 
   private final ReceiptExtra extra;
   private final Vouched vouched;
@@ -84,7 +83,7 @@ public final class CheckedReceipt {
     return receipt;
   }
 
-  private static boolean proves(LogProof proof, Proved other) {
+  static boolean proves(LogProof proof, Proved other) {
     return new LogProof(new byte[0], other.index(), other.path(), proof.checkpoint())
         .proves(leaf(other.record()));
   }
@@ -190,19 +189,6 @@ public final class CheckedReceipt {
     return name.isEmpty() ? id.toString() : name;
   }
 
-  private String witnesses() {
-    return vouched.witnesses().entrySet().stream()
-        .map(one -> one.getKey().key().name() + at(one.getValue()))
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Empty for a signature without a time, or with one beyond the year 2262. */
-  private static String at(long seconds) {
-    return seconds == 0 || seconds > Long.MAX_VALUE / SECOND_NANOS
-        ? ""
-        : " at " + Times.formatNanos(seconds * SECOND_NANOS);
-  }
-
   public TextTable facts() {
     TextTable table = TextTable.facts();
     table.fact("receipt", outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '));
@@ -217,9 +203,7 @@ public final class CheckedReceipt {
       terms().forEach((name, value) -> table.fact("escrow " + name, value));
     }
     table.fact("time", Times.formatNanos(StoredRecord.timestamp(extra.record(), 0)));
-    table.fact("signed by", vouched.log().name());
-    table.fact("witnessed by", vouched.witnesses().isEmpty() ? "no witness" : witnesses());
-    return table;
+    return new Signers(vouched).addTo(table);
   }
 
   public ObjectNode toJson() {
@@ -234,15 +218,10 @@ public final class CheckedReceipt {
       terms().forEach(json::put);
     }
     json.put("timestamp", Long.toString(StoredRecord.timestamp(extra.record(), 0)));
-    json.put("log", vouched.log().name());
-    ObjectNode witnesses = json.putObject("witnesses");
-    for (Map.Entry<TrustPolicy.Witness, Long> one : vouched.witnesses().entrySet()) {
-      witnesses.put(one.getKey().key().name(), one.getValue());
-    }
-    return json;
+    return new Signers(vouched).addTo(json);
   }
 
-  private static TallystickException refused(String code, String text) {
+  static TallystickException refused(String code, String text) {
     return TallystickException.of(ErrorKind.UNPROCESSABLE, code, "The receipt is invalid: " + text);
   }
 }

@@ -1,5 +1,7 @@
 package io.tallystick.cli.receipt;
 
+import java.util.Optional;
+
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
@@ -29,5 +31,11 @@ public record LogState(String text) {
   /** Whether a group has no keys. A bare "off" only says that this node does not sign. */
   boolean lacksKeys() {
     return text.startsWith("off:");
+  }
+
+
+  /** A warning for the receiver of a new receipt, if the log is forked. */
+  public Optional<String> receiptWarning() {
+    return isForked() ? Optional.of("Warning: this receipt may contradict another signed history. " + text()) : Optional.empty();
   }
 }

@@ -1,5 +1,8 @@
 package io.tallystick.cli.receipt;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -24,9 +27,25 @@ import java.util.stream.Stream;
 public final class ReceiptFetch {
   private static final String CHECKPOINT = "/log/checkpoint";
 
+  /** A checkpoint is signed every second; the journal may lag behind it. */
+  private static final long CHECKPOINT_S_MAX = 60;
+
+  private static final long BETWEEN_ATTEMPTS_MS = 200;
+
+
   private final ApiClient api;
   private final BooleanSupplier pause;
   private final String participant;
+
+  /** Waits up to a minute from now for a checkpoint. */
+  public static ReceiptFetch patient(ApiClient api, String participant) {
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHECKPOINT_S_MAX);
+    return new ReceiptFetch(api, participant,
+        () -> {
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BETWEEN_ATTEMPTS_MS));
+          return System.nanoTime() < until;
+        });
+  }
 
   /**
    * @param participant owner of the names that the server shows; empty for an operator
@@ -91,7 +110,7 @@ public final class ReceiptFetch {
   }
 
   /** Waits for a checkpoint that covers the transfer; returns the newest one. */
-  private SignedNote covering(String path) {
+  SignedNote covering(String path) {
     while (true) {
       TallystickException missing;
       try {
@@ -138,8 +157,16 @@ public final class ReceiptFetch {
         + HexFormat.of().toHexDigits(TransferRequest.pendingIdLow(record, 0));
   }
 
-  private Proved proved(String path, long size) {
-    JsonNode proof = proof(path, size);
+  Proved proved(String path, long size) {
+    return proved(proof(path, size));
+  }
+
+  /** The record that ended the hold at a path. */
+  Proved provedResolution(String path, long size) {
+    return proved(api.get(path + "/proof?resolution=true&tree_size=" + size));
+  }
+
+  private static Proved proved(JsonNode proof) {
     return new Proved(record(proof), Json.number(proof, "number"), path(proof));
   }
 

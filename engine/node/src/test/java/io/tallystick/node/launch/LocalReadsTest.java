@@ -1,5 +1,7 @@
 package io.tallystick.node.launch;
 
+import io.tallystick.settlement.AmountRange;
+
 import static io.tallystick.node.store.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -129,7 +131,7 @@ class LocalReadsTest {
     assertThat(join(here.transfer(0, 9))).isEmpty();
     assertThat(join(here.proof(0, 9))).isEmpty();
     TransferFilter transfers =
-        new TransferFilter(null, null, null, 1, 978, null, null, 0, Long.MAX_VALUE, null, 10, null);
+        new TransferFilter(null, null, null, 1, 978, null, null, 0, Long.MAX_VALUE, null, 10, null, AmountRange.ANY);
     assertThat(join(here.transfers(transfers)).rows()).isEmpty();
     assertThat(barriers).hasValue(0);
   }

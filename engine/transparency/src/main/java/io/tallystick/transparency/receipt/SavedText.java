@@ -21,15 +21,20 @@ public final class SavedText {
    * @throws TallystickException {@code file_too_large} (TOO_LARGE)
    */
   public static String read(Path file) throws IOException {
+    return read(file, BYTES_MAX);
+  }
+
+  /** The same with another limit, a whole number of MiB. */
+  public static String read(Path file, int bytesMax) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(BYTES_MAX + 1);
+      bytes = in.readNBytes(bytesMax + 1);
     }
-    if (bytes.length > BYTES_MAX) {
+    if (bytes.length > bytesMax) {
       throw TallystickException.of(
           ErrorKind.TOO_LARGE,
           "file_too_large",
-          file + " is larger than 1 MiB, so it is neither a receipt nor a policy");
+          file + " is larger than " + (bytesMax >> 20) + " MiB, so it is neither a receipt nor a policy");
     }
     int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
     boolean isUtf16 = mark == 0xFEFF || mark == 0xFFFE;

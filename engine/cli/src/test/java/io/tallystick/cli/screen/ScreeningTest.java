@@ -1,0 +1,36 @@
+package io.tallystick.cli.screen;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.tallystick.cli.trace.Payment;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Who is near a listed account. */
+class ScreeningTest {
+  private static final List<Payment> PAYMENTS =
+      Stream.of("M>N", "N>P", "P>Q", "Q>R", "S>M", "A>B").map(text -> new Payment(text, 1, text.substring(0, 1), text.substring(2), 1)).toList();
+
+  @ParameterizedTest
+  @CsvSource({
+    "M, 2, , M is listed",
+    "N, 0, , no listed account is near",
+    "N, 1, , near a listed account: M - N",
+    "S, 1, , near a listed account: M - S",
+    "P, 1, , no listed account is near",
+    "P, 2, , near a listed account: M - N - P",
+    "Q, 2, , no listed account is near",
+    "Q, 3, , near a listed account: M - N - P - Q",
+    "R, 4, , near a listed account: M - N - P - Q - R",
+    "P, 2, N, near a listed account: M - N - P",
+    "P, 2, M, the search was truncated at --transfers-max",
+    "Q, 2, Q, the search was truncated at --transfers-max"
+  })
+  void aPaymentFromAWithMListed(String payee, int hops, String unreadable, String expected) {
+    Neighbourhood.Payments payments =
+        account -> Optional.of(PAYMENTS.stream().filter(one -> one.id().contains(account)).toList()).filter(read -> !account.equals(unreadable));
+    assertThat(new Screening(List.of("M"), hops, payments).judge(List.of("A", payee), payments).text()).isEqualTo(expected);
+  }
+}
