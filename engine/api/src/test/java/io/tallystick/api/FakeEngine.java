@@ -13,6 +13,8 @@ import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.ReadPoint;
+import io.tallystick.settlement.SumFilter;
+import io.tallystick.settlement.SumRow;
 import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.AccountsAt;
@@ -26,6 +28,7 @@ import io.tallystick.settlement.Views.ProofRow;
 import io.tallystick.settlement.Views.SealedRecord;
 import io.tallystick.settlement.Views.StatusRow;
 import io.tallystick.settlement.Views.TransferRow;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -247,7 +250,18 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   }
 
   @Override
+  public CompletionStage<Page<SumRow>> sums(SumFilter filter) {
+    lastTransfers = filter.transfers();
+    return now(new Page<>(List.of(new SumRow(978, "1", null, 2, BigInteger.TWO.pow(64))), null));
+  }
+
+  @Override
   public CompletionStage<Optional<TransferRow>> resolution(long idHigh, long idLow) {
+    return now(Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
     return now(Optional.empty());
   }
 

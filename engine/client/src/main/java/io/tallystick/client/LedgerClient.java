@@ -305,6 +305,15 @@ public final class LedgerClient implements AutoCloseable {
     return PageStream.of(api, query.on(TRANSFERS), "transfers", SettledTransfer::of);
   }
 
+  /**
+   * Counts and adds up posted transfers, as of the start of the call; sorted by ledger and group.
+   *
+   * @throws TallystickException {@code groups_too_many} (UNPROCESSABLE) beyond 10,000 groups
+   */
+  public List<Sum> sums(SumQuery query) {
+    return SumPages.addUp(api, query, counted -> {});
+  }
+
   /** Finds the open escrows with an account as payer, payee or agent, newest first. */
   public Stream<SettledTransfer> escrows(String account) {
     String path = QueryText.EMPTY.with("account", account).on("/v1/escrows");

@@ -82,6 +82,13 @@ public interface Queries extends Lookups {
 
   CompletionStage<Page<TransferRow>> transfers(TransferFilter filter);
 
+  /**
+   * Sums of posted transfers, by ledger and group. With a cursor they are partial: the following
+   * pages cover only older transfers, so all pages add up to the sums at the first page's height.
+   * Fails with {@code groups_too_many} (UNPROCESSABLE).
+   */
+  CompletionStage<Page<SumRow>> sums(SumFilter filter);
+
   /** The record that posted, voided or expired a pending transfer; empty while it is open. */
   CompletionStage<Optional<TransferRow>> resolution(long idHigh, long idLow);
 
@@ -105,6 +112,9 @@ public interface Queries extends Lookups {
    * @param treeSize number of records at the end of a batch, or {@link #NEWEST_TREE}
    */
   CompletionStage<Optional<ProofRow>> proof(long idHigh, long idLow, long treeSize);
+
+  /** The same for the post, void or expiry of a pending transfer; empty while it is open. */
+  CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize);
 
   /** The same for the record that declared a ledger, with its code and scale. */
   CompletionStage<Optional<ProofRow>> ledgerProof(int ledger, long treeSize);

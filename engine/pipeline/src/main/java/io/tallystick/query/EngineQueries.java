@@ -14,6 +14,8 @@ import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.ReadPoint;
+import io.tallystick.settlement.SumFilter;
+import io.tallystick.settlement.SumRow;
 import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.AccountsAt;
@@ -49,6 +51,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
   private final EscrowQueries escrows;
   private final AccountQueries accounts;
   private final TransferQueries transfers;
+  private final SumQueries sums;
   private final BatchQueries batches;
   private final EngineQueries unguarded;
 
@@ -89,6 +92,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
     this.escrows = new EscrowQueries(desk, ledger, files.records(), shown);
     this.accounts = new AccountQueries(desk, ledger, files, pages, shown);
     this.transfers = new TransferQueries(desk, files, shown);
+    this.sums = new SumQueries(desk, ledger, files, pages, shown);
     this.batches = new BatchQueries(desk, files, shown);
     // The same queries without barriers, for a request that has waited for one.
     this.unguarded =
@@ -211,6 +215,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
   }
 
   @Override
+  public CompletionStage<Page<SumRow>> sums(SumFilter filter) {
+    return sums.page(filter);
+  }
+
+  @Override
   public CompletionStage<Optional<TransferRow>> resolution(long idHigh, long idLow) {
     return transfers.resolution(idHigh, idLow);
   }
@@ -224,6 +233,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
   @Override
   public CompletionStage<Optional<ProofRow>> proof(long idHigh, long idLow, long treeSize) {
     return transfers.proof(idHigh, idLow, treeSize);
+  }
+
+  @Override
+  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+    return transfers.resolutionProof(idHigh, idLow, treeSize);
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.tallystick.query;
 
+import java.util.function.LongSupplier;
+
 import io.tallystick.batch.merkle.MerkleProver;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.segment.NumberRange;
 import io.tallystick.pipeline.SegmentFamilies;
 import io.tallystick.pipeline.SegmentSubtrees;
 import io.tallystick.protocol.hash.InclusionProof;
+import io.tallystick.settlement.AmountRange;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.BatchRow;
@@ -44,6 +47,11 @@ final class TransferQueries {
   }
 
   CompletionStage<Page<TransferRow>> page(TransferFilter filter) {
+    if (!filter.amounts().equals(AmountRange.ANY)) {
+      return desk.onScanThread(() -> files.transferPages().findByAmount(filter, shown::owned))
+          .thenCompose(
+              page -> shown.whole(page.rows()).thenApply(rows -> new Page<>(rows, page.cursor())));
+    }
     CompletionStage<Page<TransferRow>> found =
         filter.visible() == null ? all(filter) : new VisibleTransfers(filter, this::all).page();
     return found.thenCompose(
@@ -87,9 +95,17 @@ final class TransferQueries {
   }
 
   CompletionStage<Optional<ProofRow>> proof(long idHigh, long idLow, long treeSize) {
+    return proof(() -> files.transfers().find(idHigh, idLow), treeSize);
+  }
+
+  CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+    return proof(() -> files.transfers().resolution(idHigh, idLow), treeSize);
+  }
+
+  private CompletionStage<Optional<ProofRow>> proof(LongSupplier find, long treeSize) {
     return desk.onReadThread(
         () -> {
-          long number = files.transfers().find(idHigh, idLow);
+          long number = find.getAsLong();
           return number == StoredRecord.NONE ? Optional.empty() : prove(number, treeSize);
         });
   }

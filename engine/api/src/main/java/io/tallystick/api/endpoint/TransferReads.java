@@ -1,14 +1,14 @@
 package io.tallystick.api.endpoint;
 
+import java.util.function.Supplier;
+
 import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Consistency;
-import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
-import io.tallystick.settlement.TransferFilter;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.ProofRow;
 import java.util.Optional;
@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 /** The GET endpoints for transfers. */
 public final class TransferReads {
   private static final String TREE_SIZE = "tree_size";
+  private static final String RESOLUTION = "resolution";
   private static final long LEDGER_MAX = 0xFFFF_FFFFL;
 
   private final ReadContext context;
@@ -53,71 +54,23 @@ public final class TransferReads {
   /** {@code GET /v1/transfers}. */
   public CompletionStage<Answer> transfers(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
-    Parameters p =
-        request.parameters(
-            "user_data_128",
-            "user_data_64",
-            "user_data_32",
-            "code",
-            "ledger",
-            SearchedSubmitter.PARTICIPANT,
-            SearchedSubmitter.KEY,
-            "from",
-            "to",
-            "cursor",
-            "limit",
-            QueryAnswers.CONSISTENCY);
-    SearchedValues values = SearchedValues.read(p);
-    SearchedSubmitter.Wanted wanted = SearchedSubmitter.Wanted.read(p);
-    HistoryFilter times =
-        new HistoryFilter(
-            ReadContext.from(p), ReadContext.to(p), true, true, p.text("cursor"), context.limit(p));
+    Parameters p = request.parameters(TransferSearch.parametersAnd("limit"));
+    TransferSearch search = TransferSearch.read(p, context);
     return context
         .asked()
         .answer(
             request,
             QueryAnswers.consistency(p),
-            queries ->
-                new LedgerCodes(queries)
-                    .parameter(p)
-                    .thenCompose(
-                        ledger ->
-                            queries.transfers(
-                                filter(
-                                    values,
-                                    ledger,
-                                    wanted.in(queries.members(), visibility),
-                                    times,
-                                    visibility))),
+            queries -> search.filter(queries, visibility).thenCompose(queries::transfers),
             page -> json -> context.recordJson(request).writePage(json, page));
-  }
-
-  private static TransferFilter filter(
-      SearchedValues values,
-      Integer ledger,
-      SearchedSubmitter submitter,
-      HistoryFilter times,
-      Visibility visibility) {
-    return new TransferFilter(
-        values.userData64(),
-        values.userData32(),
-        values.userData128(),
-        values.code(),
-        ledger,
-        submitter.participant(),
-        submitter.keyNumber(),
-        submitter.from(times.fromTimestamp()),
-        submitter.to(times.toTimestamp()),
-        times.cursor(),
-        times.limit(),
-        visibility.all() ? null : visibility::of);
   }
 
   /** {@code GET /v1/transfers/{id}/proof}. */
   public CompletionStage<Answer> proof(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
-    Parameters parameters = request.parameters(QueryAnswers.CONSISTENCY, TREE_SIZE);
+    Parameters parameters = request.parameters(QueryAnswers.CONSISTENCY, TREE_SIZE, RESOLUTION);
+    boolean ofResolution = parameters.flag(RESOLUTION);
     Consistency consistency = QueryAnswers.consistency(parameters);
     long treeSize = treeSize(parameters);
     return context
@@ -128,7 +81,7 @@ public final class TransferReads {
             queries ->
                 AmbiguousPath.check(
                         request, "proof", other -> queries.transfer(other.high(), other.low()))
-                    .thenCompose(bare -> proof(visibility, queries, id, treeSize)),
+                    .thenCompose(bare -> proof(visibility, queries, id, treeSize, ofResolution)),
             found -> {
               var row = QueryAnswers.orNotFound(found, "transfer_not_found", request);
               return json -> BatchJson.writeProof(json, row);
@@ -207,16 +160,17 @@ public final class TransferReads {
   }
 
   private static CompletionStage<Optional<ProofRow>> proof(
-      Visibility visibility, Queries queries, Id id, long treeSize) {
+      Visibility visibility, Queries queries, Id id, long treeSize, boolean ofResolution) {
+    Supplier<CompletionStage<Optional<ProofRow>>> proof =
+        () -> ofResolution ? queries.resolutionProof(id.high(), id.low(), treeSize) : queries.proof(id.high(), id.low(), treeSize);
     if (visibility.all()) {
-      return queries.proof(id.high(), id.low(), treeSize);
+      return proof.get();
     }
     return queries
         .transfer(id.high(), id.low())
         .thenCompose(
             found ->
-                visibility.transfer(found).isPresent()
-                    ? queries.proof(id.high(), id.low(), treeSize)
+                visibility.transfer(found).isPresent() ? proof.get()
                     : CompletableFuture.completedFuture(Optional.empty()));
   }
 }

@@ -2,8 +2,10 @@ package io.tallystick.cli.command;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
+import io.tallystick.cli.format.Times;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.protocol.Id;
@@ -77,6 +79,29 @@ abstract class ClientCommand implements Callable<Integer> {
     }
   }
 
+  /** The time in an option, in nanoseconds since 1970; otherwise a usage error. */
+  final long nanos(String option, String text) {
+    try {
+      return Times.parseNanos(text);
+    } catch (TallystickException e) {
+      throw usage(option + " " + text + ": " + e.getMessage());
+    }
+  }
+
+  /** The decimal amount in an option, in minor units; otherwise a usage error. */
+  final long minorUnits(String option, String text, LedgerInfo ledger) {
+    try {
+      return TypedAmount.minorUnits(text, ledger.code(), ledger.scale());
+    } catch (TallystickException e) {
+      throw usage(option + " " + text + ": expected " + e.getMessage());
+    }
+  }
+
+  /** Prints a remark beside the results; it may contain text from users. */
+  final void note(String text) {
+    console.err().println(TerminalText.of(text));
+  }
+
   /** Returns the text if it is 32 bytes as hex digits; the error does not repeat a secret. */
   final String hex(String option, String text) {
     if (!text.matches("[0-9a-fA-F]{64}")) {
@@ -87,11 +112,7 @@ abstract class ClientCommand implements Callable<Integer> {
 
   /** The value of {@code --amount} in minor units; otherwise a usage error. */
   final long minorUnits(String amount, LedgerInfo ledger) {
-    try {
-      return TypedAmount.minorUnits(amount, ledger.code(), ledger.scale());
-    } catch (TallystickException e) {
-      throw usage("--amount " + amount + ": expected " + e.getMessage());
-    }
+    return minorUnits("--amount", amount, ledger);
   }
 
   /** The first 16 bytes of the SHA-256 of {@code --document}, for {@code user_data_128}. */
