@@ -231,7 +231,8 @@ final class OpenApiTest {
   /** Responses of guarded accounts' actors, which GuardedDocumentsTest checks with a real node. */
   private static boolean needsActors(String path, String status) {
     return status.equals("202")
-        || (status.equals("200") && (path.contains("/approvals") || path.endsWith("/policy")));
+        || (status.equals("200")
+            && (path.matches(".*/(approvals|declines).*") || path.endsWith("/policy")));
   }
 
   private static void check(String method, String path, String status, List<String> failures)

@@ -212,7 +212,7 @@ class BatcherTest {
       submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
     }
     submit(BodyKind.TRANSFERS, Long.MAX_VALUE);
-    assertThat(settled).extracting(EntryReader::version).containsExactly(4, 4, 4, 4, 1);
+    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 4, 4, 4, 4, 1);
   }
 
   /** The stages pass the version of a batch to the group as its format. */

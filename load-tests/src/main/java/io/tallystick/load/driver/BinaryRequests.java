@@ -54,7 +54,13 @@ final class BinaryRequests implements RequestWriter {
       TransferRequest.creditAccountId(
           bytes, at, accounts.high(row.creditAccount), accounts.low(row.creditAccount));
       TransferRequest.amount(bytes, at, row.amount);
-      TransferRequest.pendingId(bytes, at, row.pendingHigh, row.pendingLow);
+      if (row.agentAccount == 0) {
+        TransferRequest.pendingId(bytes, at, row.pendingHigh, row.pendingLow);
+      } else {
+        TransferRequest.pendingId(
+            bytes, at, accounts.high(row.agentAccount), accounts.low(row.agentAccount));
+      }
+      TransferRequest.timeout(bytes, at, row.timeoutSeconds);
       TransferRequest.flags(bytes, at, row.flags);
       at += TransferRequest.BYTES;
     }

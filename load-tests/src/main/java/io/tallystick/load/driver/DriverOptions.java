@@ -47,7 +47,8 @@ public final class DriverOptions {
       paramLabel = "NAME|FILE",
       description =
           "bulk-uniform, bulk-zipf, bulk-hot-pair, bulk-million-accounts,"
-              + " bulk-ten-million-accounts, bulk-two-phase, bulk-linked, bulk-pvp, json-single,"
+              + " bulk-ten-million-accounts, bulk-two-phase, bulk-escrow, bulk-linked, bulk-pvp,"
+              + " json-single,"
               + " json-single-signed, json-bulk, client-single, client-combining,"
               + " guarded-single, read-mix, three-nodes, or a file"
               + " with the extension .conf (default: ${DEFAULT-VALUE}).")

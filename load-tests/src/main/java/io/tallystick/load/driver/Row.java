@@ -10,4 +10,9 @@ final class Row {
   long pendingHigh;
   long pendingLow;
   int flags;
+
+  /** For an escrow; otherwise 0. */
+  long agentAccount;
+
+  int timeoutSeconds;
 }

@@ -180,6 +180,9 @@ final class Run {
     return switch (scenario.shape()) {
       case SINGLE_PHASE -> source;
       case TWO_PHASE -> new TwoPhaseRows(source, rows);
+      case ESCROW ->
+          new EscrowRows(
+              new TwoPhaseRows(source, rows), scenario.chainRows(), scenario.firstAccount());
       case LINKED -> new LinkedRows(source, scenario.chainRows());
     };
   }

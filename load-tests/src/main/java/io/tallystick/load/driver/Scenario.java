@@ -57,7 +57,8 @@ public record Scenario(
   public enum Shape {
     SINGLE_PHASE,
     TWO_PHASE,
-    LINKED
+    LINKED,
+    ESCROW
   }
 
   public Scenario {

@@ -25,7 +25,7 @@ import java.util.TreeSet;
  *   encoding = binary         # or json; client, combining-client: singles of the Java client
  *   accounts = 10000          # 2 … 1,000,000,000
  *   rows = 8190               # of a request, 1 … 8,190
- *   shape = single-phase      # or two-phase, linked (binary only)
+ *   shape = single-phase      # or two-phase, linked, escrow (binary only)
  *   chain-rows = 3            # of linked rows, 2 … rows
  *   guarded = false           # true: singles in JSON only
  *   zipf-exponent = 0         # 0 … 5; 0: all accounts alike
@@ -44,6 +44,7 @@ public final class ScenarioFile {
           "bulk-million-accounts",
           "bulk-ten-million-accounts",
           "bulk-two-phase",
+          "bulk-escrow",
           "bulk-linked",
           "bulk-pvp",
           "json-single",

@@ -61,8 +61,9 @@ final class EscrowFields {
       requireUnused(in, CONDITION, data != 0 || hasPendingId(b, at), "pending_id or user_data_128");
       Escrows.condition(b, at, Hash.of(condition, 0));
       addFlag(b, at, TransferFlags.HASHLOCK);
-    } else if (Escrows.isEscrow(b, at)) {
-      // With a flag alone, nobody could ever post the hold.
+    } else if (Escrows.isEscrow(b, at)
+        && (TransferRequest.flags(b, at) & TransferFlags.RESERVED) == 0) {
+      // With a flag alone, nobody could ever post the hold. Reserved flags are left to the ledger.
       throw in.missing(Escrows.hasAgent(b, at) ? AGENT : CONDITION, "required with this flag");
     }
     if (fulfilment != null) {
