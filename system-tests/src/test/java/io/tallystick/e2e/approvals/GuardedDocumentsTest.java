@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.tallystick.api.SchemaCheck;
+import io.tallystick.protocol.policy.Approval;
 import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -46,10 +47,16 @@ class GuardedDocumentsTest {
 
   private HttpResponse<String> approve(TestNode node, Approver alice, String account, JsonNode one)
       throws Exception {
+    return vote(node, alice, account + "/approvals", one);
+  }
+
+  private HttpResponse<String> vote(TestNode node, Approver alice, String path, JsonNode one)
+      throws Exception {
     byte[] statement = Base64.getDecoder().decode(one.path("statement").asText());
-    String signature = Base64.getEncoder().encodeToString(alice.key().sign(statement));
+    byte[] signed = path.endsWith("declines") ? Approval.decline(statement) : statement;
+    String signature = Base64.getEncoder().encodeToString(alice.key().sign(signed));
     return node.post(
-        "/v1/accounts/" + account + "/approvals/" + one.path("id").asText(),
+        "/v1/accounts/" + path + "/" + one.path("id").asText(),
         "{\"key\":\"" + alice.id() + "\",\"signature\":\"" + signature + "\"}");
   }
 
@@ -92,7 +99,7 @@ class GuardedDocumentsTest {
       assertThat(list.path("waiting").findValuesAsText("kind"))
           .containsExactlyInAnyOrder("policy", "transfer", "chain");
       assertThat(list.path("account").asText()).isEqualTo("a");
-      assertThat(list.findValuesAsText("debit_account_id")).containsExactly("a", "b");
+      assertThat(list.findValuesAsText("debit_account_id")).containsExactly("a", "a", "b");
       assertThat(list.findValuesAsText("credit_account_id")).containsOnly("shop");
       JsonNode all = fits("get", "/v1/approvals", 200, node.get("/v1/approvals"));
       assertThat(all.path("accounts").findValuesAsText("account"))
@@ -106,6 +113,14 @@ class GuardedDocumentsTest {
       fits("post", APPROVAL, 202, approve(node, alice, "a", chainAtA));
       fits("post", APPROVAL, 200, approve(node, alice, "b", ofB.path("waiting").get(0)));
       fits("post", APPROVAL, 200, approve(node, alice, "a", change));
+      JsonNode unwanted =
+          JSON.readTree(node.post("/v1/transfers", ROW.formatted("3", "a", "")).body());
+      assertThat(unwanted.path("names")).map(JsonNode::asText).containsExactly("a", "shop");
+      fits(
+          "post",
+          "/v1/accounts/{id}/declines/{what}",
+          200,
+          vote(node, alice, "a/declines", unwanted));
     }
   }
 }
