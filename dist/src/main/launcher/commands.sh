@@ -208,8 +208,12 @@ run_command() {
       class_path=$(whole_class_path)
       ;;
     # Spreadsheets and report pages require libraries that no other client command needs.
-    import | "transfer split" | screen | trace)
+    import | screen)
       options=$bulk_options
+      class_path=$(whole_class_path)
+      ;;
+    "transfer split" | trace)
+      options=$brief_options
       class_path=$(whole_class_path)
       ;;
     # A register or a supply receipt is held in memory.

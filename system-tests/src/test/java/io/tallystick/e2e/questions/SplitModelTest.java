@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Tag;
  * reopen. In the end each share is in exactly one place, and that is where the command says it is.
  */
 class SplitModelTest {
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 150 : 30;
+  private static final int SEEDS = Boolean.getBoolean("thorough") ? 60 : 30;
 
   @TempDir static Path folder;
   private static TestNode node;

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import java.math.BigDecimal;
+import java.util.regex.Pattern;
 
 /**
  * A payee's claim on the amount of a split.
@@ -12,7 +13,7 @@ import java.math.BigDecimal;
  */
 public record Share(String account, BigDecimal weight) {
   /** Limits the size of the numbers in the division. */
-  private static final String WEIGHT = "[0-9]{1,20}(\\.[0-9]{1,18})?";
+  private static final Pattern WEIGHT = Pattern.compile("[0-9]{1,20}(\\.[0-9]{1,18})?");
 
   /**
    * Checks an account and a weight with a decimal point.
@@ -24,7 +25,7 @@ public record Share(String account, BigDecimal weight) {
     if (!Id.isWellFormed(account)) {
       throw malformed(place + ": \"" + account + "\" is not the name or number of an account.");
     }
-    if (!weight.matches(WEIGHT)) {
+    if (!WEIGHT.matcher(weight).matches()) {
       throw malformed(
           place
               + ": the weight \""
