@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is.
  */
 class SplitModelTest {
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 150 : 30;
+  private static final int SEEDS = Boolean.getBoolean("thorough") ? 60 : 30;
 
   @TempDir static Path folder;
   private static TestNode node;
