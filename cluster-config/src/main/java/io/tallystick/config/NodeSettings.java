@@ -102,8 +102,9 @@ public record NodeSettings(
    * The web console.
    *
    * @param title name of the system on each page; empty for none
+   * @param colour of the band that shows the title, such as {@code red}
    */
-  public record Console(String title) {}
+  public record Console(String title, String colour) {}
 
   /** Limits of the ledger's own state. */
   public record LedgerLimit(int pendingsMax) {}

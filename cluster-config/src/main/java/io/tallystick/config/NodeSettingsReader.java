@@ -10,7 +10,6 @@ import io.tallystick.config.NodeSettings.Cassandra;
 import io.tallystick.config.NodeSettings.Clock;
 import io.tallystick.config.NodeSettings.Cluster;
 import io.tallystick.config.NodeSettings.Commit;
-import io.tallystick.config.NodeSettings.Console;
 import io.tallystick.config.NodeSettings.Forward;
 import io.tallystick.config.NodeSettings.Group;
 import io.tallystick.config.NodeSettings.Guarded;
@@ -25,7 +24,6 @@ import java.util.List;
 
 /** Reads the settings of a node and checks them individually and together. */
 final class NodeSettingsReader {
-  private static final String TITLE = "\\P{Cntrl}{0,64}";
   private static final String KEYSPACE = "[a-z][a-z0-9_]{0,47}";
   private static final int REPLICAS_MAX = 9;
 
@@ -49,7 +47,7 @@ final class NodeSettingsReader {
             new Group(read.text("group.name")),
             HttpSettings.http(read),
             SecuritySettings.security(read),
-            new Console(read.text("console.title", TITLE, "up to 64 characters of one line")),
+            ConsoleSettings.console(read),
             new LedgerLimit((int) read.number("ledger.pendings-max", 1, 100_000_000)),
             ingress(read),
             commit(read),

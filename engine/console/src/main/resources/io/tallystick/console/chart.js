@@ -1,103 +1,236 @@
-// Lines over time, with the same numbers in a table behind them.
-import { h, table } from './view.js';
-import { time } from './format.js';
+// Charts. Floating-point numbers only place the marks: every amount that is written out comes as exact text.
+import { h, patch, table } from './view.js';
+import { date, time } from './format.js';
 
-const HEIGHT = 170;
+const HEIGHT = 180;
 const MINUTE = 60;
+const DAY = 86_400;
 const COLOURS = ['--first', '--second', '--third'];
 
-/**
- * A chart that can be given new data.
- *
- * @param name of the table's file
- * @param title what it shows, with the unit
- * @param lines `{label, text(value)}`
- * @param least what the value axis reaches at least, so that small noise stays small
- * @param minutes how much time is shown up to now; 0 for that of the data
- * @returns `{element, update(times, values)}`: times in RFC 3339, oldest first; for each line its numbers, null where
- *     nothing was measured
- */
-export function chart(name, title, lines, least = 1, minutes = 0) {
-  const plot = h('div', { class: 'plot', role: 'img', 'aria-label': title });
-  const behind = h('details', null, h('summary', null, 'Table'));
-  const element = h('section', { class: 'chart' }, h('h3', null, title), plot, behind);
-  let drawn = null;
-  let latest = null;
+/** Seconds between the ticks of a time line. */
+const STEPS = [60, 300, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, DAY, 2 * DAY, 7 * DAY, 28 * DAY];
+const TICKS_MAX = 7;
 
-  function draw() {
-    const [times, values] = latest;
-    const data = [times.map((at) => Date.parse(at) / 1000), ...values];
-    if (drawn === null) {
-      drawn = new globalThis.uPlot(options(plot, lines, least, minutes), data, plot);
+/** @typedef {import('./view.js').Tone} Tone */
+
+/**
+ * @typedef {object} Line
+ * @property {string} label
+ * @property {(number | null)[]} values one for each time; null where nothing was measured
+ * @property {(value: number) => string} text a value with its unit
+ * @property {string[]} [exact] the values as text, where a floating-point number would round them
+ */
+
+/**
+ * @typedef {object} LineChart
+ * @property {string} name of the table behind it
+ * @property {string} title
+ * @property {string[]} times RFC 3339, oldest first
+ * @property {Line[]} lines at most three
+ * @property {number} [least] the value axis reaches at least this, so that small noise stays small
+ * @property {number} [minutes] time shown up to now; without it, that of the data, and lines are steps
+ */
+
+/**
+ * Lines over time, with the same numbers in a table behind them. The page must load `uplot.js` and `uplot.css`.
+ *
+ * @param {LineChart} chart
+ */
+export function lineChart(chart) {
+  const { name, title, times, lines } = chart;
+  const columns = [{ title: 'Time', time: true, text: (i) => times[i], cell: (i) => time(times[i]) },
+    ...lines.map((line) => ({
+      title: line.label, number: true, text: (i) => line.exact?.[i] ?? line.values[i], cell: (i) => valueText(line, i),
+    }))];
+  return h('section', { class: 'chart', 'data-key': `chart ${name}` },
+    h('div', { class: 'caption' }, h('h2', null, title),
+      lines.length > 1 && legend(lines.map((line, i) => ({ label: line.label, tone: COLOURS[i].slice(2) })))),
+    Object.assign(h('line-plot', { role: 'img', 'aria-label': title }), { chart }),
+    h('details', null, h('summary', null, 'Table'),
+      table(name, columns, times.map((at, i) => i).reverse(), 'Nothing was measured yet.', { pageRows: 8 })));
+}
+
+const valueText = (line, i) => line.exact?.[i] ?? (line.values[i] === null ? '' : line.text(line.values[i]));
+
+function legend(entries) {
+  return h('div', { class: 'legend' }, entries.map(({ label, tone }) => h('span', null, h('i', { class: `fill ${tone}` }), label)));
+}
+
+/** Keeps its canvas across refreshes. */
+class LinePlot extends HTMLElement {
+  connectedCallback() {
+    this.removed = new AbortController();
+    this.sizes = new ResizeObserver(() => this.draw());
+    this.sizes.observe(this);
+    matchMedia('(prefers-color-scheme: dark)')
+      .addEventListener('change', () => { this.clear(); this.draw(); }, { signal: this.removed.signal });
+  }
+
+  disconnectedCallback() {
+    this.removed.abort();
+    this.sizes.disconnect();
+    this.clear();
+  }
+
+  adopt(fresh) {
+    if (fresh.chart.lines.length !== this.chart.lines.length) this.clear();
+    this.chart = fresh.chart;
+    this.draw();
+  }
+
+  clear() {
+    this.plot?.destroy();
+    this.plot = null;
+    this.replaceChildren();
+  }
+
+  draw() {
+    if (!this.clientWidth) return;
+    const data = [this.chart.times.map((at) => Date.parse(at) / 1000), ...this.chart.lines.map((line) => line.values)];
+    if (this.plot) {
+      if (this.plot.width !== this.clientWidth) this.plot.setSize({ width: this.clientWidth, height: HEIGHT });
+      this.plot.setData(data);
     } else {
-      drawn.setData(data);
+      this.tip = this.appendChild(h('div', { class: 'tip', hidden: true }));
+      this.plot = new globalThis.uPlot(plotOptions(this), data, this);
     }
   }
 
-  function redraw() {
-    drawn?.destroy();
-    drawn = null;
-    draw();
+  /** Shows the values under the pointer. */
+  point({ idx, left }) {
+    this.tip.hidden = idx === null || idx === undefined;
+    if (this.tip.hidden) return;
+    this.tip.classList.toggle('left', left > this.clientWidth / 2);
+    patch(this.tip, h('div', { class: 'quiet' }, time(this.chart.times[idx])),
+      this.chart.lines.map((line) => h('div', null, `${line.label} `, h('b', null, valueText(line, idx)))));
   }
-
-  function fillTable() {
-    const [times, values] = latest;
-    const rows = times.map((at, i) => [at, ...values.map((line) => line[i])]).reverse();
-    const columns = [{ title: 'Time', time: true, text: (row) => row[0], cell: (row) => time(row[0]) },
-      ...lines.map((line, i) => ({
-        title: line.label, number: true,
-        text: (row) => row[i + 1] ?? '',
-        cell: (row) => (row[i + 1] === null ? '' : line.text(row[i + 1])),
-      }))];
-    behind.replaceChildren(behind.firstChild, table(name, columns, rows));
-  }
-
-  behind.addEventListener('toggle', () => { if (behind.open) fillTable(); });
-  new ResizeObserver(() => {
-    if (drawn && plot.clientWidth) drawn.setSize({ width: plot.clientWidth, height: HEIGHT });
-  }).observe(plot);
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { if (latest) redraw(); });
-  return {
-    element,
-    update(times, values) {
-      latest = [times, values];
-      if (plot.clientWidth) draw();
-      if (behind.open) fillTable();
-    },
-  };
 }
+customElements.define('line-plot', LinePlot);
 
-function options(plot, lines, least, minutes) {
-  const style = getComputedStyle(document.documentElement);
-  const colour = (name) => style.getPropertyValue(name);
-  const axis = { stroke: colour('--quiet'), grid: { stroke: colour('--line'), width: 1 }, ticks: { show: false } };
-  const times = (chart, low, high) => {
-    const now = Date.now() / 1000;
-    return minutes ? [now - minutes * 60, now] : [Math.min(low, high - MINUTE), high];
+function plotOptions(element) {
+  const { lines, least = 1, minutes = 0 } = element.chart;
+  const style = getComputedStyle(document.body);
+  const colour = (name) => style.getPropertyValue(name).trim();
+  const axis = {
+    stroke: colour('--quiet'), font: `11px ${style.fontFamily}`, grid: { stroke: colour('--line'), width: 1 }, ticks: { show: false },
   };
-  const values = (chart, low, high) => [Math.min(0, (low ?? 0) * 1.1), Math.max(least, (high ?? 0) * 1.1)];
+  const times = (plot, low, high) => {
+    const now = Date.now() / 1000;
+    // A node that has just started has few samples, which would be a speck at the edge.
+    return minutes ? [Math.max(now - minutes * MINUTE, Math.min(low ?? now, now - MINUTE)), now] : [Math.min(low, high - MINUTE), high];
+  };
+  const values = (plot, low, high) => [Math.min(0, (low ?? 0) * 1.1), Math.max(least, (high ?? 0) * 1.1)];
+  const width = (plot, labels) => 16 + 6.2 * Math.max(4, ...(labels ?? []).map((label) => label.length));
   return {
-    width: plot.clientWidth,
+    width: element.clientWidth,
     height: HEIGHT,
-    legend: { show: lines.length > 1, live: false },
-    cursor: { y: false },
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false } },
+    hooks: { setCursor: [(plot) => element.point(plot.cursor)] },
     scales: { x: { range: times }, y: { range: values } },
     axes: [
-      { ...axis, size: 28, space: 80, values: (chart, ticks) => ticks.map((at) => clock(at, ticks)) },
-      { ...axis, size: 68, values: (chart, ticks) => ticks.map((value) => lines[0].text(value)) },
+      { ...axis, size: 26, space: 80, values: (plot, ticks) => ticks.map((at) => clock(at, (ticks[1] ?? at + MINUTE) - ticks[0])) },
+      { ...axis, size: width, values: (plot, ticks) => ticks.map((value) => element.chart.lines[0].text(value)) },
     ],
-    series: [{}, ...lines.map((line, i) =>
-      ({
-        label: line.label, stroke: colour(COLOURS[i]), width: 1.6, points: { size: 4 },
-        // A balance stays as it is until the next transfer.
-        paths: minutes ? undefined : globalThis.uPlot.paths.stepped({ align: 1 }),
-      }))],
+    series: [{}, ...lines.map((line, i) => ({
+      stroke: colour(COLOURS[i]), fill: `${colour(COLOURS[i])}1f`, width: 1.6, points: { show: false },
+      // A balance stays as it is until the next transfer.
+      ...(minutes ? {} : { paths: globalThis.uPlot.paths.stepped({ align: 1 }) }),
+    }))],
   };
 }
 
-/** A tick's label, as exact as its distance from the next one asks for. */
-function clock(seconds, [first, second]) {
+/** A tick's label, as exact as the seconds between ticks require. */
+function clock(seconds, apart) {
   const at = new Date(seconds * 1000);
-  const apart = (second ?? first + 60) - first;
-  return apart >= 86_400 ? at.toISOString().slice(5, 10) : at.toTimeString().slice(0, apart < 60 ? 8 : 5);
+  const text = at.toTimeString().slice(0, apart < MINUTE ? 8 : 5);
+  return apart >= DAY || text === '00:00' ? date(at).slice(5) : text;
+}
+
+const percent = (share) => `${(100 * Math.min(1, Math.max(0, share))).toFixed(2)}%`;
+
+/**
+ * @typedef {object} Bar
+ * @property {string} label
+ * @property {number | string} value only sets the length; negative values point left
+ * @property {string} text the exact value
+ * @property {number | string} [limit] the bar shows `value` as a share of this, such as a cap
+ * @property {Tone} [tone]
+ * @property {string} [href]
+ */
+
+/**
+ * Horizontal bars, each with its exact value.
+ *
+ * @param {string} title
+ * @param {Bar[]} bars
+ * @param {string} [empty] shown where there are none
+ */
+export function barChart(title, bars, empty = 'None.') {
+  const low = bars.reduce((least, bar) => Math.min(least, Number(bar.value)), 0);
+  const range = bars.reduce((most, bar) => Math.max(most, Number(bar.value)), 0) - low || 1;
+  const row = (bar) => {
+    const value = Number(bar.value);
+    const isShare = bar.limit !== undefined && bar.limit !== null;
+    const style = isShare ? { left: '0', width: percent(value / (Number(bar.limit) || 1)) }
+      : { left: percent((Math.min(0, value) - low) / range), width: percent(Math.abs(value) / range) };
+    return h('div', { class: 'bar', 'data-key': bar.label },
+      h(bar.href ? 'a' : 'span', { class: 'label', href: bar.href, title: bar.label }, bar.label),
+      h('span', { class: isShare ? 'track share' : 'track' },
+        !isShare && low < 0 && h('i', { class: 'zero', style: { left: percent(-low / range) } }),
+        value !== 0 && h('i', { class: `fill ${bar.tone ?? (value < 0 ? 'second' : 'first')}`, style })),
+      h('span', { class: 'value' }, bar.text));
+  };
+  return h('section', { class: 'chart', 'data-key': `bars ${title}` }, h('div', { class: 'caption' }, h('h2', null, title)),
+    bars.length ? h('div', { class: 'bars' }, bars.map(row)) : h('p', { class: 'empty' }, empty));
+}
+
+/**
+ * @typedef {object} Lane times are RFC 3339
+ * @property {string} label
+ * @property {string} [href]
+ * @property {{from: string, to: string, label: string, tone?: Tone}[]} [spans] phases
+ * @property {{at: string, label: string, tone?: Tone}[]} [marks] deadlines and events, also written out below the lane
+ */
+
+/**
+ * Phases and deadlines on a common time axis, with a line at the present.
+ *
+ * @param {string} title
+ * @param {Lane[]} lanes
+ * @param {{now?: string, empty?: string}} [options] `now` where the server's clock counts, and not the reader's
+ */
+export function timeLine(title, lanes, { now: given, empty = 'None.' } = {}) {
+  const seconds = (text) => Date.parse(text) / 1000;
+  const now = given ? seconds(given) : Date.now() / 1000;
+  const all = [now, ...lanes.flatMap(({ spans = [], marks = [] }) =>
+    [...spans.flatMap((one) => [one.from, one.to]), ...marks.map((one) => one.at)]).map(seconds)];
+  const margin = Math.max(MINUTE, (Math.max(...all) - Math.min(...all)) * 0.04);
+  const [start, end] = [Math.min(...all) - margin, Math.max(...all) + margin];
+  const share = (at) => (at - start) / (end - start);
+  const at = (when) => ({ left: percent(share(when)) });
+  const [step, ticks] = ticksBetween(start, end);
+  const minute = (text) => time(text).slice(0, -3);
+  const lane = ({ label, href, spans = [], marks = [] }) => h('div', { class: 'lane', 'data-key': label },
+    h(href ? 'a' : 'span', { class: 'label', href }, label),
+    h('div', { class: 'track' }, ticks.map((tick) => h('i', { class: 'zero', style: at(tick) })),
+      spans.map((one) => h('span', {
+        class: `phase ${one.tone ?? 'info'}`, title: `${one.label}: ${minute(one.from)} to ${minute(one.to)}`,
+        style: { ...at(seconds(one.from)), width: percent(share(seconds(one.to)) - share(seconds(one.from))) },
+      }, one.label)),
+      marks.map((one) => h('i', { class: `mark fill ${one.tone ?? 'quiet'}`, title: `${one.label} ${minute(one.at)}`, style: at(seconds(one.at)) })),
+      h('i', { class: 'now', style: at(now) })),
+    marks.length > 0 && legend(marks.map((one) => ({ label: `${one.label} ${minute(one.at)}`, tone: `mark ${one.tone ?? 'quiet'}` }))));
+  return h('section', { class: 'chart', 'data-key': `time ${title}` },
+    h('div', { class: 'caption' }, h('h2', null, title), legend([{ label: `now, ${minute(now * 1000)}`, tone: 'now' }])),
+    lanes.length === 0 ? h('p', { class: 'empty' }, empty) : h('div', { class: 'lanes' }, lanes.map(lane),
+      h('div', { class: 'axis' }, ticks.map((tick) => h('span', { style: at(tick) }, clock(tick, step))))));
+}
+
+/** Round times of the reader's zone, and the seconds between them. */
+function ticksBetween(start, end) {
+  const step = STEPS.find((one) => (end - start) / one <= TICKS_MAX) ?? Math.ceil((end - start) / TICKS_MAX / DAY) * DAY;
+  const offset = new Date(start * 1000).getTimezoneOffset() * MINUTE;
+  const first = Math.ceil((start - offset) / step) * step + offset;
+  return [step, Array.from({ length: Math.floor((end - first) / step) + 1 }, (unused, i) => first + i * step)];
 }

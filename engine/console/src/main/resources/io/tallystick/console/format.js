@@ -1,6 +1,11 @@
 // Numbers and times as people read them.
 
-/** Minor units, given as digits, in the ledger's decimal places: `1234567` is `12,345.67`. */
+/**
+ * Minor units in the ledger's decimal places, exact at any size: `1234567` is `12,345.67`.
+ *
+ * @param {string | bigint} minor
+ * @param {number} scale
+ */
 export function amount(minor, scale) {
   const value = BigInt(minor);
   const digits = (value < 0n ? -value : value).toString().padStart(scale + 1, '0');
@@ -8,22 +13,58 @@ export function amount(minor, scale) {
   return (value < 0n ? '-' : '') + whole + (scale ? `.${digits.slice(-scale)}` : '');
 }
 
-/** A count with thousands separated. */
+/**
+ * Orders texts by the first decimal number in each, such as `-1,200.50 EUR`, without rounding. Texts without a number
+ * come first.
+ *
+ * @param {string} a
+ * @param {string} b
+ */
+export function compareDecimals(a, b) {
+  const [x, y] = [a, b].map((text) => /(-?\d[\d,]*)(?:\.(\d+))?/.exec(text));
+  if (!x || !y) return Number(Boolean(x)) - Number(Boolean(y));
+  const places = Math.max(x[2]?.length ?? 0, y[2]?.length ?? 0);
+  const [left, right] = [x, y].map(([, whole, part = '']) => BigInt(whole.replaceAll(',', '') + part.padEnd(places, '0')));
+  return left < right ? -1 : Number(left > right);
+}
+
+/** Letters that Unicode does not decompose into a base letter and an accent. */
+const PLAIN = { ß: 'ss', ø: 'o', ł: 'l', đ: 'd', æ: 'ae', œ: 'oe', ı: 'i' };
+
+/**
+ * A text without case and accents, for searching: `Crédit` is `credit`.
+ *
+ * @param {string} text
+ */
+export function fold(text) {
+  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/[ßøłđæœı]/g, (letter) => PLAIN[letter]);
+}
+
+/**
+ * A count with thousands separated.
+ *
+ * @param {number} value
+ */
 export function count(value) {
   return Math.round(value).toLocaleString('en');
 }
 
-/** A rate: with one decimal place while it is small. */
+/**
+ * A rate: with one decimal place while it is small.
+ *
+ * @param {number} value
+ */
 export function rate(value) {
   return value < 10 ? String(Math.round(value * 10) / 10) : count(value);
 }
 
-/** Microseconds as ms; null where nothing was measured. */
+/** @param {number | null} micros null where nothing was measured */
 export function millis(micros) {
   if (micros === null) return 'idle';
   return micros === 0 ? '0 ms' : `${micros < 10_000 ? (micros / 1000).toFixed(1) : count(micros / 1000)} ms`;
 }
 
+/** @param {number} value */
 export function bytes(value) {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   let unit = 0;
@@ -37,18 +78,31 @@ export function bytes(value) {
 
 const pad = (value) => String(value).padStart(2, '0');
 
-/** A time of RFC 3339 in the reader's zone: today's without the date. */
-export function time(text) {
-  const at = new Date(text);
+/**
+ * A time in the reader's zone: today's without the date.
+ *
+ * @param {string | number | Date} value RFC 3339, or ms since 1970
+ */
+export function time(value) {
+  const at = new Date(value);
   const clock = `${pad(at.getHours())}:${pad(at.getMinutes())}:${pad(at.getSeconds())}`;
   return at.toDateString() === new Date().toDateString() ? clock : `${date(at)} ${clock}`;
 }
 
-function date(at) {
+/**
+ * The date in the reader's zone, as `2026-03-01`.
+ *
+ * @param {Date} at
+ */
+export function date(at) {
   return `${at.getFullYear()}-${pad(at.getMonth() + 1)}-${pad(at.getDate())}`;
 }
 
-/** A span in seconds, coarse. */
+/**
+ * A duration, coarse.
+ *
+ * @param {number} seconds
+ */
 export function span(seconds) {
   const s = Math.max(0, Math.round(seconds));
   if (s < 120) return `${s} s`;
@@ -56,5 +110,19 @@ export function span(seconds) {
   return s < 172_800 ? `${Math.round(s / 3600)} h` : `${Math.round(s / 86_400)} days`;
 }
 
-/** The beginning of a long hash. */
+/**
+ * The distance of a time from now: `in 5 min`, `2 h ago`.
+ *
+ * @param {string} text RFC 3339
+ */
+export function fromNow(text) {
+  const seconds = (Date.parse(text) - Date.now()) / 1000;
+  return seconds >= 0 ? `in ${span(seconds)}` : `${span(-seconds)} ago`;
+}
+
+/**
+ * The beginning of a long hash.
+ *
+ * @param {string} hash
+ */
 export const short = (hash) => `${hash.slice(0, 12)}…`;

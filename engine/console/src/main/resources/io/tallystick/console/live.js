@@ -1,32 +1,52 @@
-// Data that stays fresh while a page is shown. If the ledger does not respond, the last figures stay and tell their age.
+// Data that stays fresh while a page is shown. If the server does not respond, the last figures stay and show their age.
 import { Problem } from './api.js';
 import { span, time } from './format.js';
-import { h } from './view.js';
+import { h, heading, notice, patch } from './view.js';
 
+const RETRY_MS = 2000;
 const main = document.getElementById('main');
 const age = document.getElementById('age');
 let answeredAt = null;
 let failure = null;
 
-/**
- * What a page gets: where it draws, and data that is read again and again while it is shown. `id` is what the address
- * names, or null; `parameters` are those of the address.
- */
+/** One visit of a page: where it draws, and data that is read repeatedly until the reader leaves. */
 export class Page {
-  /** @param onUnsigned what is shown where a request lacks a valid signature */
+  /**
+   * @param {string | null} id the thing that the address names
+   * @param {URLSearchParams} parameters those of the address when the page was opened
+   * @param {(problem: Problem) => import('./dom.js').Content} onUnsigned shown where a request lacks a valid signature
+   */
   constructor(id, parameters, onUnsigned) {
     this.id = id;
     this.parameters = parameters;
     this.onUnsigned = onUnsigned;
     this.left = new AbortController();
     this.signal = this.left.signal;
+    this.isDrawn = false;
+    this.isDue = false;
+    this.wake = () => {};
+    answeredAt = null;
+    // The figures of the previous page must not stand under this page's address.
+    main.replaceChildren(h('div', { class: 'done' }, h('p', { class: 'if-fresh' }, 'Loading'),
+      h('p', { class: 'if-old' }, h('b', null, 'Unknown'), 'This page cannot be read now. It keeps trying.')));
   }
 
-  /** Replaces what is shown, unless the reader has left. */
+  /**
+   * Shows new content, unless the reader has left. Focus and scroll position stay.
+   *
+   * @param {...import('./dom.js').Content} content newly built
+   */
   draw(...content) {
-    if (!this.signal.aborted) {
-      main.replaceChildren(...content.flat(Infinity).filter(Boolean));
-    }
+    if (this.signal.aborted) return;
+    if (!this.isDrawn) main.replaceChildren();
+    this.isDrawn = true;
+    patch(main, content);
+  }
+
+  /** Makes {@link live} read at once. */
+  refresh() {
+    this.isDue = true;
+    this.wake();
   }
 
   /** Reads data once and shows it. */
@@ -34,9 +54,17 @@ export class Page {
     return this.live(0, load, show);
   }
 
-  /** Reads data every so many ms while the tab is visible. Where an answer is missing, the last one stays. */
+  /**
+   * Reads data repeatedly while the tab is visible. Where a response is missing, the last one stays.
+   *
+   * @template T
+   * @param {number} everyMs
+   * @param {() => Promise<T>} load must ask the server each time: its success counts as fresh data
+   * @param {(data: T) => *} show
+   */
   async live(everyMs, load, show) {
     while (!this.signal.aborted) {
+      this.isDue = false;
       try {
         const data = await load();
         if (this.signal.aborted) return;
@@ -46,58 +74,69 @@ export class Page {
       } catch (problem) {
         if (this.signal.aborted) return;
         if (!(problem instanceof Problem)) throw problem;
-        if (problem.status === 401 && this.onUnsigned) {
-          this.draw(this.onUnsigned(problem));
-          return;
-        }
         if (problem.status >= 400 && problem.status < 500 && problem.status !== 429) {
-          this.draw(h('h1', null, 'Refused'), h('p', null, problem.message));
+          answered();
+          this.draw(this.refusal(problem));
           return;
         }
         failed(problem);
       }
-      await pause(everyMs || 2000, this.signal);
+      if (!this.isDue) await this.pause(everyMs || RETRY_MS);
       await visible(this.signal);
     }
   }
+
+  refusal(problem) {
+    if (problem.status === 401 && this.onUnsigned) return this.onUnsigned(problem);
+    return [heading({ 403: 'Not allowed', 404: 'Not found' }[problem.status] ?? 'Refused'), notice('warn', problem.message)];
+  }
+
+  pause(ms) {
+    return new Promise((resolve) => {
+      this.wake = resolve;
+      setTimeout(resolve, ms);
+    });
+  }
 }
 
-function pause(ms, signal) {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, ms);
-    signal.addEventListener('abort', () => { clearTimeout(timer); resolve(); }, { once: true });
-  });
-}
-
-/** Done at once while the tab can be seen, else when it can. */
+/**
+ * Resolves once the tab can be seen.
+ *
+ * @param {AbortSignal} signal
+ */
 export function visible(signal) {
-  if (!document.hidden) return Promise.resolve();
+  if (!document.hidden || signal.aborted) return Promise.resolve();
   return new Promise((resolve) => {
     document.addEventListener('visibilitychange', resolve, { once: true, signal });
     signal.addEventListener('abort', resolve, { once: true });
   });
 }
 
-function answered() {
+/** Records that the figures shown are current. */
+export function answered() {
   answeredAt = new Date();
   failure = null;
-  tellAge();
+  showAge();
 }
 
+/**
+ * Marks the figures shown as old.
+ *
+ * @param {Error} problem
+ */
 export function failed(problem) {
   failure = problem;
-  tellAge();
+  showAge();
 }
 
-/** Says how old the figures are while answers are missing. */
-function tellAge() {
+function showAge() {
   age.hidden = failure === null;
   document.body.classList.toggle('old', failure !== null);
   if (failure !== null) {
     const old = answeredAt === null ? '' :
-      ` The figures are ${span((Date.now() - answeredAt) / 1000)} old, of ${time(answeredAt)}.`;
+      ` The figures are from ${time(answeredAt)}, ${span(Math.max(1, (Date.now() - answeredAt) / 1000))} ago.`;
     age.textContent = failure.message + old;
   }
 }
 
-setInterval(tellAge, 1000);
+setInterval(showAge, 1000);

@@ -54,6 +54,7 @@ public final class ConsoleReads {
           json -> {
             json.writeStartObject();
             json.writeStringField("title", settings.title());
+            json.writeStringField("colour", settings.colour());
             json.writeEndObject();
           });
     }

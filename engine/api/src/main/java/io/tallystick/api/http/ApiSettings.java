@@ -35,7 +35,7 @@ public record ApiSettings(
         Limits.defaults(),
         Timeouts.defaults(),
         Streams.defaults(),
-        new Console(true, ""));
+        new Console(true, "", "blue"));
   }
 
   public ApiSettings withBinding(Binding other) {
@@ -64,8 +64,9 @@ public record ApiSettings(
    *
    * @param on whether its pages are served
    * @param title name of the system on each page; empty for none
+   * @param colour of the band that shows the title, such as {@code red}
    */
-  public record Console(boolean on, String title) {}
+  public record Console(boolean on, String title, String colour) {}
 
   /**
    * Address of the server.

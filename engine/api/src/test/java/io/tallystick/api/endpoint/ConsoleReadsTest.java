@@ -43,17 +43,18 @@ final class ConsoleReadsTest {
   @Test
   void the_title_is_shown_to_everybody_and_is_data() throws Exception {
     ApiSettings settings =
-        ApiSettings.development(0).withConsole(new ApiSettings.Console(true, "Test \"A\""));
+        ApiSettings.development(0).withConsole(new ApiSettings.Console(true, "Test \"A\"", "green"));
     try (ServerUnderTest server = new ServerUnderTest(settings)) {
       HttpResponse<String> title = server.get("/console/title.json");
       assertThat(ServerUnderTest.json(title).get("title").asText()).isEqualTo("Test \"A\"");
+      assertThat(ServerUnderTest.json(title).get("colour").asText()).isEqualTo("green");
     }
   }
 
   @Test
   void without_signed_requests_it_is_closed_beyond_this_machine() throws Exception {
     ApiSettings settings =
-        ApiSettings.development(0).withConsole(new ApiSettings.Console(false, ""));
+        ApiSettings.development(0).withConsole(new ApiSettings.Console(false, "", "blue"));
     try (ServerUnderTest server = new ServerUnderTest(settings)) {
       HttpResponse<String> page = server.get("/console/");
       assertThat(page.statusCode()).isEqualTo(403);
