@@ -1,166 +1,148 @@
 // Accounts: found by the beginning of a name, by ledger or code; each with its balance over time and its history.
-import { get, scaleOf, segment } from './api.js';
-import { chart } from './chart.js';
-import { amount, time } from './format.js';
-import { facts, h, link, table } from './view.js';
+import { allLedgers, get, ledgersOf, post, segment } from './api.js';
+import { lineChart } from './chart.js';
+import { Feed } from './feed.js';
+import { filterForm, isFiltered, mistakeOf, transferQuery } from './filter.js';
+import { amount, count, money, time } from './format.js';
+import { COLUMNS, accountLink, described, isPosted, recordKey } from './records.js';
+import { badge, columns, facts, figure, figures, h, heading, notice, panel, table } from './view.js';
 
 export const title = 'Accounts';
 const LIVE_MS = 5000;
-const CHART_ROWS = 500;
+const SEARCH_MS = 60_000;
 
-function properties(account) {
-  return [...account.flags, ...(account.restricted ? ['restricted'] : [])].join(', ');
-}
-
+/** @param {import('./live.js').Page} page */
 export function show(page) {
   return page.id === null ? list(page) : one(page);
 }
 
-function list(page) {
-  const wanted = page.parameters;
-  const field = (name, label, size) => h('label', null, label,
-    h('input', { name, size, value: wanted.get(name), autocomplete: 'off', spellcheck: 'false' }));
-  const form = h('form', {
-    class: 'filter',
-    submit: (event) => {
-      event.preventDefault();
-      const given = [...new FormData(form)].filter(([, value]) => value.trim());
-      location.hash = `#/accounts?${new URLSearchParams(given.map(([name, value]) => [name, value.trim()]))}`;
-    },
-  }, field('name', 'Name begins with', 24), field('ledger', 'Ledger', 6), field('code', 'Code', 6),
-  h('button', { class: 'main' }, 'Show'));
-  const result = h('div');
-  page.draw(h('h1', null, title), form, result);
-  more(page, result, [], null);
-}
-
-function more(page, result, known, cursor) {
-  const query = new URLSearchParams();
-  for (const [name, parameter] of [['name', 'name_prefix'], ['ledger', 'ledger'], ['code', 'code']]) {
-    if (page.parameters.get(name)) query.set(parameter, page.parameters.get(name));
-  }
-  if (cursor) query.set('cursor', cursor);
-  return page.once(async () => {
-    const found = await get(`/v1/accounts?${query}`);
-    return { found, scales: await scalesOf(found.accounts) };
-  }, ({ found, scales }) => {
-    const rows = [...known, ...found.accounts.map((row) => ({ ...row, scale: scales.get(row.ledger) }))];
-    result.replaceChildren(accountTable(rows),
-      found.cursor ? h('button', { click: () => more(page, result, rows, found.cursor) }, 'More accounts') : '');
-  });
-}
-
-async function scalesOf(rows) {
-  const scales = new Map();
-  for (const row of rows) scales.set(row.ledger, await scaleOf(row.ledger));
-  return scales;
-}
-
 const balance = (row) => BigInt(row.credits_posted) - BigInt(row.debits_posted);
-const held = (row) => BigInt(row.debits_pending) + BigInt(row.credits_pending);
+const isDebitLimited = (row) => row.flags.includes('credits_must_not_exceed_debits');
 
-function accountTable(rows) {
-  return table('accounts', [
-    { title: 'Account', text: (row) => row.id, cell: (row) => link('accounts', row.id) },
-    { title: 'Balance', number: true, text: (row) => amount(balance(row), row.scale) },
-    { title: 'Ledger', text: (row) => row.ledger },
-    { title: 'Held', number: true, text: (row) => (held(row) ? amount(held(row), row.scale) : '') },
-    { title: 'Code', number: true, text: (row) => row.code },
-    { title: 'Properties', text: properties },
-  ], rows, 'No account matches.');
+/** The balance less the holds against it. Holds in its favour do not count until they are posted. */
+const available = (row) =>
+  (isDebitLimited(row) ? -balance(row) - BigInt(row.credits_pending) : balance(row) - BigInt(row.debits_pending));
+
+const state = (row) => (row.flags.includes('closed') ? ['Closed', 'bad'] : row.flags.includes('guarded') ? ['Guarded', 'info'] : ['Open', 'quiet']);
+
+function limit(row) {
+  if (isDebitLimited(row)) return 'Credits must not exceed debits';
+  return row.flags.includes('debits_must_not_exceed_credits') ? 'Cannot be overdrawn' : 'May be overdrawn';
+}
+
+const sum = (name, value) => ({ title: name, number: true, text: (row) => amount(value(row), row.scale ?? 0) });
+
+/** @type {import('./table.js').Column[]} */
+export const ACCOUNT_COLUMNS = [
+  { title: 'Account', text: (row) => row.id, cell: (row) => accountLink(row.id) },
+  { title: 'State', state: true, text: (row) => state(row)[0], cell: (row) => badge(...state(row)) },
+  { title: 'Ledger', text: (row) => row.ledger },
+  sum('Balance', balance), sum('Available', available),
+  sum('Held to pay', (row) => row.debits_pending), sum('Held to receive', (row) => row.credits_pending),
+  { title: 'Code', number: true, text: (row) => row.code },
+  { title: 'Owner', only: 'file', text: (row) => row.owner },
+  { title: 'Flags', only: 'file', text: (row) => [...row.flags, ...(row.restricted ? ['restricted'] : [])].join(' ') },
+];
+
+function list(page) {
+  const { parameters } = page;
+  const feed = new Feed(page, '/v1/accounts', 'accounts');
+  const query = { name_prefix: parameters.get('name'), ledger: parameters.get('ledger'), code: parameters.get('code') };
+  page.live(isFiltered(parameters) ? SEARCH_MS : LIVE_MS,
+    () => Promise.all([allLedgers(), mistakeOf(() => feed.read(query))]),
+    ([ledgers, mistake]) => page.draw(heading(title), filterForm(parameters, ['name', 'ledger', 'code'], ledgers),
+      mistake ? notice('warn', mistake) : table('accounts', ACCOUNT_COLUMNS, feed.rows, 'No account matches.', feed.options('More accounts'))));
 }
 
 function one(page) {
+  const { parameters } = page;
   const path = `/v1/accounts/${segment(page.id)}`;
-  const head = h('div');
-  const curve = chart('balance', 'Balance', [{ label: 'balance', text: (value) => value.toLocaleString('en') }]);
-  const history = h('div');
-  page.draw(h('h1', null, page.id), head, curve.element, h('h2', null, 'History'), history);
-  let older = [];
-  page.live(LIVE_MS, async () => {
-    const account = await get(path);
-    const [newest, scale] = await Promise.all([get(`${path}/transfers`), scaleOf(account.ledger)]);
-    return { account, newest, scale, points: await points(path, account) };
-  }, ({ account, newest, scale, points: [times, values] }) => {
-    head.replaceChildren(headline(account, scale));
-    curve.update(times, [values.map((value) => Number(value) / 10 ** scale)]);
-    const last = newest.transfers.at(-1)?.number;
-    const rows = [...newest.transfers, ...older.filter((row) => row.number < last)];
-    const next = older.length ? older.cursor : newest.cursor;
-    history.replaceChildren(historyTable(rows, account, scale), next ? h('button', {
-      click: async () => {
-        const page2 = await get(`${path}/transfers?cursor=${segment(next)}`);
-        older = Object.assign([...older, ...page2.transfers], { cursor: page2.cursor });
-        history.replaceChildren(historyTable([...rows, ...page2.transfers], account, scale));
-      },
-    }, 'Older transfers') : '');
+  const feed = new Feed(page, `${path}/transfers`, 'transfers', described);
+  page.live(isFiltered(parameters) ? SEARCH_MS : LIVE_MS, async () => {
+    const stored = await get(path);
+    // These balances come with their time, so transfers that settle meanwhile cannot shift the chart.
+    const { balances: [balances], timestamp } = await post('/v1/accounts/balances', { ids: [stored.internal_id] });
+    const ledger = (await ledgersOf([stored.ledger])).get(stored.ledger);
+    const { query, mistake } = transferQuery(parameters, [ledger]);
+    return {
+      account: { ...stored, ...balances, id: stored.id, scale: ledger.scale }, ledger, timestamp,
+      mistake: mistake ?? await mistakeOf(() => feed.read(query)),
+    };
+  }, ({ account, ledger, timestamp, mistake }) => page.draw(
+    top(account), tiles(account),
+    columns(!isFiltered(parameters) && curve(account, feed.rows.filter((row) => BigInt(row.timestamp) <= BigInt(timestamp))),
+      panel('Details', details(account, ledger))),
+    h('h2', null, 'History'), filterForm(parameters, ['min', 'max', 'from', 'to'], []),
+    mistake ? notice('warn', mistake) : table('history', historyColumns(account), feed.rows,
+      isFiltered(parameters) ? 'No transfer matches.' : 'Nothing has moved on this account.',
+      { key: recordKey, ...feed.options('Older transfers') })));
+}
+
+function top(account) {
+  const query = `?account=${segment(account.id)}`;
+  return heading(account.id, {
+    above: h('a', { href: '#/accounts' }, title),
+    beside: [badge(...state(account)), account.restricted && badge('Restricted', 'info')],
+    actions: [h('a', { class: 'button', href: `#/escrows${query}` }, 'Escrows'), h('a', { class: 'button', href: `#/sums${query}` }, 'Sums')],
   });
 }
 
-function headline(account, scale) {
+function tiles(account) {
   const now = balance(account);
-  const side = now < 0n ? 'debit' : now > 0n ? 'credit' : '';
-  const holds = (heading, field) => (account[field] === '0' ? null : [heading, amount(account[field], scale)]);
-  return h('div', null,
-    h('p', { class: 'big' }, `${amount(now < 0n ? -now : now, scale)} ${account.ledger}`, ' ', h('small', { class: 'quiet' }, side)),
-    facts(holds('Held, to be paid', 'debits_pending'), holds('Held, to be received', 'credits_pending'),
-      ['Debits', amount(account.debits_posted, scale)], ['Credits', amount(account.credits_posted, scale)],
-      ['Owner', account.owner], ['Code', account.code], ['Properties', properties(account)],
-      ['Created', time(account.time)]));
+  return figures(
+    figure('Balance', money(now, account), null, { note: now === 0n ? null : now < 0n ? 'Debit balance' : 'Credit balance' }),
+    figure('Available', money(available(account), account), null, { note: 'After holds' }),
+    figure('Held to pay', money(account.debits_pending, account)),
+    figure('Held to receive', money(account.credits_pending, account)));
 }
 
-/** Balances over time, up to now: as the ledger kept them, or counted back from today's. */
-async function points(path, account) {
-  const times = [new Date().toISOString()];
-  const values = [balance(account)];
-  if (account.flags.includes('history')) {
-    const { balances } = await get(`${path}/balances?limit=${CHART_ROWS}`);
-    for (const row of balances) {
-      times.unshift(row.time);
-      values.unshift(balance(row));
-    }
-    return [times, values];
-  }
-  const { transfers } = await get(`${path}/transfers?limit=${CHART_ROWS}`);
-  let value = values[0];
-  for (const row of transfers) {
-    times.unshift(row.time);
-    values.unshift(value);
-    value -= moved(row, account.id);
-  }
-  return [times, values];
+function details(account, ledger) {
+  const isIssuer = [account.id, account.internal_id].includes(ledger.issue_account);
+  return facts(['Ledger', isIssuer ? `${account.ledger}, which this account issues` : account.ledger], ['Limit', limit(account)],
+    ['Debits', money(account.debits_posted, account)], ['Credits', money(account.credits_posted, account)],
+    ['Owner', account.owner], ['Registrar', ledger.registrar], ['Code', account.code], ['Created', time(account.time)],
+    ['Id', h('code', null, account.internal_id)]);
 }
 
-/** What a record added to an account's posted balance. */
+/** Minor units that a record added to the account's posted balance. */
 function moved(row, account) {
-  const none = row.type !== 'transfer_created' || row.flags.includes('pending') || row.flags.includes('void_pending_transfer');
-  if (none) return 0n;
-  return row.debit_account_id === account ? -BigInt(row.amount) : BigInt(row.amount);
+  if (!isPosted(row)) return 0n;
+  return row.debit_account_id === account.id ? -BigInt(row.amount) : BigInt(row.amount);
 }
 
-/** What a record is, in the words of payments. */
-export function kind(row) {
-  if (row.type === 'pending_expired') return 'hold expired';
-  if (row.type === 'transfer_refused') return `refused: ${row.result}`;
-  if (row.flags.includes('pending')) return 'hold';
-  if (row.flags.includes('post_pending_transfer')) return 'capture of a hold';
-  return row.flags.includes('void_pending_transfer') ? 'release of a hold' : 'transfer';
+/** The balance after each of the rows, which are the newest. */
+function curve(account, rows) {
+  let value = balance(account);
+  const points = [[new Date(Math.max(Date.now(), Date.parse(rows[0]?.time ?? account.time))).toISOString(), value]];
+  for (const row of rows) {
+    points.push([row.time, value]);
+    value -= moved(row, account);
+  }
+  points.reverse();
+  return lineChart({
+    name: 'balance', title: `Balance over the last ${count(rows.length)} ${rows.length === 1 ? 'entry' : 'entries'}`,
+    times: points.map(([at]) => at),
+    lines: [{
+      label: 'Balance', text: (tick) => tick.toLocaleString('en'),
+      values: points.map(([, minor]) => Number(minor) / 10 ** account.scale), exact: points.map(([, minor]) => amount(minor, account.scale)),
+    }],
+  });
 }
 
-function historyTable(rows, account, scale) {
+/** Only posted money stands in the column Amount, so that it adds up to the balance. */
+function historyColumns(account) {
   const isDebit = (row) => row.debit_account_id === account.id;
   const other = (row) => (isDebit(row) ? row.credit_account_id : row.debit_account_id);
-  const id = (row) => row.name ?? row.id ?? row.pending_id;
-  return table('history', [
-    { title: 'Time', time: true, text: (row) => row.time, cell: (row) => time(row.time) },
-    { title: 'Amount', number: true, text: (row) => (moved(row, account.id) ? (isDebit(row) ? '-' : '+') : '') + amount(row.amount, scale),
-      cell: (row) => {
-        const minor = moved(row, account.id);
-        return minor ? h('span', null, (minor > 0n ? '+' : '') + amount(minor, scale)) : h('span', { class: 'quiet' }, amount(row.amount, scale));
-      } },
-    { title: 'To or from', text: other, cell: (row) => [isDebit(row) ? 'to ' : 'from ', link('accounts', other(row))] },
-    { title: 'What', text: kind },
-    { title: 'Note', text: (row) => row.note ?? '' },
-    { title: 'Transfer', text: id, cell: (row) => link('transfer', row.id ?? row.pending_id, id(row)) },
-  ], rows, 'Nothing has moved on this account.');
+  const posted = (row) => (isPosted(row) ? (moved(row, account) > 0n ? '+' : '') + amount(moved(row, account), account.scale) : '');
+  return [
+    COLUMNS.time, COLUMNS.transfer, COLUMNS.kind,
+    { title: 'Amount', number: true, text: posted, cell: (row) => isPosted(row) && h('b', null, posted(row)) },
+    {
+      title: 'Not posted', number: true, text: (row) => (isPosted(row) ? '' : COLUMNS.amount.text(row)),
+      cell: (row) => !isPosted(row) && h('span', { class: 'quiet' }, COLUMNS.amount.text(row)),
+    },
+    COLUMNS.ledger,
+    { title: 'To or from', text: other, cell: (row) => [isDebit(row) ? 'to ' : 'from ', accountLink(other(row))] },
+    COLUMNS.code, COLUMNS.description,
+  ];
 }

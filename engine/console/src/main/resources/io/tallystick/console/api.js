@@ -31,7 +31,7 @@ async function send(method, path, body) {
   try {
     return await response.json();
   } catch {
-    throw new Problem(0, 'unreachable', 'The answer ended early.');
+    throw new Problem(0, 'unreachable', 'The response ended early.');
   }
 }
 
@@ -39,7 +39,7 @@ async function send(method, path, body) {
 export async function open(method, path, body, signal) {
   const url = new URL(path, location.origin);
   // Takes a lone question mark away, which the signature would have to cover.
-  url.search = url.search;
+  if (url.search === '') url.search = '';
   const headers = body === undefined ? {} : { 'Content-Type': 'application/json' };
   Object.assign(headers, await signature(method, signedPath === null ? url : new URL(signedPath, location.origin), body));
   let response;
@@ -71,16 +71,60 @@ export async function find(path, read = get) {
 /** A path segment. */
 export const segment = encodeURIComponent;
 
-let ledgers = new Map();
-
-/** A ledger's `{code, scale}`, by its code or number. Ledgers are only ever added, so a known one is not read again. */
-export async function ledgerOf(name) {
-  if (!ledgers.has(name)) {
-    const all = (await get('/v1/ledgers')).ledgers;
-    ledgers = new Map(all.flatMap((one) => [[one.code, one], [one.id, one]]));
+/**
+ * Data that some keys may not read: null for them.
+ *
+ * @template T
+ * @param {Promise<T>} asked
+ */
+export async function ifAllowed(asked) {
+  try {
+    return await asked;
+  } catch (problem) {
+    if (problem.status === 403) return null;
+    throw problem;
   }
-  return ledgers.get(name) ?? { code: name, scale: 0 };
 }
 
-/** Decimal places of a ledger's amounts. */
-export const scaleOf = async (name) => (await ledgerOf(name)).scale;
+/**
+ * A path with a query.
+ *
+ * @param {string} path
+ * @param {Record<string, *>} parameters those without a value are left out
+ */
+export function withQuery(path, parameters) {
+  const given = Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined && value !== '');
+  return `${path}?${given.map(([name, value]) => `${name}=${segment(value)}`).join('&')}`;
+}
+
+/** @typedef {{code: string, id: string, scale: number, issue_account?: string, registrar?: string}} Ledger */
+
+let known = new Map();
+
+/** @returns {Promise<Ledger[]>} none for a key that only approves */
+export async function allLedgers() {
+  const all = (await ifAllowed(get('/v1/ledgers')))?.ledgers ?? [];
+  known = new Map(all.flatMap((one) => [[one.code, one], [one.id, one]]));
+  return all;
+}
+
+/**
+ * Ledgers by code and by number. They never change, so the list is only read again if a name is missing from it.
+ *
+ * @param {(string | undefined)[]} names
+ * @returns {Promise<Map<string, Ledger>>} without those that do not exist, or that this key may not read
+ */
+export async function ledgersOf(names) {
+  if (names.some((name) => name && !known.has(name))) await allLedgers();
+  return known;
+}
+
+/**
+ * Rows, each with the `scale` of its `ledger`; undefined where the ledger is unknown.
+ *
+ * @param {{ledger?: string}[]} rows
+ */
+export async function scaled(rows) {
+  const ledgers = await ledgersOf(rows.map((row) => row.ledger));
+  return rows.map((row) => ({ ...row, scale: ledgers.get(row.ledger)?.scale }));
+}

@@ -1,148 +1,189 @@
-// What waits for approvals, and exactly what an approval signs.
-import { get, find, ledgerOf, post, scaleOf, segment } from './api.js';
-import { amount, span, time } from './format.js';
-import { fromBase64, openKey, sha256, sign, toHex } from './keys.js';
+// Requests that wait for approval, and exactly what an approval or a decline signs.
+import { find, get, ifAllowed, ledgersOf, post, segment, withQuery } from './api.js';
+import { amount, fromNow, money, span, time } from './format.js';
+import { digestId } from './ids.js';
+import { fromBase64, openKey, sign } from './keys.js';
 import { keyInput } from './keyring.js';
+import { meaning } from './notes.js';
+import { accountLink } from './records.js';
 import { readStatement } from './statement.js';
-import { facts, h, link, table } from './view.js';
+import { allClear, badge, facts, h, heading, link, notice, panel, table, todo } from './view.js';
 
 export const title = 'Approvals';
+const LIVE_MS = 3000;
 const ANY = 2n ** 63n - 1n;
+const DECLINE = new TextEncoder().encode('tallystick decline\n');
 
+/** The list has at most so many requests of one account. */
+const EACH_MAX = 100;
+const SHOWN_MAX = 200;
+
+/**
+ * The waiting requests, each with its `account`.
+ *
+ * @returns {Promise<{waiting: object[], isCut: boolean, silent: string[]}>} `silent` names accounts that did not respond
+ */
+export async function waitingRequests() {
+  const found = { waiting: [], isCut: false, silent: [] };
+  let cursor = null;
+  do {
+    const part = await get(withQuery('/v1/approvals', { cursor }));
+    found.waiting.push(...part.accounts.flatMap((one) => one.waiting.map((request) => ({ ...request, account: one.account }))));
+    found.silent.push(...part.unanswered, ...(part.others_unanswered ? ['accounts of other participants'] : []));
+    found.isCut ||= part.accounts.some((one) => one.waiting.length >= EACH_MAX);
+    cursor = part.cursor;
+  } while (cursor && found.waiting.length < SHOWN_MAX);
+  return { ...found, isCut: found.isCut || Boolean(cursor) };
+}
+
+/** @param {import('./live.js').Page} page */
 export function show(page) {
-  const answers = h('div', { role: 'status' });
-  const list = h('div');
-  page.draw(h('h1', null, title), openKey() ? null : h('details', { open: true },
-    h('summary', null, 'Open your key to approve'), keyInput()), answers, list);
-  let shown = '';
-  page.live(3000, async () => {
-    const { accounts, unanswered } = await get('/v1/approvals');
-    const waiting = accounts.flatMap((one) => one.waiting.map((what) => ({ ...what, account: one.account })));
-    return { waiting, unanswered };
-  }, async (found) => {
-    // Drawn again only if something changed, so that a reader's place and focus stay.
-    const state = JSON.stringify(found);
-    if (state === shown) return;
-    shown = state;
-    const cards = [];
-    for (const one of found.waiting) cards.push(await card(one, answers));
-    list.replaceChildren(...(cards.length ? cards : [h('p', { class: 'done' }, h('b', null, 'Nothing waits for approvals'))]),
-      found.unanswered.length ? h('p', { class: 'warn' }, `Did not answer in time: ${found.unanswered.join(', ')}`) : '');
-  });
+  const decoded = new Map();
+  const desk = { found: null, answer: null, declining: null, isBusy: false };
+  const draw = (changes) => page.draw(content(Object.assign(desk, changes), { draw, decide }));
+  const decide = async (request, verb) => {
+    draw({ isBusy: true, declining: null });
+    draw({ answer: await submit(request, verb) });
+    // Until the list is read again, the next request could move under the pointer.
+    page.refresh();
+  };
+  page.live(LIVE_MS, async () => {
+    const found = await waitingRequests();
+    for (const one of found.waiting) {
+      if (!decoded.has(one.statement)) decoded.set(one.statement, await decode(one));
+      Object.assign(one, decoded.get(one.statement));
+    }
+    return found;
+  }, (found) => draw({ found, isBusy: false }));
 }
 
-async function card(waiting, answers) {
-  const bytes = fromBase64(waiting.statement);
-  let statement;
-  try {
-    statement = await readStatement(bytes);
-  } catch (problem) {
-    return h('section', { class: 'todo urgent' }, h('h2', null, waiting.account), h('p', { class: 'bad' }, problem.message));
+/** Reads the signed bytes, and looks up the names and ledgers of the ids in them. */
+async function decode(request) {
+  const bytes = fromBase64(request.statement);
+  const signed = await readStatement(bytes).catch((problem) => ({ fault: problem.message }));
+  const accountOf = (id) => ifAllowed(find(`/v1/accounts/${segment(id)}`));
+  const nameOf = async (id) => id && (request.names?.[id] ?? (await accountOf(id))?.id ?? id);
+  if (signed.policy) {
+    const ledger = (await accountOf(request.account))?.ledger;
+    const scale = (await ledgersOf([ledger])).get(ledger)?.scale;
+    return { bytes, signed, ledger, scale, counterparties: await Promise.all(signed.policy.counterparties.map(nameOf)) };
   }
+  const ledgers = await ledgersOf((signed.transfers ?? []).map((row) => row.ledger));
+  const rows = await Promise.all((signed.transfers ?? []).map(async (row, i) => {
+    const { name, note } = request.legs?.[i] ?? request;
+    const ledger = ledgers.get(row.ledger) ?? request.ledgers?.[row.ledger];
+    const isWhole = row.amount === null || (row.amount === 0n && row.flags.includes('void_pending_transfer'));
+    return {
+      ...row, index: i, name, note, ledger: ledger?.code ?? row.ledger, agent: await nameOf(row.agent),
+      isNoteSigned: Boolean(note) && !row.condition && await digestId(note) === row.data128,
+      from: Number(row.debit) ? await nameOf(row.debit) : null, to: Number(row.credit) ? await nameOf(row.credit) : null,
+      shown: isWhole ? 'all that is held' : money(row.amount, { ledger: ledger?.code ?? row.ledger, scale: ledger?.scale }),
+    };
+  }));
+  return { bytes, signed, rows };
+}
+
+function content(desk, actions) {
+  const { waiting, isCut, silent } = desk.found;
+  return [
+    heading(title, { below: 'Amounts, accounts and terms are read from the bytes that your key signs.' }),
+    h('div', { class: 'stack', role: 'status' }, desk.answer && notice(...desk.answer)),
+    !openKey() && waiting.length > 0 && panel('Open your key to approve or decline', keyInput()),
+    silent.length > 0 && notice('warn', `Unknown, because they did not respond in time: ${silent.join(', ')}.`),
+    isCut && notice('info', `${waiting.length} requests are shown, the oldest of each account. More appear as these are decided.`),
+    waiting.map((request) => card(request, desk, actions)),
+    waiting.length + silent.length === 0 && allClear('Nothing waits for approvals'),
+  ];
+}
+
+function card(request, desk, actions) {
+  const { signed, rows, statement } = request;
+  if (signed.fault) return todo({ title: request.account, urgent: true, key: statement }, h('p', { class: 'bad' }, signed.fault));
+  const key = request.requester_key ?? request.proposed_by;
+  const what = signed.policy ? 'Change of the policy' : rows.length > 1 ? `${rows.length} linked transfers` : rows[0].shown;
+  return todo({ key: statement, title: [what, ' at ', accountLink(request.account), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
+    facts(['Requested by', key ? [request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
+      ['Requested', time(request.opened_at)], ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`],
+      ...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : [])),
+    rows?.length > 1 && chainTable(signed.id, rows),
+    h('details', null, h('summary', null, 'The signed bytes'), h('code', null, statement)),
+    buttons(request, desk, actions));
+}
+
+function buttons(request, desk, { draw, decide }) {
   const key = openKey();
-  const approvers = waiting.approved.map((one) => one.key);
-  const approve = async (event) => {
-    event.target.disabled = true;
-    answers.replaceChildren(await submit(waiting, statement, bytes));
-  };
-  const left = (Date.parse(waiting.expires_at) - Date.now()) / 1000;
-  return h('section', { class: 'todo' },
-    h('h2', null, statement.kind === 'policy' ? 'Change of the policy' : await headline(statement), ' at ', link('accounts', waiting.account)),
-    h('p', { class: 'quiet' }, `${waiting.approvals_counted} of ${waiting.approvals_needed} approvals. Expires in ${span(left)}, ${time(waiting.expires_at)}.`),
-    statement.kind === 'policy' ? await policyFacts(statement.policy, waiting.account) : await transferTable(statement),
-    await annotations(waiting, statement.transfers ?? []),
-    h('details', null, h('summary', null, 'The signed bytes'), h('code', null, waiting.statement)),
-    h('p', null, approvers.includes(key?.id) ? h('span', { class: 'good' }, 'You have approved it.')
-      : h('button', { class: 'main', disabled: !key, click: approve }, 'Approve')));
+  const button = (style, text, click) => h('button', { class: style, 'data-key': text, disabled: !key || desk.isBusy, click }, text);
+  if (desk.declining === request.statement) {
+    return h('div', { class: 'actions' }, 'A decline is final: the request cannot be sent again.',
+      button('danger', 'Decline for good', () => decide(request, 'declines')), button('cancel', 'Back', () => draw({ declining: null })));
+  }
+  return h('div', { class: 'actions' },
+    request.approved.some((one) => one.key === key?.id) ? h('span', { class: 'good' }, 'You have approved it.')
+      : button('main', 'Approve', () => decide(request, 'approvals')),
+    button('danger', 'Decline', () => draw({ declining: request.statement })));
 }
 
-/** Names and notes. They are not signed, unless a transfer's `user_data_128` is the digest of its note. */
-async function annotations(waiting, transfers) {
-  const rows = [];
-  const add = async ({ name, note }, transfer) => {
-    const digest = note ? `0x${toHex(await sha256(new TextEncoder().encode(note))).slice(0, 32)}` : null;
-    const signed = digest !== null && digest === transfer?.data128;
-    rows.push(['Not signed: id as sent', name], [signed ? 'Note, signed by its digest' : 'Not signed: note', note]);
-  };
-  await add(waiting, transfers[0]);
-  for (const [i, leg] of (waiting.legs ?? []).entries()) await add(leg, transfers[i]);
-  return rows.some(([, text]) => text) ? facts(...rows) : null;
-}
-
-async function submit(waiting, statement, bytes) {
+/** @returns {Promise<[import('./view.js').Tone, string]>} */
+async function submit({ account, signed, bytes }, verb) {
+  const isDecline = verb === 'declines';
+  const key = openKey();
   try {
-    const key = openKey();
-    const answer = await post(`/v1/accounts/${segment(waiting.account)}/approvals/${statement.id}`,
-      { key: key.id, signature: await sign(key, bytes) });
-    const done = answer.state === 'settled' || statement.kind === 'policy';
-    const text = answer.state === 'waiting' ? 'Approved. It waits for more approvals.'
-      : !done ? `Approved, but refused: ${answer.result}` : statement.kind === 'policy' ? 'Approved, and in force.' : 'Approved, and settled.';
-    return h('p', { class: answer.state === 'waiting' || done ? 'check good' : 'check bad' }, text);
+    const { state, result } = await post(`/v1/accounts/${segment(account)}/${verb}/${signed.id}`,
+      { key: key.id, signature: await sign(key, isDecline ? Uint8Array.from([...DECLINE, ...bytes]) : bytes) });
+    if (state === 'declined') return ['info', 'Declined. The request has ended.'];
+    if (isDecline) return ['bad', `Not declined: the request is already ${state}.`];
+    if (state === 'waiting') return ['good', 'Approved. It waits for more approvals.'];
+    if (signed.policy) return ['good', 'Approved, and in force.'];
+    return state === 'settled' ? ['good', 'Approved, and settled.'] : ['bad', `Approved, but refused: ${result}`];
   } catch (problem) {
-    return h('p', { class: 'check bad' }, `Not approved: ${problem.message}`);
+    const word = isDecline ? 'declined' : 'approved';
+    return problem.status >= 400 && problem.status < 500 ? ['bad', `Not ${word}: ${problem.message}`]
+      : ['warn', `It is unknown whether the request was ${word}. ${problem.message} If it is still listed, try again.`];
   }
 }
 
-async function headline({ transfers }) {
-  const first = transfers[0];
-  return `${await money(first.amount, first.ledger)}${transfers.length > 1 ? ` and ${transfers.length - 1} more` : ''}`;
+/** The effect of a signed row, with the terms of an escrow. */
+function effect(row) {
+  if (row.resolves) return [row.flags.includes('void_pending_transfer') ? 'Release of the hold ' : 'Capture of the hold ', link('transfer', row.pending)];
+  const others = row.flags.filter((flag) => flag !== 'linked' && flag !== 'pending').map((flag) => `, ${flag}`);
+  const lasts = row.timeout ? `for ${span(row.timeout)}` : 'without expiry';
+  if (row.agent) return [`Escrow ${lasts}, released by the agent `, accountLink(row.agent), others];
+  if (row.condition) return [`Escrow ${lasts}, released by the secret with the SHA-256 `, h('code', { class: 'long' }, row.condition), others];
+  const known = meaning({ ...row, debit_account_id: row.from, credit_account_id: row.to });
+  return [row.flags.includes('pending') ? `Hold ${lasts}` : known?.name ?? 'Payment', others];
 }
 
-async function money(minor, ledger) {
-  if (minor === null) return 'all that is held';
-  try {
-    const { code, scale } = await ledgerOf(ledger);
-    return `${amount(minor, scale)} ${code}`;
-  } catch (problem) {
-    // A key that only approves reads no ledgers.
-    if (problem.status !== 403) throw problem;
-    return `${minor} minor units of ledger ${ledger}`;
-  }
+/** A note is signed only if the row's `user_data_128` is its digest. */
+const marked = (text, isSigned) => text && [text, ' ', isSigned ? badge('Signed by its digest', 'good') : badge('Not signed')];
+
+function transferFacts(row) {
+  return [['Kind', effect(row)], ['Amount', row.shown], ['Payer', accountLink(row.from)], ['Payee', accountLink(row.to)],
+    ['Code', row.code || null], ['Note', marked(row.note, row.isNoteSigned)], ['Name', marked(row.name, false)]];
 }
 
-/** An account, or null where there is none or this key may not see it. */
-async function account(id) {
-  try {
-    return await find(`/v1/accounts/${segment(id)}`);
-  } catch (problem) {
-    if (problem.status === 403) return null;
-    throw problem;
-  }
-}
-
-/** An account as people call it, looked up by the signed id; the id itself where this key may not see the account. */
-const nameOf = async (id) => (await account(id))?.id ?? id;
-
-async function transferTable({ transfers }) {
-  const rows = [];
-  for (const one of transfers) {
-    rows.push({
-      ...one,
-      from: one.resolves ? `hold ${one.pending}` : await nameOf(one.debit),
-      to: one.resolves ? '' : await nameOf(one.credit),
-      shown: await money(one.amount, one.ledger),
-    });
-  }
-  return table('approval', [
-    { title: 'From', text: (row) => row.from },
-    { title: 'To', text: (row) => row.to },
+function chainTable(id, rows) {
+  const plain = (parts) => h('span', null, parts).textContent;
+  return table(`chain-${id.slice(2, 10)}`, [
+    { title: 'Kind', text: (row) => plain(effect(row)), cell: effect },
     { title: 'Amount', number: true, text: (row) => row.shown },
+    { title: 'Payer', text: (row) => row.from, cell: (row) => accountLink(row.from) },
+    { title: 'Payee', text: (row) => row.to, cell: (row) => accountLink(row.to) },
     { title: 'Code', number: true, text: (row) => row.code },
-    { title: 'Properties', text: (row) => row.flags.filter((flag) => flag !== 'linked').join(', ') },
-  ], rows);
+    { title: 'Note', text: (row) => row.note, cell: (row) => marked(row.note, row.isNoteSigned) },
+    { title: 'Name', text: (row) => row.name, cell: (row) => marked(row.name, false) },
+  // An approver signs every row, so none is hidden on a further page.
+  ], rows, '', { key: (row) => row.index, pageRows: rows.length });
 }
 
-async function policyFacts(policy, id) {
-  const { ledger } = await account(id) ?? {};
-  const scale = ledger ? await scaleOf(ledger) : 0;
+function policyFacts({ signed: { policy }, ledger, scale = 0, counterparties }) {
   const limit = (minor) => (minor === ANY ? 'no limit' : amount(minor, scale));
-  const counterparties = await Promise.all(policy.counterparties.map(nameOf));
-  return facts(['Amounts', ledger ? `in ${ledger}` : 'in minor units'], ['Version', policy.version], ['Frozen', policy.frozen ? 'yes, nothing is debited' : null],
-    ['Largest transfer', limit(policy.transferMax)],
+  return [['Amounts', ledger ? `in ${ledger}` : 'in minor units'], ['Version', String(policy.version)],
+    ['Frozen', policy.frozen && 'yes, nothing is debited'], ['Largest transfer', limit(policy.transferMax)],
     ...policy.windows.map((one) => [`In ${span(Number(one.seconds))}`,
       `${limit(one.amountMax)}, ${one.countMax === ANY ? 'any number of' : one.countMax} transfers`]),
     ['May be credited', counterparties.join(', ') || 'any account'],
     ['Approvals', policy.approvals ? `${policy.approvals}, above ${amount(policy.approvalsAbove, scale)}` : 'none'],
     ['Approvers', policy.approvers.map((id) => id.slice(2)).join(', ')],
-    ['To change it', `${policy.changeApprovals} approvals`]);
+    ['Approvals count', policy.distinctParticipants ? 'once per participant' : 'once per key'],
+    ['To change it', `${policy.changeApprovals} approvals`]];
 }

@@ -2,8 +2,9 @@
 import { get, open, Problem } from './api.js';
 import { count, short, time } from './format.js';
 import { fromHex, sha256, toHex } from './keys.js';
-import { visible } from './live.js';
-import { h, table } from './view.js';
+import { answered, visible } from './live.js';
+import { TRANSFER_COLUMNS, accountLink, described, recordKey } from './records.js';
+import { badge, figure, figures, h, heading, link, table } from './view.js';
 
 export const title = 'Batches';
 const SHOWN = 50;
@@ -13,30 +14,24 @@ const REDRAW_MS = 250;
 /** Where a header holds the hash of the one before (docs/batch-format.md). */
 const PREVIOUS_HASH = 144;
 
+/** @param {import('./live.js').Page} page */
 export function show(page) {
   if (page.id !== null) {
     return records(page);
   }
-  const state = h('p', { class: 'big' }, 'Reading the newest batches');
-  const rows = h('div');
-  page.draw(h('h1', null, title), state, h('p', { class: 'quiet' },
-    'Each batch names the hash of the one before. This page computes every hash itself.'), rows);
   const history = { newestFirst: [], checked: 0, broken: null };
   let drawing = false;
   const draw = () => {
     if (drawing) return;
     drawing = true;
-    setTimeout(() => { drawing = false; redraw(history, state, rows); }, REDRAW_MS);
+    setTimeout(() => { drawing = false; page.draw(content(history)); }, REDRAW_MS);
   };
   return page.live(1000, async () => {
-    const newest = history.newestFirst[0];
-    if (!newest) {
-      const { sealed_height: height } = await get('/v1/status');
+    const { sealed_height: height } = await get('/v1/status');
+    if (history.checked === 0) {
       const { batches } = await get(`/v1/batches?after=${Math.max(0, height - SHOWN)}`);
       for (const batch of batches) await add(history, batch);
-      draw();
     }
-    return newest;
   }, async () => {
     draw();
     await follow(page, history, draw);
@@ -50,7 +45,7 @@ async function add(history, batch) {
   const hashed = toHex(await sha256(header)) === batch.hash;
   const linked = !before || (before.height === batch.height - 1
     && toHex(header.slice(PREVIOUS_HASH, PREVIOUS_HASH + 32)) === before.hash);
-  history.newestFirst.unshift({ ...batch, holds: hashed && linked });
+  history.newestFirst.unshift({ ...batch, isValid: hashed && linked });
   history.newestFirst.length = Math.min(history.newestFirst.length, KEPT);
   history.checked++;
   if (!(hashed && linked)) history.broken ??= batch.height;
@@ -71,6 +66,7 @@ async function follow(page, history, draw) {
     for (;;) {
       const { done, value } = await reader.read();
       if (done) throw new Problem(0, 'unreachable', 'The ledger does not respond.');
+      answered();
       text += value;
       const events = text.split('\n\n');
       text = events.pop();
@@ -88,41 +84,45 @@ async function follow(page, history, draw) {
   await visible(page.signal);
 }
 
-function redraw(history, state, rows) {
-  const newest = history.newestFirst[0];
-  if (!newest) {
-    state.textContent = 'No batch yet';
-    return;
-  }
-  state.className = history.broken === null ? 'big good' : 'big bad';
-  state.textContent = history.broken === null
-    ? `${count(history.checked)} links hold, up to batch ${count(newest.height)}`
-    : `Batch ${count(history.broken)} does not fit the one before`;
-  rows.replaceChildren(table('batches', [
-    { title: 'Batch', number: true, text: (row) => row.height, cell: (row) => h('a', { href: `#/batches/${row.height}` }, count(row.height)) },
-    { title: 'Link', text: (row) => (row.holds ? 'holds' : 'broken'), cell: (row) => h('span', { class: row.holds ? 'good' : 'bad' }, row.holds ? 'holds' : 'broken') },
-    { title: 'Records', number: true, text: (row) => row.count, cell: (row) => count(row.count) },
-    { title: 'Time', time: true, text: (row) => row.time, cell: (row) => time(row.time) },
-    { title: 'Hash', text: (row) => row.hash, cell: (row) => h('code', { title: row.hash }, short(row.hash)) },
-    { title: 'Hash before', text: (row) => row.previous_hash, cell: (row) => h('code', { title: row.previous_hash }, short(row.previous_hash)) },
-  ], history.newestFirst));
+function content({ newestFirst, checked, broken }) {
+  const newest = newestFirst[0];
+  const state = (row) => (row.isValid ? ['Verified', 'good'] : ['Broken', 'bad']);
+  const hash = (name, field) => ({ title: name, text: (row) => row[field], cell: (row) => h('code', { title: row[field] }, short(row[field])) });
+  return [
+    heading(title, {
+      beside: newest && (broken === null ? badge(`${count(checked)} verified, up to batch ${count(newest.height)}`, 'good')
+        : badge(`Batch ${count(broken)} does not fit the one before`, 'bad')),
+      below: 'Each batch names the hash of the one before. This page computes every hash itself.',
+    }),
+    table('batches', [
+      { title: 'Batch', number: true, text: (row) => row.height, cell: (row) => link('batches', row.height, count(row.height)) },
+      { title: 'Link', state: true, text: (row) => state(row)[0], cell: (row) => badge(...state(row)) },
+      { title: 'Records', number: true, text: (row) => count(row.count) },
+      { title: 'Time', time: true, text: (row) => row.time, cell: (row) => time(row.time) },
+      hash('Hash', 'hash'), hash('Hash before', 'previous_hash'),
+    ], newestFirst, 'No batch yet.', { partOf: newest?.height }),
+  ];
 }
 
-/** What one batch settled. */
+/** The records of one batch. */
 function records(page) {
   const height = Number(page.id);
-  return page.once(() => Promise.all([get(`/v1/batches/${height}`), get(`/v1/batches/${height}/records`)]), ([batch, found]) => {
-    page.draw(h('h1', null, `Batch ${count(height)}`),
-      h('p', null, `${count(batch.count)} records, settled ${time(batch.time)}. `, h('a', { href: `#/batches/${height - 1}` }, 'The one before')),
-      h('p', null, h('code', null, batch.hash)),
-      table(`batch-${height}`, [
-        { title: 'Record', number: true, text: (row) => row.number },
-        { title: 'What', text: (row) => row.type.replaceAll('_', ' ') },
-        { title: 'Id', text: (row) => row.name ?? row.id ?? row.pending_id ?? '',
-          cell: (row) => (row.type.startsWith('transfer') ? h('a', { href: `#/transfer/${encodeURIComponent(row.id)}` }, row.name ?? row.id) : (row.id ?? row.code ?? '')) },
-        { title: 'From', text: (row) => row.debit_account_id ?? '' },
-        { title: 'To', text: (row) => row.credit_account_id ?? '' },
-        { title: 'Amount, minor units', number: true, text: (row) => row.amount ?? '' },
-      ], found.records));
-  });
+  const isTransfer = (row) => row.type.startsWith('transfer') || row.type === 'pending_expired';
+  return page.once(async () => {
+    const [batch, { records: all }] = await Promise.all([get(`/v1/batches/${height}`), get(`/v1/batches/${height}/records`)]);
+    return { batch, transfers: await described(all.filter(isTransfer)), others: all.filter((row) => !isTransfer(row)) };
+  }, ({ batch, transfers, others }) => page.draw(
+    heading(`Batch ${count(height)}`, {
+      above: h('a', { href: '#/batches' }, title), below: h('code', null, batch.hash),
+      actions: height > 1 && h('a', { class: 'button', href: `#/batches/${height - 1}` }, 'Previous batch'),
+    }),
+    figures(figure('Records', count(batch.count)), figure('Visible to you', count(transfers.length + others.length)), figure('Settled', time(batch.time))),
+    transfers.length > 0 && table('transfers', TRANSFER_COLUMNS, transfers, '', { title: 'Transfers', key: recordKey }),
+    others.length > 0 && table('records', [
+      { title: 'Name', text: nameOf, cell: (row) => (row.type.startsWith('account') ? accountLink(row.id) : nameOf(row)) },
+      { title: 'Kind', state: true, text: (row) => row.type.replaceAll('_', ' '), cell: (row) => badge(row.type.replaceAll('_', ' ')) },
+      { title: 'Ledger', text: (row) => row.ledger }, { title: 'Record', number: true, text: (row) => row.number },
+    ], others, '', { title: 'Other records', key: recordKey })));
 }
+
+const nameOf = (row) => (row.type.startsWith('account') ? row.id : row.code ?? row.participant ?? row.id);

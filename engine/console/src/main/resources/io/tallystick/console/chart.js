@@ -186,6 +186,21 @@ export function barChart(title, bars, empty = 'None.') {
 }
 
 /**
+ * Upright bars for a series of periods. The tallest is written out, and each of the others under the pointer.
+ *
+ * @param {string} title
+ * @param {Bar[]} bars at least one, in their order; none is negative
+ */
+export function columnChart(title, bars) {
+  const tallest = bars.reduce((most, bar) => (Number(bar.value) > Number(most.value) ? bar : most));
+  return h('section', { class: 'chart', 'data-key': `columns ${title}` },
+    h('div', { class: 'caption' }, h('h2', null, title), legend([{ label: `highest ${tallest.text}, ${tallest.label}`, tone: 'first' }])),
+    h('div', { class: 'uprights' }, bars.map((bar) => h('a', { href: bar.href, title: `${bar.label}: ${bar.text}` },
+      h('i', { class: 'fill first', style: { height: percent(Number(bar.value) / (Number(tallest.value) || 1)) } })))),
+    h('div', { class: 'caption legend' }, h('span', null, bars[0].label), h('span', null, bars.at(-1).label)));
+}
+
+/**
  * @typedef {object} Lane times are RFC 3339
  * @property {string} label
  * @property {string} [href]

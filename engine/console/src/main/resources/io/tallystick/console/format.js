@@ -14,6 +14,29 @@ export function amount(minor, scale) {
 }
 
 /**
+ * An amount with its ledger: `12.50 EUR`.
+ *
+ * @param {string | bigint} minor
+ * @param {{ledger: string, scale?: number}} of without a scale, the ledger is unknown
+ */
+export function money(minor, { ledger, scale }) {
+  return scale === undefined ? `${amount(minor, 0)} minor units of ledger ${ledger}` : `${amount(minor, scale)} ${ledger}`;
+}
+
+/**
+ * The minor units of a typed amount, such as `1,234.5` or `12,50`; null if it is none, or could be read in two ways.
+ *
+ * @param {string} text
+ * @param {number} scale
+ */
+export function minorUnits(text, scale) {
+  const isGrouped = /^[1-9]\d{0,2}(,\d{3})+(\.\d+)?$/.test(text) && (scale < 3 || text.includes('.'));
+  const parts = /^(\d+)(?:\.(\d+)|,(\d{1,2}))?$/.exec(isGrouped ? text.replaceAll(',', '') : text);
+  const decimals = parts?.[2] ?? parts?.[3] ?? '';
+  return parts && decimals.length <= scale ? BigInt(parts[1] + decimals.padEnd(scale, '0')).toString() : null;
+}
+
+/**
  * Orders texts by the first decimal number in each, such as `-1,200.50 EUR`, without rounding. Texts without a number
  * come first.
  *

@@ -1,6 +1,6 @@
 // Where a person opens and closes the key that signs.
 import { openKey, readKey, useKey } from './keys.js';
-import { h } from './view.js';
+import { h, heading, panel } from './view.js';
 
 let changed = () => {};
 
@@ -11,17 +11,16 @@ export function onKeyChange(listener) {
 
 /** What a page shows where a request lacks a valid signature. */
 export function keyNeeded(problem) {
-  return [h('h1', null, 'This ledger takes signed requests'),
+  return [heading('This ledger takes signed requests'), panel('Open your key',
     h('p', null, 'Open the file with your private key. It stays in this tab: the page signs with it, and neither stores'
       + ' nor sends it.'),
     keyInput(),
-    openKey() ? h('p', { class: 'bad' }, problem.message) : null];
+    openKey() ? h('p', { class: 'bad' }, problem.message) : null)];
 }
 
 /** A field that takes a key file. */
 export function keyInput() {
-  const trouble = h('p', { class: 'bad', role: 'alert' });
-  return h('div', null, h('label', null, 'Key file ', h('input', {
+  return h('div', { class: 'keyring' }, h('label', null, 'Key file ', h('input', {
     type: 'file',
     class: 'keyfile',
     change: async (event) => {
@@ -30,10 +29,10 @@ export function keyInput() {
         showKey();
         changed();
       } catch (problem) {
-        trouble.textContent = problem.message;
+        event.target.closest('.keyring').querySelector('[role=alert]').textContent = problem.message;
       }
     },
-  })), trouble);
+  })), h('p', { class: 'bad', role: 'alert' }));
 }
 
 function showKey() {

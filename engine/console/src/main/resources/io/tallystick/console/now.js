@@ -1,64 +1,75 @@
-// What needs somebody: each thing with the command that solves it.
-import { get, Problem } from './api.js';
+// The first page: tasks, each with the command that resolves it, and the newest transfers.
+import { get, ifAllowed } from './api.js';
+import { waitingRequests } from './approvals.js';
 import { count, time } from './format.js';
-import { command, h } from './view.js';
+import { TRANSFER_COLUMNS, described, recordKey } from './records.js';
+import { allClear, command, figure, figures, h, heading, shellWord, table, todo } from './view.js';
 
 export const title = 'Now';
+const LIVE_MS = 3000;
+const NEWEST_ROWS = 8;
+const APPROVALS_SHOWN = 5;
 
 /** Batches behind which the journal is more than briefly late. */
 const LAG_MAX = 10_000;
 
+/** @param {import('./live.js').Page} page */
 export function show(page) {
-  page.live(3000, async () => {
-    const [status, cluster, waiting] =
-      await Promise.all([ifAllowed(get('/v1/status')), ifAllowed(get('/v1/cluster')), ifAllowed(get('/v1/approvals'))]);
-    return [...(status ? ofNode(status) : []), ...ofCluster(cluster), ...ofApprovals(waiting)];
-  }, (todo) => {
-    page.draw(h('h1', null, title), todo.length ? todo.map(card) : h('p', { class: 'done' },
-      h('b', { class: 'good' }, 'Nothing needs attention'),
-      h('span', { class: 'quiet' }, 'Approvals and trouble of this ledger appear here.')));
+  page.live(LIVE_MS, async () => {
+    const [status, cluster] = await Promise.all([ifAllowed(get('/v1/status')), ifAllowed(get('/v1/cluster'))]);
+    // Without a leader these reads fail, and the page must still show why.
+    const [approvals, newest] = status?.ready === false ? []
+      : await Promise.all([ifAllowed(waitingRequests()), ifAllowed(get(`/v1/transfers?limit=${NEWEST_ROWS}`))]);
+    return { status, cluster, approvals, newest, rows: newest && await described(newest.transfers) };
+  }, ({ status, cluster, approvals, newest, rows }) => {
+    const tasks = [...(status ? ofNode(status) : []), ...ofCluster(cluster), ...(approvals ? ofApprovals(approvals) : [])];
+    page.draw(heading(title), tiles(status, cluster, approvals),
+      tasks.length ? tasks.map(card) : allClear('Nothing needs attention', 'Approvals and faults of this ledger appear here.'),
+      rows && table('newest', TRANSFER_COLUMNS, rows, 'No transfer has settled yet.', {
+        title: 'Newest transfers', key: recordKey,
+        more: newest.cursor && { label: 'All transfers', load: () => { location.hash = '#/transfers'; } },
+      }));
   });
 }
 
-/** Data that some keys may not read: null for them. */
-async function ifAllowed(asked) {
-  try {
-    return await asked;
-  } catch (problem) {
-    if (problem instanceof Problem && problem.status === 403) return null;
-    throw problem;
-  }
+function tiles(status, cluster, approvals) {
+  const stores = status && status.role !== 'gateway';
+  const active = cluster?.nodes.filter((node) => node.active).length;
+  const waiting = approvals?.waiting.length;
+  return figures(
+    approvals && figure('Waiting for approval', `${approvals.isCut || approvals.silent.length ? 'at least ' : ''}${count(waiting)}`,
+      waiting ? 'warn' : null, { href: '#/approvals' }),
+    stores && [figure('Accounts', count(status.accounts), null, { href: '#/accounts' }),
+      figure('Open holds', count(status.open_pending_transfers), null, { href: '#/overview' }),
+      figure('Batches settled', count(status.settled_height), null, { href: '#/batches' })],
+    cluster && figure('Nodes responding', `${active} of ${cluster.nodes.length}`, active < cluster.nodes.length ? 'bad' : null, { href: '#/cluster' }));
 }
 
-function card({ what, why, solve, urgent, more }) {
-  return h('section', { class: urgent ? 'todo urgent' : 'todo' }, h('h2', null, what), why ? h('p', null, why) : null,
-    solve ? command(solve) : null, more ?? null);
+function card({ what, why, solve, urgent, more, key = what }) {
+  return todo({ title: what, urgent, key }, why && h('p', null, why), solve && command(solve, ['KEY.pem']), more);
 }
 
 /** The command line's options that lead to this ledger. */
 const here = () => (location.port === '8080' && location.protocol === 'http:' ? '' : ` --url ${location.origin}`);
 
-/** A word of a command line. */
-const word = (text) => (/^[\w.:/@+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-
 function ofNode(status) {
-  const todo = [];
+  const tasks = [];
   if (!status.ready) {
-    todo.push({ urgent: true, what: 'No transfers settle', why: status.not_ready_because, solve: `./tallystick status${here()}` });
+    tasks.push({ urgent: true, what: 'No transfers settle', why: status.not_ready_because, solve: `./tallystick status${here()}` });
   }
   if (status.journal_lag_batches > LAG_MAX) {
-    todo.push({ what: `${count(status.journal_lag_batches)} batches wait for the journal`, why: `Journal: ${status.journal}`, solve: `./tallystick status${here()}` });
+    tasks.push({ what: `${count(status.journal_lag_batches)} batches wait for the journal`, why: `Journal: ${status.journal}`, solve: `./tallystick status${here()}` });
   }
   if (status.public_log?.startsWith('log_forked')) {
-    todo.push({ urgent: true, what: 'The public log signs nothing', why: status.public_log });
+    tasks.push({ urgent: true, what: 'The public log signs nothing', why: status.public_log });
   }
   for (const witness of (status.witnesses ?? []).filter((one) => one.problem)) {
-    todo.push({ urgent: witness.disputes, what: `Witness ${witness.name} does not sign`, why: `It ${witness.problem}` });
+    tasks.push({ urgent: witness.disputes, what: `Witness ${witness.name} does not sign`, why: `It ${witness.problem}` });
   }
   if (status.upgrade_waits_for) {
-    todo.push({ what: 'An upgrade is unfinished', why: `Nodes to upgrade: ${status.upgrade_waits_for.join(', ')}` });
+    tasks.push({ what: 'An upgrade is unfinished', why: `Nodes to upgrade: ${status.upgrade_waits_for.join(', ')}` });
   }
-  return todo;
+  return tasks;
 }
 
 function ofCluster(cluster) {
@@ -67,11 +78,17 @@ function ofCluster(cluster) {
   }));
 }
 
-function ofApprovals(waiting) {
-  return (waiting?.accounts ?? []).flatMap((account) => account.waiting.map((one) => ({
-    what: `${one.kind === 'policy' ? 'A change of the policy' : `Transfer ${one.name ?? one.id}`} waits for approval`,
-    why: `At ${account.account}: ${one.approvals_counted} of ${one.approvals_needed} approvals, until ${time(one.expires_at)}.`,
-    solve: `./tallystick account approve ${word(account.account)} ${word(one.name ?? one.id)} --with KEY.pem --key KEY.pem${here()}`,
-    more: h('p', null, h('a', { href: '#/approvals' }, 'Read and approve it here')),
-  })));
+function ofApprovals({ waiting, silent }) {
+  const more = (text) => h('p', null, h('a', { href: '#/approvals' }, text));
+  return [
+    ...waiting.slice(0, APPROVALS_SHOWN).map((one) => ({
+      key: one.statement,
+      what: `${{ policy: 'A change of the policy', chain: 'A chain of transfers' }[one.kind] ?? `Transfer ${one.name ?? one.id}`} waits for approval`,
+      why: `At ${one.account}: ${one.approvals_counted} of ${one.approvals_needed} approvals, until ${time(one.expires_at)}.`,
+      solve: `./tallystick account approve ${shellWord(one.account)} ${shellWord(one.id)} --with KEY.pem --key KEY.pem${here()}`,
+      more: more('Read it, and approve or decline it here'),
+    })),
+    waiting.length > APPROVALS_SHOWN && { what: `${count(waiting.length - APPROVALS_SHOWN)} more requests wait for approval`, more: more('Show them') },
+    silent.length > 0 && { what: 'It is unknown whether requests wait', why: `No response in time from ${silent.join(', ')}.` },
+  ].filter(Boolean);
 }

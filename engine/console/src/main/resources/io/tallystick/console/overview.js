@@ -1,8 +1,8 @@
 // How the ledger is doing: the newest figures, 15 minutes of them, and each ledger's totals.
 import { get } from './api.js';
-import { chart } from './chart.js';
+import { lineChart } from './chart.js';
 import { amount, bytes, count, millis, rate } from './format.js';
-import { figure, h, table } from './view.js';
+import { badge, columns, figure, figures, h, heading, table } from './view.js';
 
 export const title = 'Overview';
 const INTERVAL_MS = 5000;
@@ -25,15 +25,8 @@ const CHARTS = [
   ['disk', 'Free disk space', 1 << 20, [['free', 'disk_free_bytes', bytes]]],
 ];
 
+/** @param {import('./live.js').Page} page */
 export function show(page) {
-  const figures = h('div', { class: 'figures' });
-  const totals = h('div');
-  const drawn = CHARTS.map(([name, heading, least, lines]) =>
-    ({ name, lines, chart: chart(name, heading, lines.map(([label, , text]) => ({ label, text })), least, MINUTES) }));
-  page.draw(h('h1', null, title), figures,
-    h('div', { class: 'charts' }, drawn[0].chart.element, drawn[1].chart.element),
-    h('h2', null, 'Ledgers'), totals,
-    h('h2', null, 'Node'), h('div', { class: 'charts' }, drawn.slice(2).map((one) => one.chart.element)));
   let samples = [];
   page.live(INTERVAL_MS, async () => {
     const after = samples.length ? `?after=${samples.at(-1).timestamp}` : '';
@@ -43,14 +36,18 @@ export function show(page) {
     return { status, ledgers: ledgers.ledgers };
   }, ({ status, ledgers }) => {
     const isGateway = status.role === 'gateway';
-    figures.replaceChildren(...newest(status, samples.at(-1), isGateway));
-    for (const { name, chart: one } of drawn) one.element.hidden = isGateway && STORED.includes(name);
-    totals.replaceChildren(ledgerTable(ledgers));
-    const times = samples.map((one) => one.time);
-    for (const { lines, chart: one } of drawn) {
-      one.update(times, lines.map(([, value]) =>
-        samples.map((sample) => (typeof value === 'function' ? value(sample) : sample[value]))));
-    }
+    const charts = CHARTS.filter(([name]) => !(isGateway && STORED.includes(name))).map((one) => chart(one, samples));
+    page.draw(heading(title, { below: `This node, over up to ${MINUTES} minutes.` }), figures(newest(status, samples.at(-1), isGateway)),
+      columns(charts.slice(0, 2)), ledgerTable(ledgers), h('h2', null, 'Node'), columns(charts.slice(2, 4)),
+      charts.length > 4 && columns(charts.slice(4)));
+  });
+}
+
+function chart([name, caption, least, lines], samples) {
+  return lineChart({
+    name, title: caption, least, minutes: MINUTES, times: samples.map((one) => one.time),
+    lines: lines.map(([label, value, text]) =>
+      ({ label, text, values: samples.map((sample) => (typeof value === 'function' ? value(sample) : sample[value]) ?? null) })),
   });
 }
 
@@ -58,12 +55,12 @@ function newest(status, sample, isGateway) {
   const lag = status.settled_height - status.journalled_height;
   const passing = [
     figure('transfers a second', sample ? rate(sample.transfers_per_second) : 'measuring'),
-    figure('p99 latency', sample ? millis(sample.latency_p99_us) : 'measuring'),
+    figure('latency, p99', sample ? millis(sample.latency_p99_us) : 'measuring'),
   ];
   return isGateway ? passing : [
     ...passing,
     figure('batches settled', count(status.settled_height)),
-    status.journal === 'off' ? figure('journal', 'off') : figure('batches not journalled', count(lag), lag > 1000 ? 'warn' : null),
+    status.journal === 'off' ? figure('journal', 'off') : figure('not journalled', count(lag), lag > 1000 ? 'warn' : null),
     figure('open holds', count(status.open_pending_transfers)),
     figure('accounts', count(status.accounts)),
   ];
@@ -71,18 +68,19 @@ function newest(status, sample, isGateway) {
 
 /** Members see which ledgers there are, and no totals. */
 function ledgerTable(ledgers) {
-  const sum = (heading, field) => ({
-    title: heading, number: true, text: (row) => (row[field] === undefined ? '' : amount(row[field], row.scale)),
+  const sum = (name, field) => ({
+    title: name, number: true, text: (row) => (row[field] === undefined ? '' : amount(row[field], row.scale)),
   });
   const isEven = (row) => row.debits_posted === row.credits_posted && row.debits_pending === row.credits_pending;
-  const columns = [{ title: 'Ledger', text: (row) => row.code }];
-  if (ledgers.some((row) => row.accounts !== undefined)) {
-    columns.push({ title: 'Accounts', number: true, text: (row) => row.accounts, cell: (row) => count(row.accounts) },
-      sum('Debits', 'debits_posted'), sum('Credits', 'credits_posted'), sum('Held', 'debits_pending'),
-      {
-        title: 'Balanced', text: (row) => (isEven(row) ? 'yes' : 'no'),
-        cell: (row) => (isEven(row) ? h('span', { class: 'good' }, 'yes') : h('b', { class: 'bad' }, 'no')),
-      });
-  }
-  return table('ledgers', columns, ledgers, 'There is no ledger yet.');
+  const state = (row) => (isEven(row) ? ['Balanced', 'good'] : ['Not balanced', 'bad']);
+  const hasTotals = (row) => row.accounts !== undefined;
+  const rules = (row) => [row.issue_account && `issued by ${row.issue_account}`, row.registrar && `private, registrar ${row.registrar}`].filter(Boolean).join('; ');
+  return table('ledgers', [
+    { title: 'Ledger', text: (row) => row.code, cell: (row) => h('a', { href: `#/accounts?ledger=${row.code}` }, row.code) },
+    ...(ledgers.some(hasTotals) ? [
+      { title: 'State', state: true, text: (row) => (hasTotals(row) ? state(row)[0] : ''), cell: (row) => hasTotals(row) && badge(...state(row)) },
+      { title: 'Accounts', number: true, text: (row) => (hasTotals(row) ? count(row.accounts) : '') },
+      sum('Debits', 'debits_posted'), sum('Credits', 'credits_posted'), sum('Held', 'debits_pending')] : []),
+    ...(ledgers.some(rules) ? [{ title: 'Rules', text: rules }] : []),
+  ], ledgers, 'There is no ledger yet.', { title: 'Ledgers' });
 }

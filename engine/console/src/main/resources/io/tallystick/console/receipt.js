@@ -1,58 +1,72 @@
-// Receipts, checked here: the signed log holds the record, and the record says what the page shows.
+// The receipt of a transfer, checked here: the signed log contains the record, and the record says what the page shows.
 import { find, get, open, segment } from './api.js';
+import { save } from './csv.js';
 import { amount } from './format.js';
 import { fromHex, toBase64 } from './keys.js';
-import { checkReceipt, factsOf, nameAt } from './receipt-check.js';
-import { facts, h, save } from './view.js';
+import { isMarker } from './notes.js';
+import { checkReceipt, nameAt } from './receipt-check.js';
+import { amountText } from './records.js';
+import { badge, h } from './view.js';
 
 /** The offset in a record of the number of its hold, all ones if it has none. */
 const RELATED = 160;
 const TRIES = 10;
 const PAUSE_MS = 500;
 
-/** The receipt of a transfer, built from what the ledger serves, and checked. */
-export function receiptOf(path, transfer, scale) {
-  const result = h('div', { class: 'check', role: 'status' }, 'Checking the receipt');
-  check(path, transfer, scale).then((found) => result.replaceChildren(...found), (problem) => {
-    result.replaceChildren(...notValid('The receipt', { reason: problem.message }));
-  });
-  return result;
+/** Builds a transfer's receipt from what the ledger serves, and checks it. */
+export class Receipt {
+  /**
+   * @param {string} path of the transfer
+   * @param {() => void} changed called when {@link content} is another
+   */
+  constructor(path, changed) {
+    Object.assign(this, { path, changed, isDue: true, found: null });
+  }
+
+  /** Starts a check, unless one runs or has reached a verdict. */
+  async check(transfer) {
+    if (!this.isDue) return;
+    this.isDue = false;
+    this.transfer = transfer;
+    this.found = await check(this.path, transfer).catch((problem) => ({ reason: problem.message }));
+    this.isDue = !['valid', 'invalid'].includes(this.found.verdict);
+    this.changed();
+  }
+
+  get content() {
+    if (this.found === null) return h('p', { class: 'quiet' }, 'Checking the receipt');
+    const { payment, receipt } = this.found;
+    if (!payment) return notValid('The receipt', this.found);
+    const isPaid = payment.outcome === 'paid' && !isMarker(this.transfer) && this.transfer.amount !== '0';
+    return [h('p', null, badge(`The receipt is valid${isPaid ? '' : '. It proves no payment'}`, isPaid ? 'good' : 'quiet')),
+      h('p', null, `This browser checked it: the log ${payment.log} signed ${statement(payment, this.transfer)}.`),
+      payment.terms && h('p', null, `The signed terms: ${payment.terms}.`),
+      h('p', null, h('button', { class: 'small', click: () => save('receipt.tlog-proof', 'text/plain', [receipt]) }, 'Save the receipt'))];
+  }
 }
 
-/** Only a check that was completed calls a receipt invalid. */
-function notValid(name, { verdict, reason }) {
-  return [verdict === 'invalid'
-    ? h('b', { class: 'bad' }, `${name} is not valid`)
-    : h('b', { class: 'warn' }, `${name}: cannot decide`), h('p', null, reason)];
+function statement({ outcome, amount: signed, payer, payee }, transfer) {
+  if (outcome === 'refused') return `that this transfer (${amountText(transfer)}) was refused`;
+  if (isMarker(transfer)) return 'this record';
+  return {
+    held: `that ${signed} was held on ${payer} for ${payee}`,
+    released: `that a hold of ${signed} on ${payer} for ${payee} was released`,
+  }[outcome] ?? `that ${payer} paid ${signed} to ${payee}`;
 }
 
-/** A place for a receipt's file. */
-export function receiptDrop() {
-  const result = h('div', { role: 'status' });
-  let latest;
-  const read = async (file) => {
-    if (!file) return;
-    latest = file;
-    result.replaceChildren();
-    const found = await policy().then((keys) => checkReceipt(file, keys), (problem) => ({ reason: problem.message }));
-    if (file !== latest) return;
-    const { payment } = found;
-    result.replaceChildren(...(payment === undefined ? notValid(file.name, found) : [
-      h('p', { class: payment.outcome === 'paid' ? 'good' : 'warn' }, `${file.name} is valid: ${payment.outcome}`),
-      facts(...factsOf(payment))]));
-  };
-  const zone = h('div', {
-    class: 'drop',
-    dragover: (event) => { event.preventDefault(); zone.classList.add('over'); },
-    dragleave: () => zone.classList.remove('over'),
-    drop: (event) => { event.preventDefault(); zone.classList.remove('over'); read(event.dataTransfer.files[0]); },
-  }, h('label', null, 'Check a receipt: drop its file here, or choose it ',
-    h('input', { type: 'file', class: 'receipt', change: (event) => read(event.target.files[0]) })), result);
-  return zone;
+/**
+ * Only a check that was completed calls a receipt invalid.
+ *
+ * @param {string} name
+ * @param {{verdict?: string, reason: string}} found
+ */
+export function notValid(name, { verdict, reason }) {
+  return [h('p', null, verdict === 'invalid' ? badge(`${name} is not valid`, 'bad') : badge(`${name}: cannot decide`, 'warn')),
+    h('p', null, reason)];
 }
 
-/** Trusts the keys of the log that this ledger names. */
-async function policy() {
+/** A policy that trusts the keys of the log that this ledger names. */
+export async function policy() {
   const keys = (await text('/log/keys')).trim().split('\n');
   return [...keys.map((key) => `log ${key}`), 'quorum none', ''].join('\n');
 }
@@ -61,24 +75,16 @@ async function text(path) {
   return (await open('GET', path, undefined, AbortSignal.timeout(10_000))).text();
 }
 
-async function check(path, transfer, scale) {
+async function check(path, transfer) {
   const receipt = await build(path, transfer);
-  if (receipt === null) {
-    return [h('span', { class: 'quiet' }, 'This ledger has signed no checkpoint that covers the transfer yet.')];
-  }
+  if (receipt === null) return { reason: 'This ledger has signed no checkpoint that covers the transfer yet.' };
   const found = await checkReceipt(receipt, await policy());
   const checked = found.payment;
-  if (checked === undefined) {
-    return notValid('The receipt', found);
+  const shown = `${amount(transfer.amount, transfer.scale ?? 0).replaceAll(',', '')} ${transfer.ledger}`;
+  if (checked && (checked.amount.replace(' minor units of ledger', '') !== shown || checked.time !== transfer.time)) {
+    return { verdict: 'invalid', reason: `The signed record says ${checked.amount} at ${checked.time}, and not what this page shows.` };
   }
-  const shown = `${amount(transfer.type === 'transfer_refused' ? transfer.requested_amount : transfer.amount, scale).replaceAll(',', '')} ${transfer.ledger}`;
-  if (checked.amount.replace(' minor units of ledger', '') !== shown || checked.time !== transfer.time) {
-    const reason = `The signed record says ${checked.amount} at ${checked.time}, and not what this page shows.`;
-    return notValid('The receipt', { verdict: 'invalid', reason });
-  }
-  return [h('b', { class: 'good' }, 'The receipt is valid'),
-    h('p', null, `This browser checked it: the log ${checked.log} signed a record of ${checked.amount} from ${checked.payer} to ${checked.payee}.`),
-    h('button', { class: 'small', click: () => save('receipt.tlog-proof', 'text/plain', [receipt]) }, 'Save the receipt')];
+  return { ...found, receipt };
 }
 
 /** The text of a receipt, as `transfer --receipt` writes it; null while no checkpoint covers the transfer. */

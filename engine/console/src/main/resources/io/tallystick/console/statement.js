@@ -10,6 +10,8 @@ const ROW_BYTES = 128;
 const KINDS = { 1: 'transfer', 2: 'policy', 3: 'chain' };
 const FLAGS = ['linked', 'pending', 'post_pending_transfer', 'void_pending_transfer', 'balancing_debit',
   'balancing_credit', 'closing_debit', 'closing_credit'];
+const ESCROW = 512;
+const HASHLOCK = 1024;
 const ANY_AMOUNT = 2n ** 63n - 1n;
 
 /**
@@ -70,6 +72,9 @@ function transfer(bytes, at) {
     pending: idAt(bytes, at + 64),
     data128: idAt(bytes, at + 80),
     resolves,
+    agent: flags & ESCROW ? idAt(bytes, at + 64) : undefined,
+    condition: flags & HASHLOCK ? toHex(bytes.slice(at + 64, at + 96)) : undefined,
+    timeout: row.getUint32(at + 108, true),
     ledger: String(row.getUint32(at + 112, true)),
     code: row.getUint16(at + 116, true),
     flags: FLAGS.filter((name, bit) => flags & (1 << bit)),

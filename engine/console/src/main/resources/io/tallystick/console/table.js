@@ -27,7 +27,8 @@ const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })
  * @property {string} [title] a heading inside the frame
  * @property {(row: *) => string} [key] identifies a row across refreshes; by default the first column's text
  * @property {number} [pageRows] 25 by default
- * @property {{label: string, load: () => Promise<*>}} [more] the server has further rows; `load` draws the page again
+ * @property {{label: string, load?: () => Promise<*>}} [more] the server has further rows; `load` draws the page again
+ * @property {number} [partOf] `rows` are the newest out of so many, and the others cannot be loaded
  * @property {(progress: (rows: number) => void) => Promise<object[]>} [all] reads every row, for the CSV file
  * @property {{total: number, changed: () => void}} [served] the server has applied {@link tableState}: `rows` is one
  *     page out of `total`, and `changed` must read it again
@@ -81,7 +82,7 @@ function content(list) {
   const filters = filtered || (list.served?.total ?? list.rows.length) > GLANCE_ROWS;
   return [
     (heading || filters) && h('div', { class: 'tools' }, heading, filters && [stateFilter(list, state), textFilter(list, state)]),
-    shown.length ? grid(list, shown, state) : h('p', { class: 'empty' }, 'No row matches.'),
+    shown.length ? grid(list, shown, state) : h('p', { class: 'empty' }, list.more ? 'No match among the rows read so far.' : 'No row matches.'),
     h('div', { class: 'under' },
       h('span', { class: 'extent' }, extent(list, first, shown.length, total, filtered)),
       saveButton(list), pager(list, page, total)),
@@ -160,7 +161,8 @@ function header(list, column, kind, { sort, descending }) {
 function extent(list, first, shown, total, filtered) {
   const rows = (number) => `${count(number)} ${number === 1 ? 'row' : 'rows'}`;
   const range = shown === total ? rows(total) : `${count(first + 1)}–${count(first + shown)} of ${rows(total)}`;
-  if (list.more) return `${range}${filtered ? ` out of ${count(list.rows.length)}` : ''} loaded; there are more`;
+  if (list.more) return `${range}${filtered ? `, filtered from ${count(list.rows.length)}` : ''} loaded so far; the list goes on`;
+  if (list.partOf > list.rows.length) return `${range}, from the newest ${count(list.rows.length)} of ${count(list.partOf)}`;
   return filtered && !list.served ? `${range}, filtered from ${count(list.rows.length)}` : range;
 }
 
@@ -171,13 +173,13 @@ function pager(list, page, total) {
   }, label);
   return [
     total > list.pageRows && [step('Previous', page - 1, page > 1), step('Next', page + 1, page * list.pageRows < total)],
-    list.more && h('button', { type: 'button', class: 'small', 'data-key': 'more', click: list.more.load }, list.more.label),
+    list.more && h('button', { type: 'button', class: 'small', 'data-key': 'more', disabled: !list.more.load, click: list.more.load }, list.more.label),
   ];
 }
 
 /** Progress is shown outside the table, which a refresh may draw again meanwhile. */
 function saveButton(list) {
-  const isPart = !list.all && (list.more || list.served?.total > list.rows.length);
+  const isPart = !list.all && (list.more || (list.partOf ?? list.served?.total) > list.rows.length);
   const click = async () => {
     const status = document.body.appendChild(h('p', { class: 'toast', role: 'status' }, 'Preparing the file'));
     try {

@@ -1,72 +1,138 @@
-// The life of one transfer: what held it, what resolved it, what settled with it, who sent it.
-import { get, scaleOf, segment } from './api.js';
-import { kind } from './accounts.js';
-import { amount, span, time } from './format.js';
-import { receiptDrop, receiptOf } from './receipt.js';
-import { facts, h, link, table } from './view.js';
+// The life of one transfer: what held it, what resolved or reversed it, what settled with it, who sent it.
+import { get, scaled, segment } from './api.js';
+import { fromNow, money, time } from './format.js';
+import { findTransfer, pastRefusals, reversalId, submittedAs } from './ids.js';
+import { isMarker, meaning } from './notes.js';
+import { Receipt } from './receipt.js';
+import {
+  ANY_AMOUNT, TRANSFER_COLUMNS, accountLink, amountText, isEscrow, isPosted, kind, life, recordKey, reversedBy, shortId, transferLink,
+} from './records.js';
+import { Feed } from './feed.js';
+import { badge, columns, facts, h, heading, link, panel, table } from './view.js';
 
 export const title = 'Transfer';
+const LIVE_MS = 10_000;
+const REVERSAL_ATTEMPTS = 256;
+const TRADE_LEG = 800;
 
+/** @param {import('./live.js').Page} page */
 export function show(page) {
-  if (page.id === null) {
-    page.draw(h('h1', null, title), h('p', null, 'Find a transfer by its id, a card payment by its ARN, or a trade, in the field above.'), receiptDrop());
-    return;
-  }
   const path = `/v1/transfers/${segment(page.id)}`;
-  page.once(async () => {
-    const transfer = await get(path);
-    const [chain, scale, hold] = await Promise.all([
-      get(`${path}/chain?limit=1000`), scaleOf(transfer.ledger),
-      transfer.pending_id ? get(`/v1/transfers/${segment(transfer.pending_id)}`) : null]);
-    for (const leg of chain.transfers) leg.scale = await scaleOf(leg.ledger);
-    return { transfer, chain: chain.transfers, scale, hold };
-  }, ({ transfer, chain, scale, hold }) => {
-    page.draw(h('h1', null, transfer.name ?? page.id),
-      h('p', { class: 'big' }, `${amount(transfer.amount, scale)} ${transfer.ledger}`),
-      h('p', null, link('accounts', transfer.debit_account_id), ' pays ', link('accounts', transfer.credit_account_id), '. ',
-        h('b', { class: state(transfer)[1] }, state(transfer)[0]),
-        transfer.pending_state === 'posted' ? `: ${amount(transfer.resolved_by.amount, scale)}` : null),
-      transfer.note ? h('p', null, transfer.note) : null,
-      h('h2', null, 'What happened'), life(transfer, hold, scale),
-      chain.length > 1 ? [h('h2', null, `Settled together: ${chain.length} transfers`), together(chain)] : null,
-      h('h2', null, 'Receipt'), receiptOf(path, transfer, scale),
-      h('h2', null, 'Details'), details(transfer, scale), h('h2', null, 'Another receipt'), receiptDrop());
+  const chain = new Feed(page, `${path}/chain`, 'transfers');
+  let found;
+  const draw = () => page.draw(content(found, chain, receipt));
+  const receipt = new Receipt(path, draw);
+  page.live(LIVE_MS, async () => {
+    const [[transfer]] = await Promise.all([get(path).then((row) => scaled([row])), chain.read()]);
+    return related(transfer);
+  }, (data) => {
+    found = data;
+    receipt.check(found.transfer);
+    draw();
   });
 }
 
+async function related(transfer) {
+  const resolves = transfer.flags.some((flag) => flag.endsWith('_pending_transfer'));
+  const reverses = await reversedBy(transfer, REVERSAL_ATTEMPTS);
+  const paid = transfer.resolved_by ?? transfer;
+  const [hold, original, reversal, capture] = await Promise.all([
+    resolves && transfer.pending_id ? findTransfer(transfer.pending_id) : null,
+    reverses && findTransfer(reverses),
+    isPosted(paid) && !isMarker(paid) ? pastRefusals(async (attempt) => findTransfer(await reversalId(paid.id, attempt + 1))) : null,
+    transfer.code === TRADE_LEG && meaning(transfer) && !reverses ? submittedAs(transfer.submitter ?? '', transfer.user_data_128) : null,
+  ]);
+  return {
+    transfer: { ...transfer, reverses, isReversed: Boolean(reversal) }, hold, original, reversal,
+    about: meaning(capture ?? transfer)?.about,
+  };
+}
+
+function content(found, chain, receipt) {
+  const { transfer, hold, about } = found;
+  const known = meaning(transfer);
+  const escrow = [transfer, hold].find((row) => row && isEscrow(row));
+  return [
+    heading(isMarker(transfer) ? known.name : amountText(transfer), {
+      above: [h('a', { href: '#/transfers' }, 'Transfers'), ' / ', shortId(transfer.name ?? transfer.id)],
+      beside: badge(...state(transfer)),
+      below: sentence(transfer),
+      actions: about && h('a', { class: 'button', href: about.href }, `Open ${about.text}`),
+    }),
+    columns(
+      h('div', { class: 'stack' }, panel('What happened', events(found)), escrow && terms(escrow, transfer), panel('Receipt', receipt.content)),
+      panel('Details', details(transfer, known))),
+    chain.rows.length > 1 && table('chain', TRANSFER_COLUMNS, chain.rows, '', {
+      title: `Settled together: ${chain.cursor ? 'over ' : ''}${chain.rows.length} transfers`, key: recordKey, ...chain.options('More transfers'),
+    }),
+  ];
+}
+
 function state(transfer) {
-  if (transfer.type === 'transfer_refused') return [`Refused: ${transfer.result}`, 'bad'];
-  const states = { open: ['Held', 'warn'], posted: ['Captured', 'good'], voided: ['Released', 'quiet'], expired: ['Expired', 'quiet'] };
-  return states[transfer.pending_state] ?? ['Settled', 'good'];
+  if (transfer.pending_state && transfer.isReversed) return ['Captured and reversed', 'warn'];
+  const ofHold = {
+    open: [isEscrow(transfer) ? 'In escrow' : 'Held', 'info'], voided: ['Released', 'quiet'], expired: ['Expired', 'quiet'],
+    posted: [`Captured: ${money(transfer.resolved_by?.amount ?? 0, transfer)}`, 'good'],
+  }[transfer.pending_state];
+  const [text, tone] = ofHold ?? kind(transfer);
+  return [{ Payment: 'Settled', Capture: 'Captured' }[text] ?? text, tone];
 }
 
-/** The hold and what resolved it, in their order. */
-function life(transfer, hold, scale) {
-  const step = (row) => h('li', null, h('span', { class: 'quiet' }, `${time(row.time)} `), `${kind(row)}, ${amount(row.amount, scale)}`,
-    row.id && row.id !== transfer.id ? [': ', link('transfer', row.id, row.name ?? row.id)] : null);
-  const steps = [hold, transfer, transfer.resolved_by].filter(Boolean).map(step);
-  if (transfer.pending_state === 'open' && transfer.timeout) {
-    const ends = new Date(Date.parse(transfer.time) + transfer.timeout * 1000).toISOString();
-    steps.push(h('li', null, `expires ${time(ends)}, after ${span(transfer.timeout)}, unless it is captured`));
+function sentence(transfer) {
+  const [from, to] = [accountLink(transfer.debit_account_id), accountLink(transfer.credit_account_id)];
+  if (transfer.type === 'transfer_refused') {
+    return ['Nothing moved', from && [' from ', from, ' to ', to], `: ${transfer.result.replaceAll('_', ' ')}.`];
   }
-  return h('ol', { class: 'life' }, steps);
+  if (isMarker(transfer)) return 'A program stores a fact in this transfer. It is not a payment, and no money moved.';
+  if (transfer.flags.includes('void_pending_transfer')) return ['A hold on ', from, ' was released. Nothing was paid to ', to, '.'];
+  if (transfer.flags.includes('pending')) {
+    return [transfer.pending_state === 'open' ? 'Held on ' : 'Was held on ', from, ' for ', to, '. ',
+      { open: 'Nothing is paid yet.', voided: 'Nothing was paid.', expired: 'Nothing was paid.' }[transfer.pending_state]];
+  }
+  if (transfer.amount === '0') return ['No money moved from ', from, ' to ', to, '.'];
+  return [from, kind(transfer)[0] === 'Reversal' ? ' paid it back to ' : ' paid ', to, '.'];
 }
 
-function together(chain) {
-  return table('chain', [
-    { title: 'Transfer', text: (row) => row.name ?? row.id, cell: (row) => link('transfer', row.id, row.name ?? row.id) },
-    { title: 'From', text: (row) => row.debit_account_id, cell: (row) => link('accounts', row.debit_account_id) },
-    { title: 'To', text: (row) => row.credit_account_id, cell: (row) => link('accounts', row.credit_account_id) },
-    { title: 'Amount', number: true, text: (row) => amount(row.amount, row.scale) },
-    { title: 'Ledger', text: (row) => row.ledger },
-  ], chain);
+function events({ transfer, hold, original, reversal }) {
+  const step = (row) => {
+    if (!row) return null;
+    const [text, tone] = kind({ ...row, isReversed: false });
+    return {
+      tone, at: row.time,
+      text: isMarker(row) ? 'Recorded' : [h('b', null, text), `, ${amountText({ scale: transfer.scale, ...row })}`,
+        row.id && row.id !== transfer.id && [': ', transferLink(row)]],
+    };
+  };
+  const ends = transfer.pending_state === 'open' && expiry(transfer);
+  return life(step(original), step(hold), step(transfer), step(transfer.resolved_by), step(reversal && { ...reversal, reverses: true }),
+    ends && { tone: 'quiet', at: ends, text: `Expires ${fromNow(ends)}, unless it is captured or released` });
 }
 
-function details(transfer, scale) {
-  return facts(['Time', transfer.time], ['Id', h('code', null, transfer.id)],
-    ['Asked for', transfer.requested_amount === transfer.amount ? null : amount(transfer.requested_amount, scale)],
-    ['Code', transfer.code], ['Properties', transfer.flags.join(', ')],
-    ['Sent by', transfer.submitter], ['Signed with key', transfer.key],
-    ['Data', [transfer.user_data_128, transfer.user_data_64, transfer.user_data_32].filter((value) => String(value) !== '0').join(', ')],
-    ['Batch', h('a', { href: `#/batches/${transfer.height}` }, transfer.height)], ['Record', transfer.number]);
+const expiry = (hold) => hold.timeout > 0 && new Date(Date.parse(hold.time) + hold.timeout * 1000).toISOString();
+
+function terms(escrow, transfer) {
+  const fulfilment = transfer.fulfilment ?? transfer.resolved_by?.fulfilment;
+  return panel('Escrow terms',
+    h('p', null, escrow.agent ? 'The owner of the agent account decides whether the payee is paid, and how much.'
+      : 'The payee is paid in full if it shows the secret whose SHA-256 is the condition.',
+    ' The payer cannot end the escrow. The payee may refund it, and expiry does.'),
+    facts(['Agent', accountLink(escrow.agent)], ['Condition', escrow.condition && h('code', null, escrow.condition)],
+      ['Fulfilment', fulfilment && h('code', null, fulfilment)], ['Deadline', expiry(escrow) && time(expiry(escrow))]));
+}
+
+function details(transfer, known) {
+  const isReduced = transfer.flags.some((flag) => flag.startsWith('balancing')) && transfer.requested_amount !== transfer.amount;
+  const asked = transfer.requested_amount === ANY_AMOUNT ? 'all that is available' : money(transfer.requested_amount, transfer);
+  const data = ['128', '64', '32'].map((bits) => [`User data ${bits}`, String(transfer[`user_data_${bits}`] ?? 0)]);
+  return [
+    facts(!isMarker(transfer) && ['From', accountLink(transfer.debit_account_id)], !isMarker(transfer) && ['To', accountLink(transfer.credit_account_id)],
+      ['Note', !known && transfer.note], ['Merchant', known?.detail], ['Asked for', isReduced && asked],
+      ['Refusal', transfer.type === 'transfer_refused' && h('code', null, transfer.result)],
+      ['Code', known ? `${transfer.code}, ${known.name}` : transfer.code || null], ['Flags', transfer.flags.join(', ')],
+      ['Time', transfer.time], ['Name', transfer.name], ['Id', h('code', null, transfer.id)],
+      ['Sent by', transfer.submitter], ['Signed with key', transfer.key && h('code', null, transfer.key)],
+      ...data.filter(([, value]) => value !== '0' && !transfer.reverses),
+      ['Batch', link('batches', transfer.height)], ['Record', transfer.number]),
+    known && transfer.note && h('details', null, h('summary', null, 'The note as the program stored it'), h('code', null, transfer.note)),
+  ];
 }

@@ -1,0 +1,95 @@
+// The form above a list of the API. Its values stand in the address, and become the list's query.
+import { addressWith } from './address.js';
+import { date, minorUnits } from './format.js';
+import { h } from './view.js';
+
+/** @typedef {import('./api.js').Ledger} Ledger */
+
+const CODE_MAX = 65_535;
+
+/** Label and width of each field, by its name in the address. */
+const FIELDS = {
+  name: ['Name begins with', 22], account: ['Account', 14], ledger: ['Ledger'], code: ['Code', 4],
+  min: ['Amount from', 8], max: ['Amount up to', 8], from: ['From'], to: ['Until'], by: ['Group by'],
+};
+const TIMES = ['from', 'to'];
+
+/**
+ * @param {URLSearchParams} parameters
+ * @param {(keyof FIELDS)[]} names
+ * @param {Ledger[]} ledgers
+ * @param {Record<string, [string, string][]>} [choices] values and labels of further fields that are selected
+ */
+export function filterForm(parameters, names, ledgers, choices = {}) {
+  const options = { ledger: [['', 'All'], ...ledgers.map(({ code }) => [code, code])], ...choices };
+  const control = (name) => {
+    const value = parameters.get(name) ?? '';
+    if (options[name]) {
+      return h('select', { name }, options[name].map(([one, label]) => h('option', { value: one, selected: one === value }, label)));
+    }
+    return TIMES.includes(name) ? h('input', { name, type: 'datetime-local', value: localMinute(value) })
+      : h('input', { name, value, size: FIELDS[name][1], autocomplete: 'off', spellcheck: 'false' });
+  };
+  const submit = (event) => {
+    event.preventDefault();
+    // The address has times in UTC, so that it means the same to a reader in another zone.
+    const given = [...new FormData(event.currentTarget)].map(([name, value]) =>
+      [name, value && TIMES.includes(name) ? utcMinute(value, name === 'to') : value.trim()]);
+    location.hash = addressWith({ ...Object.fromEntries(given), rows: null });
+  };
+  return h('form', { class: 'filter', submit }, names.map((name) => h('label', null, FIELDS[name][0], control(name))),
+    h('button', { class: 'main' }, 'Apply'),
+    isFiltered(parameters) && h('a', { class: 'button', href: location.hash.split('?')[0] }, 'Clear'));
+}
+
+/** @param {URLSearchParams} parameters */
+export const isFiltered = (parameters) => Object.keys(FIELDS).some((name) => name !== 'by' && parameters.get(name));
+
+function localMinute(text) {
+  const at = new Date(text);
+  return Number.isNaN(at.getTime()) ? '' : `${date(at)}T${at.toTimeString().slice(0, 5)}`;
+}
+
+function utcMinute(local, isEnd) {
+  return `${new Date(local).toISOString().slice(0, 17)}${isEnd ? '59.999999999' : '00'}Z`;
+}
+
+/**
+ * The query of a list of transfers or of their sums.
+ *
+ * @param {URLSearchParams} parameters
+ * @param {Ledger[]} ledgers
+ * @returns {{query?: Record<string, string>, mistake?: string}}
+ */
+export function transferQuery(parameters, ledgers) {
+  const query = Object.fromEntries(['ledger', 'code', ...TIMES].map((name) => [name, parameters.get(name)]));
+  if (query.code && !(/^\d+$/.test(query.code) && query.code > 0 && query.code <= CODE_MAX)) {
+    return { mistake: `The code "${query.code}" is not a number from 1 to ${CODE_MAX}.` };
+  }
+  const ledger = query.ledger || ledgers.length > 1 ? ledgers.find(({ code }) => code === query.ledger) : ledgers[0];
+  for (const name of ['min', 'max'].filter((one) => parameters.get(one))) {
+    if (!ledger) return { mistake: 'Choose a ledger to filter by amount: each has its own decimal places.' };
+    query[`amount_${name}`] = minorUnits(parameters.get(name), ledger.scale);
+    if (query[`amount_${name}`] === null) {
+      return { mistake: `"${parameters.get(name)}" is not an amount in ${ledger.code}. Type digits and a decimal point, `
+        + `with at most ${ledger.scale} decimal places.` };
+    }
+  }
+  return { query };
+}
+
+/**
+ * Runs a read whose query the reader has typed.
+ *
+ * @param {() => Promise<*>} read
+ * @returns {Promise<string | undefined>} the reason if the server refuses the query, to be shown below the form
+ */
+export async function mistakeOf(read) {
+  try {
+    await read();
+    return undefined;
+  } catch (problem) {
+    if ([400, 404, 422].includes(problem.status)) return problem.message;
+    throw problem;
+  }
+}

@@ -1,0 +1,86 @@
+// Ids that follow from other facts: those of reversals (docs/api.md), and those that programs derive from their keys.
+import { find, get, ifAllowed, post, scaled, segment } from './api.js';
+import { fromHex, sha256, toHex } from './keys.js';
+
+const utf8 = new TextEncoder();
+const REVERSAL = utf8.encode('tallystick reversal\n');
+const IDS_MAX = 1000;
+
+/** @param {string | bigint} id digits, or `0x…` */
+export const hexId = (id) => `0x${BigInt(id).toString(16).padStart(32, '0')}`;
+
+/** The first 16 bytes of a SHA-256, as `0x…`. */
+export async function digestId(bytes) {
+  return `0x${toHex((await sha256(typeof bytes === 'string' ? utf8.encode(bytes) : bytes)).subarray(0, 16))}`;
+}
+
+/**
+ * @param {string} original the internal id of the reversed transfer
+ * @param {number} attempt from 1
+ */
+export function reversalId(original, attempt) {
+  const bytes = Uint8Array.of(...REVERSAL, ...fromHex(hexId(original).slice(2)).reverse(), 0, 0, 0, 0);
+  new DataView(bytes.buffer).setUint32(bytes.length - 4, attempt, true);
+  return digestId(bytes);
+}
+
+/**
+ * A transfer with its `scale`; null if there is none that this key may see.
+ *
+ * @param {string} id
+ */
+export async function findTransfer(id) {
+  const found = await find(`/v1/transfers/${segment(id)}`);
+  return found && (await scaled([found]))[0];
+}
+
+/**
+ * The transfer of the first attempt that was not refused.
+ *
+ * @param {(attempt: number) => Promise<object | null>} read attempts count from 0
+ */
+export async function pastRefusals(read) {
+  for (let attempt = 0; ; attempt++) {
+    const found = await read(attempt);
+    if (found?.type !== 'transfer_refused') return found;
+  }
+}
+
+/**
+ * A transfer by the number under which a program submitted it. With signed requests, that number belongs to the scope of
+ * the program's participant.
+ *
+ * @param {string} scope the participant's code; empty for the operator
+ * @param {string} number digits, or `0x…`
+ */
+export const submittedAs = (scope, number) => findTransfer(`@${scope}/${BigInt(number)}`);
+
+/**
+ * A transfer by its program's key, such as `fx:trade/A/17`.
+ *
+ * @param {string} scope
+ * @param {string} key
+ */
+export const keyed = async (scope, key) => submittedAs(scope, await digestId(key));
+
+/**
+ * The scopes that have an account of a name, such as the desk's `turn`.
+ *
+ * @param {string} account
+ * @returns {Promise<string[]>}
+ */
+export async function scopesWith(account) {
+  const scopes = ['', ...(await participants()).map(({ code }) => code)];
+  const found = [];
+  for (let at = 0; at < scopes.length; at += IDS_MAX) {
+    const some = scopes.slice(at, at + IDS_MAX);
+    const { missing } = await post('/v1/accounts/balances', { ids: some.map((scope) => `@${scope}/${account}`) });
+    found.push(...some.filter((scope) => !missing.includes(`@${scope}/${account}`)));
+  }
+  return found;
+}
+
+/** @returns {Promise<{code: string, name: string}[]>} those that this key may see */
+export async function participants() {
+  return (await ifAllowed(get('/v1/participants')))?.participants ?? [];
+}
