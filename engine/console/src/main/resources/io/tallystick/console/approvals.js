@@ -1,11 +1,11 @@
 // Requests that wait for approval, and exactly what an approval or a decline signs.
 import { find, get, ifAllowed, ledgersOf, post, segment, withQuery } from './api.js';
 import { amount, fromNow, money, span, time } from './format.js';
-import { digestId } from './ids.js';
+import { digestId, findTransfer } from './ids.js';
 import { fromBase64, openKey, sign } from './keys.js';
 import { keyInput } from './keyring.js';
 import { meaning } from './notes.js';
-import { accountLink } from './records.js';
+import { accountLink, shortId } from './records.js';
 import { readStatement } from './statement.js';
 import { allClear, badge, facts, h, heading, link, notice, panel, table, todo } from './view.js';
 
@@ -39,8 +39,8 @@ export async function waitingRequests() {
 /** @param {import('./live.js').Page} page */
 export function show(page) {
   const decoded = new Map();
-  const desk = { found: null, answer: null, declining: null, isBusy: false };
-  const draw = (changes) => page.draw(content(Object.assign(desk, changes), { draw, decide }));
+  const state = { found: null, answer: null, declining: null, isBusy: false };
+  const draw = (changes) => page.draw(content(Object.assign(state, changes), { draw, decide }));
   const decide = async (request, verb) => {
     draw({ isBusy: true, declining: null });
     draw({ answer: await submit(request, verb) });
@@ -68,35 +68,38 @@ async function decode(request) {
     const scale = (await ledgersOf([ledger])).get(ledger)?.scale;
     return { bytes, signed, ledger, scale, counterparties: await Promise.all(signed.policy.counterparties.map(nameOf)) };
   }
-  const ledgers = await ledgersOf((signed.transfers ?? []).map((row) => row.ledger));
+  const ledgers = await ledgersOf((signed.transfers ?? []).filter((row) => !row.resolves).map((row) => row.ledger));
   const rows = await Promise.all((signed.transfers ?? []).map(async (row, i) => {
     const { name, note } = request.legs?.[i] ?? request;
-    const ledger = ledgers.get(row.ledger) ?? request.ledgers?.[row.ledger];
+    // A post or void inherits its accounts and ledger from the hold that it names.
+    const hold = row.resolves ? await ifAllowed(findTransfer(row.pending)) : null;
+    const of = hold ?? { ledger: ledgers.get(row.ledger)?.code ?? row.ledger, scale: ledgers.get(row.ledger)?.scale };
     const isWhole = row.amount === null || (row.amount === 0n && row.flags.includes('void_pending_transfer'));
+    const party = (id) => (BigInt(id) === 0n ? null : nameOf(id));
     return {
-      ...row, index: i, name, note, ledger: ledger?.code ?? row.ledger, agent: await nameOf(row.agent),
+      ...row, index: i, name, note, hold, ledger: of.ledger, agent: await nameOf(row.agent),
       isNoteSigned: Boolean(note) && !row.condition && await digestId(note) === row.data128,
-      from: Number(row.debit) ? await nameOf(row.debit) : null, to: Number(row.credit) ? await nameOf(row.credit) : null,
-      shown: isWhole ? 'all that is held' : money(row.amount, { ledger: ledger?.code ?? row.ledger, scale: ledger?.scale }),
+      from: hold?.debit_account_id ?? await party(row.debit), to: hold?.credit_account_id ?? await party(row.credit),
+      shown: !isWhole ? money(row.amount, of) : hold ? money(hold.amount, hold) : 'all that is held',
     };
   }));
   return { bytes, signed, rows };
 }
 
-function content(desk, actions) {
-  const { waiting, isCut, silent } = desk.found;
+function content(state, actions) {
+  const { waiting, isCut, silent } = state.found;
   return [
     heading(title, { below: 'Amounts, accounts and terms are read from the bytes that your key signs.' }),
-    h('div', { class: 'stack', role: 'status' }, desk.answer && notice(...desk.answer)),
+    h('div', { class: 'stack', role: 'status' }, state.answer && notice(...state.answer)),
     !openKey() && waiting.length > 0 && panel('Open your key to approve or decline', keyInput()),
     silent.length > 0 && notice('warn', `Unknown, because they did not respond in time: ${silent.join(', ')}.`),
     isCut && notice('info', `${waiting.length} requests are shown, the oldest of each account. More appear as these are decided.`),
-    waiting.map((request) => card(request, desk, actions)),
+    waiting.map((request) => card(request, state, actions)),
     waiting.length + silent.length === 0 && allClear('Nothing waits for approvals'),
   ];
 }
 
-function card(request, desk, actions) {
+function card(request, state, actions) {
   const { signed, rows, statement } = request;
   if (signed.fault) return todo({ title: request.account, urgent: true, key: statement }, h('p', { class: 'bad' }, signed.fault));
   const key = request.requester_key ?? request.proposed_by;
@@ -107,13 +110,13 @@ function card(request, desk, actions) {
       ...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : [])),
     rows?.length > 1 && chainTable(signed.id, rows),
     h('details', null, h('summary', null, 'The signed bytes'), h('code', null, statement)),
-    buttons(request, desk, actions));
+    buttons(request, state, actions));
 }
 
-function buttons(request, desk, { draw, decide }) {
+function buttons(request, state, { draw, decide }) {
   const key = openKey();
-  const button = (style, text, click) => h('button', { class: style, 'data-key': text, disabled: !key || desk.isBusy, click }, text);
-  if (desk.declining === request.statement) {
+  const button = (style, text, click) => h('button', { class: style, 'data-key': text, disabled: !key || state.isBusy, click }, text);
+  if (state.declining === request.statement) {
     return h('div', { class: 'actions' }, 'A decline is final: the request cannot be sent again.',
       button('danger', 'Decline for good', () => decide(request, 'declines')), button('cancel', 'Back', () => draw({ declining: null })));
   }
@@ -144,7 +147,10 @@ async function submit({ account, signed, bytes }, verb) {
 
 /** The effect of a signed row, with the terms of an escrow. */
 function effect(row) {
-  if (row.resolves) return [row.flags.includes('void_pending_transfer') ? 'Release of the hold ' : 'Capture of the hold ', link('transfer', row.pending)];
+  if (row.resolves) {
+    return [row.flags.includes('void_pending_transfer') ? 'Nothing is paid: release of ' : 'Payment out of ', 'the hold ',
+      link('transfer', row.pending, shortId(row.hold?.name ?? row.pending)), row.hold && ` of ${money(row.hold.amount, row.hold)}`];
+  }
   const others = row.flags.filter((flag) => flag !== 'linked' && flag !== 'pending').map((flag) => `, ${flag}`);
   const lasts = row.timeout ? `for ${span(row.timeout)}` : 'without expiry';
   if (row.agent) return [`Escrow ${lasts}, released by the agent `, accountLink(row.agent), others];

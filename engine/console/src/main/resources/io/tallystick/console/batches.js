@@ -110,7 +110,8 @@ function records(page) {
   const isTransfer = (row) => row.type.startsWith('transfer') || row.type === 'pending_expired';
   return page.once(async () => {
     const [batch, { records: all }] = await Promise.all([get(`/v1/batches/${height}`), get(`/v1/batches/${height}/records`)]);
-    return { batch, transfers: await described(all.filter(isTransfer)), others: all.filter((row) => !isTransfer(row)) };
+    // A large batch is only searched for first attempts of reversals, so that it opens quickly.
+    return { batch, transfers: await described(all.filter(isTransfer), all.length > KEPT ? 1 : undefined), others: all.filter((row) => !isTransfer(row)) };
   }, ({ batch, transfers, others }) => page.draw(
     heading(`Batch ${count(height)}`, {
       above: h('a', { href: '#/batches' }, title), below: h('code', null, batch.hash),

@@ -20,7 +20,7 @@ export function amount(minor, scale) {
  * @param {{ledger: string, scale?: number}} of without a scale, the ledger is unknown
  */
 export function money(minor, { ledger, scale }) {
-  return scale === undefined ? `${amount(minor, 0)} minor units of ledger ${ledger}` : `${amount(minor, scale)} ${ledger}`;
+  return scale === undefined ? `${amount(minor, 0)} minor units${ledger === '0' ? '' : ` of ledger ${ledger}`}` : `${amount(minor, scale)} ${ledger}`;
 }
 
 /**

@@ -40,7 +40,7 @@ export class Receipt {
     const isPaid = payment.outcome === 'paid' && !isMarker(this.transfer) && this.transfer.amount !== '0';
     return [h('p', null, badge(`The receipt is valid${isPaid ? '' : '. It proves no payment'}`, isPaid ? 'good' : 'quiet')),
       h('p', null, `This browser checked it: the log ${payment.log} signed ${statement(payment, this.transfer)}.`),
-      payment.terms && h('p', null, `The signed terms: ${payment.terms}.`),
+      payment.escrow && h('p', null, `The signed terms: ${payment.escrow}.`),
       h('p', null, h('button', { class: 'small', click: () => save('receipt.tlog-proof', 'text/plain', [receipt]) }, 'Save the receipt'))];
   }
 }
@@ -110,26 +110,28 @@ async function extra(transfer, proof, size) {
   // A refused transfer may name a ledger that does not exist.
   const ledger = ledgers.find((one) => one.code === transfer.ledger);
   const name = transfer.name ?? transfer.id;
+  const hold = resolves ? await get(`/v1/transfers/${segment(transfer.pending_id)}/proof?tree_size=${size}`) : null;
+  const parties = hold ? fromHex(hold.record) : record;
   return {
     record: base64(proof.record),
     id: await nameAt(record, 'id', [name, `@${transfer.submitter}/${name}`]),
-    debit_account: await fullName(transfer.debit_account_id),
-    credit_account: await fullName(transfer.credit_account_id),
-    ledger: ledger && await proved(`/v1/ledgers/${ledger.id}/proof?tree_size=${size}`),
-    hold: resolves ? await proved(`/v1/transfers/${segment(transfer.pending_id)}/proof?tree_size=${size}`) : undefined,
+    debit_account: await fullName(parties, 'debit', transfer),
+    credit_account: await fullName(parties, 'credit', transfer),
+    ledger: ledger && proved(await get(`/v1/ledgers/${ledger.id}/proof?tree_size=${size}`)),
+    hold: hold ? proved(hold) : undefined,
   };
 }
 
-async function proved(path) {
-  const proof = await get(path);
+function proved(proof) {
   return { record: base64(proof.record), index: String(proof.number), path: proof.path.map(base64) };
 }
 
 const base64 = (hex) => toBase64(fromHex(hex));
 
-/** An account's name with its owner's scope, in which everybody can check it. */
-async function fullName(shown) {
-  if (/^(@|0x)/.test(shown)) return shown.startsWith('@') ? shown : '';
-  const account = await find(`/v1/accounts/${segment(shown)}`);
-  return account?.owner ? `@${account.owner}/${shown}` : shown;
+/** An account's name with the scope in which everybody can check it; empty if that is unknown. */
+async function fullName(record, side, transfer) {
+  const shown = transfer[`${side}_account_id`];
+  if (!shown || shown.startsWith('0x')) return '';
+  const owner = shown.startsWith('@') ? null : (await find(`/v1/accounts/${segment(shown)}`))?.owner;
+  return nameAt(record, side, [shown, `@${owner}/${shown}`, `@${transfer.submitter}/${shown}`]);
 }

@@ -12,6 +12,7 @@ export const ANY_AMOUNT = '9223372036854775807';
 
 /** A reversal takes a further attempt only after a refusal, so later ones are rare; its own page looks further. */
 const ATTEMPTS_IN_LISTS = 4;
+const HASHED_TOGETHER = 500;
 
 /**
  * The id of the transfer that a row reverses; undefined if it is no reversal.
@@ -20,7 +21,8 @@ const ATTEMPTS_IN_LISTS = 4;
  * @param {number} attempts
  */
 export async function reversedBy(row, attempts) {
-  if (row.name || row.note || !row.id || row.user_data_128 === '0' || row.flags.length > 0) return undefined;
+  const isBare = !row.name && !row.note && row.flags.length === 0 && row.user_data_64 === '0' && row.user_data_32 === 0;
+  if (!isBare || !row.id?.startsWith('0x') || row.user_data_128 === '0') return undefined;
   const ids = await Promise.all(Array.from({ length: attempts }, (unused, i) => reversalId(row.user_data_128, i + 1)));
   return ids.includes(hexId(row.id)) ? hexId(row.user_data_128) : undefined;
 }
@@ -29,12 +31,18 @@ export async function reversedBy(row, attempts) {
  * Rows with `scale`, `reverses`, and `isReversed` where the reversal is among them.
  *
  * @param {Transfer[]} found
+ * @param {number} [attempts] of a reversal that are recognised; each costs a hash a row
  */
-export async function described(found) {
+export async function described(found, attempts = ATTEMPTS_IN_LISTS) {
   const rows = await scaled(found);
-  for (const row of rows) row.reverses = await reversedBy(row, ATTEMPTS_IN_LISTS);
-  const reversed = new Set(rows.filter((row) => row.type === 'transfer_created').map((row) => row.reverses));
-  for (const row of rows) row.isReversed = Boolean(row.id) && reversed.has(hexId(row.id));
+  for (let at = 0; at < rows.length; at += HASHED_TOGETHER) {
+    await Promise.all(rows.slice(at, at + HASHED_TOGETHER).map(async (row) => { row.reverses = await reversedBy(row, attempts); }));
+  }
+  const reversals = new Map(rows.filter((row) => row.reverses && row.type === 'transfer_created').map((row) => [row.reverses, row]));
+  for (const row of reversals.size > 0 ? rows : []) {
+    const reversal = row.id && reversals.get(hexId(row.id));
+    if (reversal) [row.isReversed, reversal.reversedName] = [true, row.name];
+  }
   return rows;
 }
 
@@ -94,11 +102,13 @@ export const transferLink = (row) => link('transfer', row.id ?? row.pending_id, 
 function description(row) {
   const known = meaning(row);
   if (row.type === 'transfer_refused') return row.result.replaceAll('_', ' ');
+  if (row.reverses) return `Reverses ${row.reverses}`;
   return known ? [known.name, known.about?.text, known.detail].filter(Boolean).join(' ') : row.note ?? '';
 }
 
 function descriptionCell(row) {
   const known = meaning(row);
+  if (row.reverses) return ['Reverses ', link('transfer', row.reverses, shortId(row.reversedName ?? row.reverses))];
   return known?.about ? [`${known.name} `, h('a', { href: known.about.href }, known.about.text)] : description(row);
 }
 

@@ -127,6 +127,8 @@ function disputeTable(steps, cases, sum) {
     { title: 'Case', text: (step) => step.reference }, { title: 'Member', text: (step) => step.party },
     { title: 'Reason', text: (step) => step.reason }, { title: 'Amount', number: true, text: (step) => sum(step.amount) },
     { title: 'With the issuer', number: true, text: (step) => sum(step.withIssuer) },
-    { title: 'Fee', number: true, text: (step) => sum(step.fee) }, { title: 'Reply by', time: true, text: lastDay },
+    // The fee of an arbitration is charged with its decision.
+    { title: 'Fee', number: true, text: (step) => (step.stage === 'arbitration' ? '' : sum(step.fee)) },
+    { title: 'Reply by', time: true, text: lastDay },
   ], steps, '', { title: 'Disputes', key: (step) => step.number });
 }

@@ -91,6 +91,7 @@ function policy(bytes) {
   const id = () => { at += 16; return idAt(bytes, at - 16); };
   return {
     version: row.getBigUint64(0, true),
+    distinctParticipants: bytes[8] === 2,
     frozen: bytes[9] === 1,
     transferMax: i64(),
     windows: list(() => ({ seconds: i64(), amountMax: i64(), countMax: i64() })),

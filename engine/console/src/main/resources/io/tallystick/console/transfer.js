@@ -116,7 +116,7 @@ function terms(escrow, transfer) {
     h('p', null, escrow.agent ? 'The owner of the agent account decides whether the payee is paid, and how much.'
       : 'The payee is paid in full if it shows the secret whose SHA-256 is the condition.',
     ' The payer cannot end the escrow. The payee may refund it, and expiry does.'),
-    facts(['Agent', accountLink(escrow.agent)], ['Condition', escrow.condition && h('code', null, escrow.condition)],
+    facts(['Agent', escrow.agent && [accountLink(escrow.agent), `, owned by ${escrow.agent_owner ?? 'the operator'}`]], ['Condition', escrow.condition && h('code', null, escrow.condition)],
       ['Fulfilment', fulfilment && h('code', null, fulfilment)], ['Deadline', expiry(escrow) && time(expiry(escrow))]));
 }
 

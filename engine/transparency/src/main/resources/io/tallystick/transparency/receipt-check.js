@@ -12,8 +12,8 @@ const PATH_MAX = 63;
 
 // Offsets in a stored record, little-endian (docs/batch-format.md).
 const AT = {
-  id: 0, debit: 16, credit: 32, amount: 48, userData128: 80, ledger: 112, flags: 118, timestamp: 120,
-  actualAmount: 128, related: 160, result: 168, type: 172, code: 16, scale: 32,
+  id: 0, debit: 16, credit: 32, amount: 48, terms: 64, userData128: 80, timeout: 108, ledger: 112, flags: 118,
+  timestamp: 120, actualAmount: 128, related: 160, result: 168, type: 172, code: 16, scale: 32,
 };
 const LEDGER_DECLARED = 1;
 const TRANSFER_CREATED = 3;
@@ -21,6 +21,8 @@ const TRANSFER_REFUSED = 4;
 const PENDING_EXPIRED = 5;
 const PENDING = 2;
 const VOID = 8;
+const ESCROW = 512;
+const HASHLOCK = 1024;
 
 // Results of transfers that are refused but recorded.
 const REFUSALS = {
@@ -201,6 +203,21 @@ function amountOf(record, outcome, ledger, number) {
   return `${scale === 0 ? whole : `${whole}.${padded.slice(-scale)}`} ${code}`;
 }
 
+const hasFlag = (record, flag) => (view(record).getUint16(AT.flags, true) & flag) !== 0;
+
+/** The terms of an escrow in words; null for any other record. */
+function escrowOf(record) {
+  const held = `held for up to ${view(record).getUint32(AT.timeout, true)} s`;
+  if (hasFlag(record, HASHLOCK)) {
+    return `${held}, released by the secret with the SHA-256 ${hex(record.subarray(AT.terms, AT.terms + HASH_BYTES))}`;
+  }
+  const agent = idAt(record, AT.terms).toString(16).padStart(32, '0');
+  return hasFlag(record, ESCROW) ? `${held}, released by the agent 0x${agent}` : null;
+}
+
+/** A hash lock has half of its condition in place of `user_data_128`. */
+const documentOf = (record) => (hasFlag(record, HASHLOCK) ? 0n : idAt(record, AT.userData128));
+
 function timeOf(record) {
   const nanos = view(record).getBigUint64(AT.timestamp, true);
   const fraction = (nanos % 1_000_000_000n).toString().padStart(9, '0');
@@ -251,7 +268,8 @@ async function checked(receipt, policy) {
     time: timeOf(record),
     log: checkpoint.origin,
     witnesses,
-    document: idAt(record, AT.userData128) || idAt(inherited, AT.userData128),
+    escrow: escrowOf(inherited),
+    document: documentOf(record) || documentOf(inherited),
   };
   if (!isMet) {
     refuse('ml_dsa_needed', 'Under this policy the receipt needs an ML-DSA signature, which this page does not ' +
@@ -289,7 +307,7 @@ const HIDDEN = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
  * @param {string|File} policy a tlog-policy file: whom the reader trusts
  * @returns `verdict` (valid, invalid, undecided), with `payment` if valid, and otherwise `code` and `reason`. A payment
  *     has `outcome` (paid, held, refused, released, no payment), `because` for a refusal, `id`, `payer`, `payee`,
- *     `amount`, `time`, `log` and `witnesses` ({name, time in seconds since 1970})
+ *     `amount`, `escrow`, `time`, `log` and `witnesses` ({name, time in seconds since 1970})
  */
 export async function checkReceipt(receipt, policy) {
   try {
@@ -314,6 +332,7 @@ export function factsOf(payment) {
     ...(payment.outcome === 'no payment' ? [] : [
       ['Transfer', payment.id], ['Payer', payment.payer], ['Payee', payment.payee], ['Amount', payment.amount],
     ]),
+    ...(payment.escrow === null ? [] : [['Escrow', payment.escrow]]),
     ['Time', payment.time], ['Signed by', payment.log],
     ['Witnessed by', payment.witnesses.map(witnessText).join(', ') || 'no verified witness'],
   ];
