@@ -203,8 +203,18 @@ public final class Browser implements AutoCloseable {
     call("POST", "/element/" + find(selector) + "/click", Map.of());
   }
 
+  /** Clicks the first button whose text begins with these words. */
+  public void press(String text) {
+    String button = find("xpath", "//button[starts-with(., '" + text + "')]");
+    call("POST", "/element/" + button + "/click", Map.of());
+  }
+
   private String find(String selector) {
-    return call("POST", "/element", Map.of("using", "css selector", "value", selector))
+    return find("css selector", selector);
+  }
+
+  private String find(String strategy, String selector) {
+    return call("POST", "/element", Map.of("using", strategy, "value", selector))
         .get(ELEMENT)
         .asText();
   }
@@ -219,6 +229,13 @@ public final class Browser implements AutoCloseable {
         Map.of(
             "features",
             List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+  }
+
+  /** Saves the files that pages offer into a folder, without asking. */
+  public void saveInto(Path folder) {
+    devtools(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", folder.toAbsolutePath().toString()));
   }
 
   private void devtools(String command, Map<String, Object> parameters) {

@@ -95,12 +95,12 @@ function content({ newestFirst, checked, broken }) {
       below: 'Each batch names the hash of the one before. This page computes every hash itself.',
     }),
     table('batches', [
-      { title: 'Batch', number: true, text: (row) => row.height, cell: (row) => link('batches', row.height, count(row.height)) },
+      { title: 'Batch', text: (row) => row.height, cell: (row) => link('batches', row.height, count(row.height)) },
       { title: 'Link', state: true, text: (row) => state(row)[0], cell: (row) => badge(...state(row)) },
       { title: 'Records', number: true, text: (row) => count(row.count) },
       { title: 'Time', time: true, text: (row) => row.time, cell: (row) => time(row.time) },
       hash('Hash', 'hash'), hash('Hash before', 'previous_hash'),
-    ], newestFirst, 'No batch yet.', { partOf: newest?.height }),
+    ], newestFirst, 'No batch yet.', { title: 'Newest batches', partOf: newest?.height }),
   ];
 }
 

@@ -9,8 +9,8 @@ const CODE_MAX = 65_535;
 
 /** Label and width of each field, by its name in the address. */
 const FIELDS = {
-  name: ['Name begins with', 22], account: ['Account', 14], ledger: ['Ledger'], code: ['Code', 4],
-  min: ['Amount from', 8], max: ['Amount up to', 8], from: ['Since'], to: ['Until'], by: ['Group by'],
+  name: ['Name begins with', 22], account: ['Account', 12], ledger: ['Ledger'], code: ['Code', 4],
+  min: ['Amount from', 6], max: ['Amount up to', 6], from: ['Since'], to: ['Until'], by: ['Group by'],
 };
 const TIMES = ['from', 'to'];
 

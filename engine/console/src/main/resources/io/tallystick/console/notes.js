@@ -21,13 +21,16 @@ const NAMES = {
   741: 'Representment', 742: 'Pre-arbitration', 743: 'Arbitration', 744: 'Dispute accepted', 745: 'Interchange of a dispute',
   746: 'Dispute fee', 748: 'Step of a dispute', 800: 'Leg of a trade', 810: 'Short limit', 820: 'Pay-in', 821: 'Pay-out',
   850: 'Trade captured', 851: 'Matching of a trade', 852: 'End of a trade', 853: 'UTI of a trade', 856: 'Trade amended',
-  857: 'Request to change a trade', 858: 'Message about a trade',
+  857: 'Request to change a trade', 858: 'Message about a trade', 862: 'Queued payment', 867: 'Pay-in', 868: 'Pay-out',
+  901: 'Entry at a settlement bank', 903: 'State of a payment order', 911: 'Bank statement',
 };
 const RANGES = [[600, 799, 'the card network'], [800, 859, 'the currency desk'], [860, 869, 'the desk or its queue'],
   [899, 899, 'the currency desk'], [900, 919, 'a settlement bank'], [920, 929, 'the quarantine']];
 
-/** Others may use the same codes, so a transfer also needs a program's ledger or account. */
-const ACCOUNTS = /^(@[^/]*\/)?(pos|set|col|fx|line):[^:]+:[A-Z]{3}$/;
+/** Others may use the same codes, so a transfer also needs the programs' ledger or two of their accounts. */
+const ACCOUNTS = /^(@[^/]*\/)?(pos|set|col|ext|tok|iss|owes|fx|line|nostro|outside|pay|lsm|quarantine|(cards|fx|lsm)-[a-z]+):/;
+const isOfProgram = (row) =>
+  rangeOf(row.code) !== undefined && (row.ledger === 'OPS' || (ACCOUNTS.test(row.debit_account_id) && ACCOUNTS.test(row.credit_account_id)));
 
 const rangeOf = (code) => RANGES.find(([first, last]) => code >= first && code <= last);
 const fields = (names, values) => Object.fromEntries(names.map((name, i) => [name, values[i] ?? '']));
@@ -37,7 +40,11 @@ const fields = (names, values) => Object.fromEntries(names.map((name, i) => [nam
  *
  * @param {Transfer} row
  */
-export const isMarker = (row) => row.ledger === 'OPS' && rangeOf(row.code) !== undefined;
+export function isMarker(row) {
+  // Cards and settlement banks keep their records in the currency's ledger.
+  const mayBeRecord = row.code === 651 || row.code === 653 || row.code >= 900;
+  return isOfProgram(row) && (row.ledger === 'OPS' || (mayBeRecord && row.amount === '0'));
+}
 
 /**
  * The terms in the capture of a trade, as in `TradeNote.java`; null for any other transfer.
@@ -98,14 +105,14 @@ export const businessHref = (page, id, scope) => `#/${page}/${segment(id)}${scop
  * @returns {{name: string, detail?: string, about?: {text: string, href: string}} | null}
  */
 export function meaning(row) {
-  const range = rangeOf(row.code);
-  if (!range || !(isMarker(row) || ACCOUNTS.test(row.debit_account_id) || ACCOUNTS.test(row.credit_account_id))) return null;
-  const name = NAMES[row.code] ?? `${isMarker(row) ? 'Record' : 'Booking'} of ${range[2]}`;
+  if (!isOfProgram(row)) return null;
+  const name = NAMES[row.code] ?? `${isMarker(row) ? 'Record' : 'Booking'} of ${rangeOf(row.code)[2]}`;
   const about = (page, id) => id && { text: id, href: businessHref(page, id, row.submitter) };
   const terms = tradeTerms(row);
   if (terms) return { name, about: about('trade', `${terms.party}/${terms.trade_id}`) };
   if ([851, 852, 853, 857, 858].includes(row.code)) return { name, about: about('trade', tradesIn(row)[0]) };
   const record = cardRecord(row);
   if (record) return { name, detail: record.name, about: about('sale', (record.reversal && record.originalArn) || record.arn) };
-  return { name, about: about('sale', /(?:^|\|)D\|(\d{23})\|/.exec(row.note ?? '')?.[1]) };
+  const isProse = !isMarker(row) && !/[{|]/.test(row.note);
+  return { name, detail: isProse ? row.note : undefined, about: about('sale', /(?:^|\|)D\|(\d{23})\|/.exec(row.note ?? '')?.[1]) };
 }

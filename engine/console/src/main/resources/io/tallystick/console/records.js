@@ -103,7 +103,7 @@ function description(row) {
   const known = meaning(row);
   if (row.type === 'transfer_refused') return row.result.replaceAll('_', ' ');
   if (row.reverses) return `Reverses ${row.reverses}`;
-  return known ? [known.name, known.about?.text, known.detail].filter(Boolean).join(' ') : row.note ?? '';
+  return known ? [known.name, known.about?.text, known.detail].filter(Boolean).join(', ') : row.note ?? '';
 }
 
 function descriptionCell(row) {

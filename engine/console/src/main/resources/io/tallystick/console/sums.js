@@ -54,17 +54,18 @@ function partial() {
 
 /** One chart a ledger, since amounts of different ledgers cannot be compared. */
 function charts(rows, by, what, href) {
-  const ledgers = [...new Set(rows.map((row) => row.ledger))];
+  const moved = rows.filter((row) => row.sum !== '0');
+  const ledgers = [...new Set(moved.map((row) => row.ledger))];
   const chart = (ledger) => {
-    const all = rows.filter((row) => row.ledger === ledger);
+    const all = moved.filter((row) => row.ledger === ledger);
     const shown = isPeriod(by) ? all.sort((a, b) => a.group.localeCompare(b.group)).slice(-COLUMNS_MAX)
       : all.sort((a, b) => compareDecimals(b.sum, a.sum)).slice(0, BARS_MAX);
     const part = shown.length < all.length ? `: the ${isPeriod(by) ? 'latest' : 'largest'} ${shown.length} of ${count(all.length)}` : '';
-    const bars = shown.map((row) => ({ label: row.group, value: row.sum, text: money(row.sum, row), href: href(row) }));
+    const bars = shown.map((row) => ({ label: by === 'code' ? `Code ${row.group}` : row.group, value: row.sum, text: money(row.sum, row), href: href(row) }));
     // A few periods read better as labelled bars.
     return (isPeriod(by) && bars.length > BARS_MAX ? columnChart : barChart)(`${what} in ${ledger}${part}`, bars);
   };
-  return [rows.length > 0 && columns(ledgers.slice(0, CHARTS_MAX).map(chart)),
+  return [moved.length > 0 && columns(ledgers.slice(0, CHARTS_MAX).map(chart)),
     ledgers.length > CHARTS_MAX && h('p', { class: 'quiet' }, `Charts show ${CHARTS_MAX} of ${ledgers.length} ledgers. The table has all.`)];
 }
 

@@ -161,7 +161,7 @@ function header(list, column, kind, { sort, descending }) {
 function extent(list, first, shown, total, filtered) {
   const rows = (number) => `${count(number)} ${number === 1 ? 'row' : 'rows'}`;
   const range = shown === total ? rows(total) : `${count(first + 1)}–${count(first + shown)} of ${rows(total)}`;
-  if (list.more) return `${range}${filtered ? `, filtered from ${count(list.rows.length)}` : ''} loaded so far; the list goes on`;
+  if (list.more) return `${range}${filtered ? `, filtered from ${count(list.rows.length)}` : ''} loaded; more are available`;
   if (list.partOf > list.rows.length) return `${range}, from the newest ${count(list.rows.length)} of ${count(list.partOf)}`;
   return filtered && !list.served ? `${range}, filtered from ${count(list.rows.length)}` : range;
 }

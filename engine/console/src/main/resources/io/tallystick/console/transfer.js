@@ -126,13 +126,13 @@ function details(transfer, known) {
   const data = ['128', '64', '32'].map((bits) => [`User data ${bits}`, String(transfer[`user_data_${bits}`] ?? 0)]);
   return [
     facts(!isMarker(transfer) && ['From', accountLink(transfer.debit_account_id)], !isMarker(transfer) && ['To', accountLink(transfer.credit_account_id)],
-      ['Note', !known && transfer.note], ['Merchant', known?.detail], ['Asked for', isReduced && asked],
+      ['Note', known ? known.detail : transfer.note], ['Asked for', isReduced && asked],
       ['Refusal', transfer.type === 'transfer_refused' && h('code', null, transfer.result)],
       ['Code', known ? `${transfer.code}, ${known.name}` : transfer.code || null], ['Flags', transfer.flags.join(', ')],
       ['Time', transfer.time], ['Name', transfer.name], ['Id', h('code', null, transfer.id)],
       ['Sent by', transfer.submitter], ['Signed with key', transfer.key && h('code', null, transfer.key)],
       ...data.filter(([, value]) => value !== '0' && !transfer.reverses),
       ['Batch', link('batches', transfer.height)], ['Record', transfer.number]),
-    known && transfer.note && h('details', null, h('summary', null, 'The note as the program stored it'), h('code', null, transfer.note)),
+    known && transfer.note !== known.detail && h('details', null, h('summary', null, 'The note as the program stored it'), h('code', null, transfer.note)),
   ];
 }

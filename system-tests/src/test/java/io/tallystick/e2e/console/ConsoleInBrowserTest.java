@@ -16,10 +16,15 @@ import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.NoteSignature;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,32 +72,140 @@ class ConsoleInBrowserTest {
       browser.open(base);
       page(base + "#/now", "Nothing needs attention", "now");
       browser.await("Test <b>system</b>");
-      page(base + "#/overview", "transfers a second", "overview");
-      browser.await("1,048.20");
+      page(base + "#/overview", "Transfers a second", "overview");
+      browser.await("1,063.20");
       page(base + "#/accounts?name=card", "card:1", "accounts");
-      page(base + "#/transfer/auth-1", "Captured: 38.20", "transfer");
-      browser.await("clear-1");
-      browser.await("The receipt is valid");
+      eachKindOfTransferHasItsOwnWords(base);
       receipts(node);
-      browser.open(base + "#/transfer/void-2");
-      browser.await("signed a record of 7.00 EUR from a:eur to bank");
-      page(base + "#/transfer/fx-1:usd", "Settled together: 2 transfers", "chain");
-      page(base + "#/batches", "links hold, up to batch", "batches");
+      listsFilterAndSum(base);
+      escrows(node, base);
+      page(base + "#/batches", "verified, up to batch", "batches");
       page(base + "#/cluster", "Node 1 leads", "cluster");
       page(base + "#/approvals", "Nothing waits for approvals", "approvals");
       page(base + "#/accounts/card:1", "961.80 EUR", "account");
       browser.await("onerror=");
       assertThat(browser.run("return document.querySelectorAll('main img').length").asInt())
           .isZero();
-      node.create("/v1/transfers", transfer("late", "card:1", "shop:7"));
-      browser.await("961.75 EUR");
-      find("clear-1", "capture of a hold");
-      assertThat(browser.complaints()).isEmpty();
-      browser.open(base + "#/accounts/card:1");
-      browser.await("961.75 EUR");
+      aRefreshKeepsTheFocus(node);
+      aSavedHistoryIsWholeAndAddsUp(node);
+      find("CLEAR-1", "card:1 paid shop:7");
+      find("MULLER", "café-müller");
+      assertThat(complaints()).isEmpty();
+      browser.open(base + "#/now");
+      browser.await("Nothing needs attention");
     }
-    browser.await("The ledger does not respond. The figures are");
-    assertThat(browser.text()).contains("961.75 EUR");
+    browser.await("The ledger does not respond. The figures are from");
+    assertThat(browser.text()).contains("Unknown", "sale-").doesNotContain("Nothing needs");
+    browser.open(base + "#/transfer/clear-1");
+    browser.await("This page cannot be read now");
+    assertThat(browser.text()).doesNotContain("The figures are", "sale-", "valid");
+  }
+
+  private void eachKindOfTransferHasItsOwnWords(String base) throws Exception {
+    page(base + "#/transfer/auth-1", "Captured: 38.20", "transfer");
+    browser.await("clear-1");
+    page(base + "#/transfer/fx-1:usd", "Settled together: 2 transfers", "chain");
+    for (List<String> words :
+        List.of(
+            List.of("clear-1", "signed that card:1 paid 38.20 EUR to shop:7"),
+            List.of("clear-3", "signed that a:eur paid 9.00 EUR to bank"),
+            List.of("undone", "Reversed"))) {
+      browser.open(base + "#/transfer/" + words.get(0));
+      browser.await(words.get(1));
+      assertThat(browser.text()).doesNotContain("92,233");
+    }
+    for (List<String> words :
+        List.of(
+            List.of("void-2", "a hold of 7.00 EUR on a:eur for bank was released"),
+            List.of("too-much", "this transfer (5.00 EUR) was refused"),
+            List.of("no-hold", "this transfer (All that is held) was refused"))) {
+      browser.open(base + "#/transfer/" + words.get(0));
+      browser.await(words.get(1));
+      assertThat(browser.text()).contains("It proves no payment").doesNotContain("Settled");
+      assertThat(browser.run("return document.querySelectorAll('main .good').length").asInt())
+          .isZero();
+    }
+  }
+
+  private void listsFilterAndSum(String base) throws Exception {
+    page(base + "#/transfers", "Reverses undone", "transfers");
+    browser.type("[name=min]", "38,2\n");
+    browser.await("Choose a ledger");
+    browser.open(base + "#/transfers?ledger=EUR&min=38,2&max=38.20");
+    browser.await("1 row");
+    assertThat(firstCells()).containsExactly("clear-1");
+    browser.open(base + "#/transfers?ledger=EUR&min=1.234");
+    browser.await("is not an amount in EUR");
+    browser.open(base + "#/transfers?code=7");
+    browser.await("2 rows");
+    browser.press("Amount");
+    assertThat(firstCells()).containsExactly("fx-1:eur", "fx-1:usd");
+    assertThat(browser.run("return location.hash").asText()).endsWith("transfers.sort=Amount");
+    page(base + "#/sums?by=code&ledger=EUR", "47.20 EUR", "sums");
+    // A floating-point number would end in 409.92.
+    browser.open(base + "#/accounts/b:usd");
+    browser.await("Balance over");
+    browser.click(".chart summary");
+    assertThat(browser.run("return document.querySelector('.chart td.number').innerText").asText())
+        .isEqualTo("90,071,992,547,409.93");
+  }
+
+  private List<String> firstCells() {
+    String script = "return [...document.querySelectorAll('td:first-child')].map(c => c.innerText)";
+    List<String> cells = new ArrayList<>();
+    browser.run(script).forEach(cell -> cells.add(cell.asText()));
+    return cells;
+  }
+
+  private void escrows(TestNode node, String base) throws Exception {
+    String condition = "ab".repeat(32);
+    node.create(
+        "/v1/transfers",
+        """
+        [{"id":"claim","debit_account_id":"café-müller","credit_account_id":"shop:7",
+          "amount":"500000","ledger":"EUR","code":8,"flags":["pending"],"timeout":900000,
+          "agent":"bank"},
+         {"id":"lock","debit_account_id":"café-müller","credit_account_id":"shop:7",
+          "amount":"25000","ledger":"EUR","code":8,"flags":["pending"],"timeout":3600,
+          "condition":"%s"}]"""
+            .formatted(condition));
+    page(base + "#/escrows", "agent, owned by the operator", "escrows");
+    assertThat(firstCells()).containsExactly("lock", "claim");
+    page(base + "#/transfer/claim", "held for up to 900000 s, released by the agent", "escrow");
+    browser.open(base + "#/transfer/lock");
+    browser.await("released by the secret with the SHA-256 " + condition);
+    browser.open(base + "#/accounts/café-müller");
+    browser.await("Available\n-5,250.00 EUR");
+  }
+
+  private void aRefreshKeepsTheFocus(TestNode node) throws Exception {
+    browser.run("[...document.links].find(link => link.innerText === 'top-up').focus()");
+    node.create("/v1/transfers", transfer("late", "card:1", "shop:7"));
+    browser.await("961.75 EUR");
+    assertThat(browser.run("return document.activeElement.innerText").asText()).isEqualTo("top-up");
+  }
+
+  /** The history has more rows than the largest page of the API. */
+  private void aSavedHistoryIsWholeAndAddsUp(TestNode node) throws Exception {
+    node.create(
+        "/v1/transfers",
+        IntStream.range(0, 1_100)
+            .mapToObj(number -> transfer("sale-" + number, "card:1", "shop:7"))
+            .collect(Collectors.joining(",", "[", "]")));
+    browser.saveInto(folder);
+    browser.click("[data-key='list history'] [data-key=save]");
+    Path file = folder.resolve("history.csv");
+    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(file));
+    List<String> lines = Files.readAllLines(file);
+    assertThat(lines).hasSize(1 + 1_104);
+    assertThat(
+            lines.stream()
+                .skip(1)
+                .map(line -> line.split(",")[3])
+                .filter(amount -> !amount.isEmpty())
+                .map(BigDecimal::new)
+                .reduce(BigDecimal.ZERO, BigDecimal::add))
+        .isEqualByComparingTo("906.75");
   }
 
   /** A browser has six connections to a server, and each open stream takes one. */
@@ -103,14 +216,14 @@ class ConsoleInBrowserTest {
       for (int tab = 1; tab <= SEVEN; tab++) {
         browser.openTab();
         browser.open(node.url() + "/console/#/batches");
-        browser.await("links hold, up to batch");
+        browser.await("verified, up to batch");
       }
       String before = browser.text();
       node.create("/v1/transfers", transfer("late", "card:1", "shop:7"));
       Awaitility.await()
-          .untilAsserted(() -> assertThat(browser.text()).isNotEqualTo(before).contains("hold"));
+          .untilAsserted(() -> assertThat(browser.text()).isNotEqualTo(before).contains("verified"));
       browser.open(node.url() + "/console/#/overview");
-      browser.await("transfers a second");
+      browser.await("Transfers a second");
     }
   }
 
@@ -119,6 +232,8 @@ class ConsoleInBrowserTest {
     Path receipt = folder.resolve("payment.tlog-proof");
     Ran ran = node.client("transfer", "clear-1", "--receipt", receipt.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
+    browser.click("[data-page=receipts]");
+    browser.await("Drop a receipt");
     browser.type(".receipt", receipt.toString());
     browser.await("payment.tlog-proof is valid: paid");
     String text = Files.readString(receipt);
@@ -147,7 +262,9 @@ class ConsoleInBrowserTest {
         """
         [{"id":"bank","ledger":"EUR","code":1}, {"id":"card:1","ledger":"EUR","code":10},
          {"id":"shop:7","ledger":"EUR","code":20}, {"id":"a:usd","ledger":"USD","code":1},
-         {"id":"a:eur","ledger":"EUR","code":1}, {"id":"b:usd","ledger":"USD","code":1}]""");
+         {"id":"a:eur","ledger":"EUR","code":1}, {"id":"b:usd","ledger":"USD","code":1},
+         {"id":"café-müller","ledger":"EUR","code":1},
+         {"id":"empty","ledger":"EUR","code":1,"flags":["debits_must_not_exceed_credits"]}]""");
     node.create(
         "/v1/transfers",
         """
@@ -159,11 +276,25 @@ class ConsoleInBrowserTest {
          {"id":"auth-2","debit_account_id":"a:eur","credit_account_id":"bank","amount":"700",
           "ledger":"EUR","code":2,"flags":["pending"]},
          {"id":"void-2","pending_id":"auth-2","flags":["void_pending_transfer"]},
+         {"id":"auth-3","debit_account_id":"a:eur","credit_account_id":"bank","amount":"900",
+          "ledger":"EUR","code":2,"flags":["pending"]},
+         {"id":"clear-3","pending_id":"auth-3","flags":["post_pending_transfer"]},
+         {"id":"undone","debit_account_id":"a:eur","credit_account_id":"bank","amount":"300",
+          "ledger":"EUR","code":3},
+         {"id":"large","debit_account_id":"a:usd","credit_account_id":"b:usd",
+          "amount":"9007199254739908","ledger":"USD","code":4},
          {"id":"fx-1:eur","debit_account_id":"bank","credit_account_id":"shop:7","amount":"1000",
           "ledger":"EUR","code":7,"flags":["linked"]},
          {"id":"fx-1:usd","debit_account_id":"a:usd","credit_account_id":"b:usd","amount":"1085",
           "ledger":"USD","code":7}]"""
             .formatted(MARKUP));
+    node.post("/v1/transfers/undone/reverse", "{}");
+    node.post(
+        "/v1/transfers",
+        """
+        [{"id":"too-much","debit_account_id":"empty","credit_account_id":"bank","amount":"500",
+          "ledger":"EUR","code":1},
+         {"id":"no-hold","pending_id":"unknown","flags":["post_pending_transfer"]}]""");
   }
 
   /**
@@ -219,7 +350,8 @@ class ConsoleInBrowserTest {
       browser.type(".keyfile", key.toString());
       page(base + "#/now", "Transfer pay waits for approval", "now-approval");
       page(base + "#/approvals", "0.05", "approval");
-      browser.await("main");
+      assertThat(browser.text())
+          .contains("Payee\nmain", "bank-a, key " + KeyIds.text(maker.key.id()));
       browser.click("button.main");
       browser.await("Approved, and settled.");
       assertThat(maker.get("/v1/transfers/pay").statusCode()).isEqualTo(200);
@@ -230,6 +362,7 @@ class ConsoleInBrowserTest {
       assertThat(browser.text()).contains("700.00", approver);
       browser.click("button.main");
       browser.await("Approved, and in force.");
+      aDeclineEndsTheRequest(maker);
       browser.open(base + "#/accounts");
       browser.await("vault");
       assertThat(complaints()).isEmpty();
@@ -248,15 +381,31 @@ class ConsoleInBrowserTest {
       KeyFile.write(onlyApproves, carol.key);
       browser.type(".keyfile", onlyApproves.toString());
       browser.open(base + "#/approvals");
-      browser.await("5 minor units of ledger 978");
-      browser.await("Note, signed by its digest");
+      browser.await("invoice 18 Signed by its digest");
+      assertThat(browser.text()).contains("Payee\nmain", "pay-2 Not signed");
       browser.click("button.main");
       browser.await("Approved, and settled.");
     }
   }
 
-  /** The browser also reports the 401 response that makes the page ask for a key. */
+  private void aDeclineEndsTheRequest(SignedClient maker) throws Exception {
+    String escrow =
+        transfer("doubtful", "vault", "main")
+            .replace("}", ",\"flags\":[\"pending\"],\"timeout\":3600,\"agent\":\"main\"}");
+    assertThat(maker.post("/v1/transfers", escrow).statusCode()).isEqualTo(202);
+    browser.await("Escrow for 60 min, released by the agent main");
+    browser.press("Decline");
+    browser.press("Decline for good");
+    browser.await("Declined. The request has ended.");
+    browser.await("Nothing waits for approvals");
+    assertThat(maker.post("/v1/transfers", escrow).body()).contains("request_declined");
+  }
+
+  /**
+   * The browser also reports the 401 that makes the page ask for a key, and the 404 of a search for
+   * something that need not exist, such as a reversal.
+   */
   private List<String> complaints() {
-    return browser.complaints().stream().filter(text -> !text.contains("401")).toList();
+    return browser.complaints().stream().filter(text -> !text.matches(".*/v1/.* status of 40[14].*")).toList();
   }
 }
