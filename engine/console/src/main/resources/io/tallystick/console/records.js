@@ -87,7 +87,7 @@ export function amountText(row) {
 }
 
 /** @param {string} id */
-export const shortId = (id) => (/^0x[0-9a-f]{32}$/.test(id) ? h('code', { title: id }, short(id)) : id);
+export const shortId = (id) => (/^(0x[0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/.test(id) ? h('code', { title: id }, short(id)) : id);
 
 /** @param {string | null} id null in a refused post whose hold does not exist */
 export const accountLink = (id) => id && link('accounts', id, shortId(id));

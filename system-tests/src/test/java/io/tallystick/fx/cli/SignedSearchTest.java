@@ -118,7 +118,7 @@ class SignedSearchTest {
             "reason,stage,days,fee,currency",
             "fraud,chargeback,120,0,EUR",
             "fraud,representment,45,0,EUR");
-    network.runApproved("cards load " + reasons.getParent());
+    network.run(0, "cards load " + reasons.getParent());
     Path file = folder.resolve("file.tcf");
     try (FileWriter writer =
         new FileWriter(Files.newOutputStream(file), new FileHeader("A", 1, now))) {
