@@ -7,6 +7,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Consistency;
+import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
@@ -135,6 +136,16 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   }
 
   @Override
+  public CompletionStage<List<LedgerRow>> ledgersOf(int owner) {
+    return ledgers();
+  }
+
+  @Override
+  public CompletionStage<Page<TransferRow>> escrows(EscrowFilter filter) {
+    return now(new Page<>(List.of(), null));
+  }
+
+  @Override
   public synchronized CompletionStage<Optional<LedgerRow>> ledgerByCode(String code) {
     return now(Optional.ofNullable(ledgers.get(code)));
   }
@@ -246,6 +257,11 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
 
   @Override
   public CompletionStage<Optional<TransferRow>> resolution(long idHigh, long idLow) {
+    return now(Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
     return now(Optional.empty());
   }
 

@@ -34,6 +34,12 @@ public interface Queries extends Lookups {
   /** All declared ledgers with totals, by number. */
   CompletionStage<List<LedgerRow>> ledgers();
 
+  /** The same without the private ledgers in which an owner is neither registrar nor holder. */
+  CompletionStage<List<LedgerRow>> ledgersOf(int owner);
+
+  /** The holds of open escrows. */
+  CompletionStage<Page<TransferRow>> escrows(EscrowFilter filter);
+
   /** A participant with all its keys; empty if there is none with this code. */
   CompletionStage<Optional<MemberRow>> participant(String code);
 
@@ -106,6 +112,9 @@ public interface Queries extends Lookups {
    * @param treeSize number of records at the end of a batch, or {@link #NEWEST_TREE}
    */
   CompletionStage<Optional<ProofRow>> proof(long idHigh, long idLow, long treeSize);
+
+  /** The same for the post, void or expiry of a pending transfer; empty while it is open. */
+  CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize);
 
   /** The same for the record that declared a ledger, with its code and scale. */
   CompletionStage<Optional<ProofRow>> ledgerProof(int ledger, long treeSize);

@@ -10,6 +10,7 @@ import io.tallystick.cli.receipt.ReceiptExtra.Proved;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.options.TextTable;
+import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
@@ -22,6 +23,7 @@ import io.tallystick.transparency.receipt.TrustPolicy;
 import io.tallystick.transparency.receipt.TrustPolicy.Vouched;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,7 +33,6 @@ import java.util.stream.Collectors;
  * ledger: everything shown comes from the record, which the signed checkpoint covers.
  */
 public final class CheckedReceipt {
-  private static final long SECOND_NANOS = 1_000_000_000L;
 
   private final ReceiptExtra extra;
   private final Vouched vouched;
@@ -82,7 +83,7 @@ public final class CheckedReceipt {
     return receipt;
   }
 
-  private static boolean proves(LogProof proof, Proved other) {
+  static boolean proves(LogProof proof, Proved other) {
     return new LogProof(new byte[0], other.index(), other.path(), proof.checkpoint())
         .proves(leaf(other.record()));
   }
@@ -174,21 +175,18 @@ public final class CheckedReceipt {
         .orElse(minorUnits + " minor units of ledger " + Integer.toUnsignedString(ledger));
   }
 
+  /** The agent or the condition, if the record is an escrow or ends one. */
+  private Map<String, String> terms() {
+    if (Escrows.hasAgent(accounts, 0)) {
+      return Map.of("agent", Escrows.agent(accounts, 0).toString());
+    }
+    return Escrows.hasCondition(accounts, 0)
+        ? Map.of("condition", HexFormat.of().formatHex(Escrows.condition(accounts, 0).toBytes()))
+        : Map.of();
+  }
+
   private static String shown(String name, Id id) {
     return name.isEmpty() ? id.toString() : name;
-  }
-
-  private String witnesses() {
-    return vouched.witnesses().entrySet().stream()
-        .map(one -> one.getKey().key().name() + at(one.getValue()))
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Empty for a signature without a time, or with one beyond the year 2262. */
-  private static String at(long seconds) {
-    return seconds == 0 || seconds > Long.MAX_VALUE / SECOND_NANOS
-        ? ""
-        : " at " + Times.formatNanos(seconds * SECOND_NANOS);
   }
 
   public TextTable facts() {
@@ -202,11 +200,10 @@ public final class CheckedReceipt {
       table.fact("payer", payer());
       table.fact("payee", payee());
       table.fact("amount", amount());
+      terms().forEach((name, value) -> table.fact("escrow " + name, value));
     }
     table.fact("time", Times.formatNanos(StoredRecord.timestamp(extra.record(), 0)));
-    table.fact("signed by", vouched.log().name());
-    table.fact("witnessed by", vouched.witnesses().isEmpty() ? "no witness" : witnesses());
-    return table;
+    return new Signers(vouched).addTo(table);
   }
 
   public ObjectNode toJson() {
@@ -218,17 +215,13 @@ public final class CheckedReceipt {
       json.put("credit_account", payee());
       json.put("amount", Long.toString(StoredRecord.actualAmount(extra.record(), 0)));
       json.put("ledger", TransferRequest.ledger(accounts, 0));
+      terms().forEach(json::put);
     }
     json.put("timestamp", Long.toString(StoredRecord.timestamp(extra.record(), 0)));
-    json.put("log", vouched.log().name());
-    ObjectNode witnesses = json.putObject("witnesses");
-    for (Map.Entry<TrustPolicy.Witness, Long> one : vouched.witnesses().entrySet()) {
-      witnesses.put(one.getKey().key().name(), one.getValue());
-    }
-    return json;
+    return new Signers(vouched).addTo(json);
   }
 
-  private static TallystickException refused(String code, String text) {
+  static TallystickException refused(String code, String text) {
     return TallystickException.of(ErrorKind.UNPROCESSABLE, code, "The receipt is invalid: " + text);
   }
 }
