@@ -261,7 +261,8 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   }
 
   @Override
-  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+  public CompletionStage<Optional<ProofRow>> resolutionProof(
+      long idHigh, long idLow, long treeSize) {
     return now(Optional.empty());
   }
 

@@ -26,6 +26,8 @@ export class Page {
     this.isDue = false;
     this.wake = () => {};
     answeredAt = null;
+    failure = null;
+    showAge();
     // The figures of the previous page must not stand under this page's address.
     main.replaceChildren(h('div', { class: 'done' }, h('p', { class: 'if-fresh' }, 'Loading'),
       h('p', { class: 'if-old' }, h('b', null, 'Unknown'), 'This page cannot be read now. It keeps trying.')));

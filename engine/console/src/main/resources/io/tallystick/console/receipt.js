@@ -6,7 +6,7 @@ import { fromHex, toBase64 } from './keys.js';
 import { isMarker } from './notes.js';
 import { checkReceipt, nameAt } from './receipt-check.js';
 import { amountText } from './records.js';
-import { badge, h } from './view.js';
+import { badge, h, notice } from './view.js';
 
 /** The offset in a record of the number of its hold, all ones if it has none. */
 const RELATED = 160;
@@ -61,7 +61,7 @@ function statement({ outcome, amount: signed, payer, payee }, transfer) {
  * @param {{verdict?: string, reason: string}} found
  */
 export function notValid(name, { verdict, reason }) {
-  return [h('p', null, verdict === 'invalid' ? badge(`${name} is not valid`, 'bad') : badge(`${name}: cannot decide`, 'warn')),
+  return [verdict === 'invalid' ? notice('bad', `${name} is not valid`) : notice('warn', `${name}: cannot decide`),
     h('p', null, reason)];
 }
 

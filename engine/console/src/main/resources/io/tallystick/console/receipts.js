@@ -1,7 +1,7 @@
 // Checks the file of a receipt against the keys of this ledger's log.
 import { policy, notValid } from './receipt.js';
 import { checkReceipt, factsOf } from './receipt-check.js';
-import { badge, facts, h, heading, panel } from './view.js';
+import { facts, h, heading, notice, panel } from './view.js';
 
 export const title = 'Receipts';
 
@@ -16,7 +16,7 @@ export function show(page) {
     const { payment } = found;
     if (file !== latest) return;
     draw(payment === undefined ? notValid(file.name, found) : [
-      h('p', null, badge(`${file.name} is valid: ${payment.outcome}`, payment.outcome === 'paid' ? 'good' : 'warn')),
+      notice(payment.outcome === 'paid' ? 'good' : 'warn', `${file.name} is valid: ${payment.outcome}`),
       facts(...factsOf(payment))]);
   };
   const over = (event, isOver) => {

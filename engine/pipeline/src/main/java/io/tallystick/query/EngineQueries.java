@@ -236,7 +236,8 @@ public final class EngineQueries implements Queries, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<Optional<ProofRow>> resolutionProof(long idHigh, long idLow, long treeSize) {
+  public CompletionStage<Optional<ProofRow>> resolutionProof(
+      long idHigh, long idLow, long treeSize) {
     return transfers.resolutionProof(idHigh, idLow, treeSize);
   }
 

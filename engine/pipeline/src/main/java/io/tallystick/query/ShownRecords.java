@@ -47,7 +47,9 @@ final class ShownRecords {
       return desk.pipelines()
           .read(
               () ->
-                  steps.stream().map(step -> accounts.named(step.record(), step.number(), 0)).toList())
+                  steps.stream()
+                      .map(step -> accounts.named(step.record(), step.number(), 0))
+                      .toList())
           .toCompletableFuture()
           .get(OWNERS_WAIT_S, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {

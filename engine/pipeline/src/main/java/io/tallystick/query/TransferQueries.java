@@ -1,7 +1,5 @@
 package io.tallystick.query;
 
-import java.util.function.LongSupplier;
-
 import io.tallystick.batch.merkle.MerkleProver;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.segment.NumberRange;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /** Queries about transfers: by id, by search, and with proofs. */

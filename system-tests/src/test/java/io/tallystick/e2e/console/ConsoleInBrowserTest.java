@@ -95,7 +95,7 @@ class ConsoleInBrowserTest {
       browser.await("Nothing needs attention");
     }
     browser.await("The ledger does not respond. The figures are from");
-    assertThat(browser.text()).contains("Unknown", "sale-").doesNotContain("Nothing needs");
+    assertThat(browser.text()).contains("Batches settled").doesNotContain("Nothing needs");
     browser.open(base + "#/transfer/clear-1");
     browser.await("This page cannot be read now");
     assertThat(browser.text()).doesNotContain("The figures are", "sale-", "valid");
@@ -195,7 +195,7 @@ class ConsoleInBrowserTest {
     browser.saveInto(folder);
     browser.click("[data-key='list history'] [data-key=save]");
     Path file = folder.resolve("history.csv");
-    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(file));
+    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> file.toFile().length() > 0);
     List<String> lines = Files.readAllLines(file);
     assertThat(lines).hasSize(1 + 1_104);
     assertThat(
@@ -221,7 +221,8 @@ class ConsoleInBrowserTest {
       String before = browser.text();
       node.create("/v1/transfers", transfer("late", "card:1", "shop:7"));
       Awaitility.await()
-          .untilAsserted(() -> assertThat(browser.text()).isNotEqualTo(before).contains("verified"));
+          .untilAsserted(
+              () -> assertThat(browser.text()).isNotEqualTo(before).contains("verified"));
       browser.open(node.url() + "/console/#/overview");
       browser.await("Transfers a second");
     }
@@ -382,7 +383,7 @@ class ConsoleInBrowserTest {
       browser.type(".keyfile", onlyApproves.toString());
       browser.open(base + "#/approvals");
       browser.await("invoice 18 Signed by its digest");
-      assertThat(browser.text()).contains("Payee\nmain", "pay-2 Not signed");
+      assertThat(browser.text()).contains("0.05 EUR", "Payee\nmain", "pay-2 Not signed");
       browser.click("button.main");
       browser.await("Approved, and settled.");
     }
@@ -406,6 +407,8 @@ class ConsoleInBrowserTest {
    * something that need not exist, such as a reversal.
    */
   private List<String> complaints() {
-    return browser.complaints().stream().filter(text -> !text.matches(".*/v1/.* status of 40[14].*")).toList();
+    return browser.complaints().stream()
+        .filter(text -> !text.matches(".*/v1/.* status of 40[14].*"))
+        .toList();
   }
 }

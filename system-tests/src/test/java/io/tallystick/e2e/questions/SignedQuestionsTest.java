@@ -1,24 +1,25 @@
 package io.tallystick.e2e.questions;
 
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.protocol.member.KeyIds;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
 import io.tallystick.system.Ran;
 import io.tallystick.system.SignedClient;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import io.tallystick.system.TestNode;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What each role may learn and do through sums, registers, receipts, blocks and screening. */
 class SignedQuestionsTest {
@@ -34,7 +35,9 @@ class SignedQuestionsTest {
     node = TestNode.in(folder.resolve("data")).signed().embed();
     node.operator().writeKey(folder.resolve("operator.pem"));
     for (String code : List.of("acme", "a", "b")) {
-      node.banks().participant(code, "submit", "read", "admin").writeKey(folder.resolve(code + ".pem"));
+      node.banks()
+          .participant(code, "submit", "read", "admin")
+          .writeKey(folder.resolve(code + ".pem"));
     }
     auditor = node.banks().participant("audit", "auditor", "approve");
     auditor.writeKey(folder.resolve("audit.pem"));
@@ -57,23 +60,35 @@ class SignedQuestionsTest {
   }
 
   private static String[] words(String command) {
-    return Stream.of(command.split(" ", -1)).map(word -> word.replace("~", folder + "/")).toArray(String[]::new);
+    return Stream.of(command.split(" ", -1))
+        .map(word -> word.replace("~", folder + "/"))
+        .toArray(String[]::new);
   }
 
   private static Ran pay(String key, String id, String from, String to, String amountAndMore) {
-    return by(key, "transfer submit --id %s --debit %s --credit %s --amount %s".formatted(id, from, to, amountAndMore));
+    return by(
+        key,
+        "transfer submit --id %s --debit %s --credit %s --amount %s"
+            .formatted(id, from, to, amountAndMore));
   }
 
   /** A guarded account of a, whose debits and policy changes require the auditor or Alice. */
   private static void guard(String name) throws IOException {
     by("a", "account create " + name + " --ledger EUR --code 1 --flags guarded").ok();
-    Files.writeString(folder.resolve(name + ".json"),
-        "{\"version\":0,\"approvers\":[\"%s\",\"%s\"],\"approvals\":1,\"change_approvals\":1}".formatted(KeyIds.text(auditor.key.id()), KeyIds.text(alice.key.id())));
+    Files.writeString(
+        folder.resolve(name + ".json"),
+        "{\"version\":0,\"approvers\":[\"%s\",\"%s\"],\"approvals\":1,\"change_approvals\":1}"
+            .formatted(KeyIds.text(auditor.key.id()), KeyIds.text(alice.key.id())));
     by("a", "account policy " + name + " --set ~" + name + ".json").ok();
   }
 
   private static void approve(String account) {
-    String id = by("operator", "account approvals @a/" + account + " --json").ok().json().findValue("id").asText();
+    String id =
+        by("operator", "account approvals @a/" + account + " --json")
+            .ok()
+            .json()
+            .findValue("id")
+            .asText();
     by("alice", "account approve @a/" + account + " " + id + " --with ~alice.pem --json");
   }
 
@@ -82,37 +97,67 @@ class SignedQuestionsTest {
     pay("a", "s1", "cash", "@b/cash", "1 --ledger EUR --code 71").ok();
     pay("b", "s2", "cash", "@acme/cash", "20 --ledger EUR --code 71").ok();
     Map.of("a", "100", "b", "2100", "acme", "2000", "audit", "2100")
-        .forEach((key, sum) -> assertThat(by(key, "sums --code 71 --json").ok().json().findValuesAsText("sum")).as(key).containsExactly(sum));
-    assertThat(by("a", "sums --account @b/cash --json").exits(1).text()).contains("account_not_found");
-    assertThat(by("a", "transfers --ledger EUR --code 71 --amount-min 2").ok().out()).contains("No matching");
+        .forEach(
+            (key, sum) ->
+                assertThat(by(key, "sums --code 71 --json").ok().json().findValuesAsText("sum"))
+                    .as(key)
+                    .containsExactly(sum));
+    assertThat(by("a", "sums --account @b/cash --json").exits(1).text())
+        .contains("account_not_found");
+    assertThat(by("a", "transfers --ledger EUR --code 71 --amount-min 2").ok().out())
+        .contains("No matching");
     assertThat(by("a", "trace s1 --json").exits(1).text()).contains("role_missing");
   }
 
   @Test
   void theRegistrarGetsRegisterAndSupplyAndNoOmissionPasses() throws Exception {
-    by("operator", "ledger create ACME --id 30001 --scale 0 --issue-account @acme/issued --registrar acme").ok();
+    by(
+            "operator",
+            "ledger create ACME --id 30001 --scale 0 --issue-account @acme/issued --registrar acme")
+        .ok();
     by("acme", "account create issued --ledger ACME --code 1 --flags history").ok();
     by("acme", "account create of-a --ledger ACME --owner a" + LIMITED).ok();
     by("acme", "account create of-b --ledger ACME --owner b" + LIMITED).ok();
     String acme = " --ledger ACME --code 1";
-    String issued = pay("acme", "i1", "issued", "of-a", "1000" + acme + " --json").ok().json().path("timestamp").asText();
+    String issued =
+        pay("acme", "i1", "issued", "of-a", "1000" + acme + " --json")
+            .ok()
+            .json()
+            .path("timestamp")
+            .asText();
     pay("acme", "i2", "issued", "of-b", "70" + acme + " --flags pending --timeout 1").ok();
     pay("acme", "i3", "issued", "of-b", "50" + acme + " --flags pending").ok();
-    by("acme", "transfer submit --id i4 --pending-id i3 --flags post_pending_transfer --amount 30 --ledger ACME").ok();
+    by(
+            "acme",
+            "transfer submit --id i4 --pending-id i3 --flags post_pending_transfer --amount 30 --ledger ACME")
+        .ok();
     pay("a", "r1", "@acme/of-a", "@acme/issued", "150" + acme).ok();
     pay("a", "d1", "@acme/of-a", "@acme/of-b", "5" + acme).ok();
     pay("a", "d2", "@acme/of-a", "@acme/of-b", "9" + acme + " --flags pending").ok();
     Awaitility.await().until(() -> by("acme", "transfer i2 --json").out().contains("expired"));
 
     by("acme", "ledger register ACME --csv ~register.csv").ok();
-    assertThat(folder.resolve("register.csv")).hasContent("owner,account,balance,holds\na,of-a,845,9\nb,of-b,35,0");
-    assertThat(by("audit", "ledger register ACME --json --at " + issued).ok().json().findValuesAsText("balance")).containsExactly("1000");
-    assertThat(by("acme", "ledger register ACME --at 2200-01-01 --json").exits(1).text()).contains("time_not_final");
+    assertThat(folder.resolve("register.csv"))
+        .hasContent("owner,account,balance,holds\na,of-a,845,9\nb,of-b,35,0");
+    assertThat(
+            by("audit", "ledger register ACME --json --at " + issued)
+                .ok()
+                .json()
+                .findValuesAsText("balance"))
+        .containsExactly("1000");
+    assertThat(by("acme", "ledger register ACME --at 2200-01-01 --json").exits(1).text())
+        .contains("time_not_final");
     assertThat(by("a", "ledger register ACME").exits(1).text()).contains("may not read it");
-    assertThat(by("acme", "sums --ledger ACME --json").ok().json().findValuesAsText("sum")).containsExactly("1185");
+    assertThat(by("acme", "sums --ledger ACME --json").ok().json().findValuesAsText("sum"))
+        .containsExactly("1185");
 
-    assertThat(by("acme", "ledger supply ACME --receipt ~supply.txt").ok().out()).contains("880 ACME");
-    Files.writeString(folder.resolve("policy.txt"), "log " + node.get("/log/keys").body().lines().findFirst().orElseThrow() + "\nquorum none\n");
+    assertThat(by("acme", "ledger supply ACME --receipt ~supply.txt").ok().out())
+        .contains("880 ACME");
+    Files.writeString(
+        folder.resolve("policy.txt"),
+        "log "
+            + node.get("/log/keys").body().lines().findFirst().orElseThrow()
+            + "\nquorum none\n");
     List<String> lines = Files.readAllLines(folder.resolve("supply.txt"));
     assertThat(check(lines).ok().json().path("supply").asText()).isEqualTo("880");
     assertThat(lines.indexOf("")).as("seven records after the first line").isEqualTo(8);
@@ -126,7 +171,8 @@ class SignedQuestionsTest {
   }
 
   private static Ran check(List<String> lines) throws IOException {
-    Files.writeString(folder.resolve("saved.txt"), String.join("\r\n", lines), StandardCharsets.UTF_16);
+    Files.writeString(
+        folder.resolve("saved.txt"), String.join("\r\n", lines), StandardCharsets.UTF_16);
     return TestNode.command(words("receipt check ~saved.txt --policy ~policy.txt --json"));
   }
 
@@ -135,34 +181,60 @@ class SignedQuestionsTest {
     String eur = " --ledger EUR --code 1";
     by("b", "account create mule" + eur).ok();
     pay("b", "own-close", "mule", "cash", "0" + eur + " --flags pending,closing_debit").ok();
-    assertThat(by("b", "account block mule --reason mine --json").exits(1).text()).contains("role_missing");
+    assertThat(by("b", "account block mule --reason mine --json").exits(1).text())
+        .contains("role_missing");
     assertThat(by("operator", "account unblock @b/mule").ok().out()).contains("keeps it closed");
 
     JsonNode block = by("operator", "account block @b/mule --reason order-1 --json").ok().json();
     assertThat(block.path("remarks").toString()).contains("own-close");
-    assertThat(by("operator", "account block @b/mule --reason order-2 --json").ok().json().path("hold")).isEqualTo(block.path("hold"));
+    assertThat(
+            by("operator", "account block @b/mule --reason order-2 --json")
+                .ok()
+                .json()
+                .path("hold"))
+        .isEqualTo(block.path("hold"));
     for (String hold : List.of("own-close", "@/" + block.path("hold").asText())) {
-      assertThat(by("b", "transfer submit --ledger EUR --flags void_pending_transfer --pending-id " + hold).exits(1).text()).containsPattern("already_voided|account_not_owned");
+      assertThat(
+              by(
+                      "b",
+                      "transfer submit --ledger EUR --flags void_pending_transfer --pending-id "
+                          + hold)
+                  .exits(1)
+                  .text())
+          .containsPattern("already_voided|account_not_owned");
     }
-    assertThat(pay("b", "m1", "mule", "cash", "1" + eur).exits(1).text()).contains("debit_account_already_closed");
+    assertThat(pay("b", "m1", "mule", "cash", "1" + eur).exits(1).text())
+        .contains("debit_account_already_closed");
     by("operator", "account unblock @b/mule").ok();
     pay("b", "m2", "mule", "cash", "1" + eur).ok();
 
-    by("b", "escrow create --id e1 --debit mule --credit @a/cash --amount 7 --timeout 3600 --agent @acme/cash" + eur).ok();
-    assertThat(by("operator", "account block @b/mule --reason order-3").ok().out()).contains("7.00 EUR", "@acme/cash");
+    by(
+            "b",
+            "escrow create --id e1 --debit mule --credit @a/cash --amount 7 --timeout 3600 --agent @acme/cash"
+                + eur)
+        .ok();
+    assertThat(by("operator", "account block @b/mule --reason order-3").ok().out())
+        .contains("7.00 EUR", "@acme/cash");
   }
 
   @Test
   void aGuardedAccountIsNotBlockedUntilItsFrozenPolicyIsApproved() throws IOException {
     guard("safe");
     for (int run = 0; run < 2; run++) {
-      assertThat(by("operator", "account block @a/safe --reason order").exits(1).out()).contains("not blocked", "owner can lift it");
+      assertThat(by("operator", "account block @a/safe --reason order").exits(1).out())
+          .contains("not blocked", "owner can lift it");
     }
     Files.writeString(folder.resolve("one.csv"), "account\n@b/cash\n");
-    assertThat(by("audit", "screen --list ~one.csv --account @a/safe --with ~audit.pem --once").exits(1).out()).contains("a change of the policy");
+    assertThat(
+            by("audit", "screen --list ~one.csv --account @a/safe --with ~audit.pem --once")
+                .exits(1)
+                .out())
+        .contains("a change of the policy");
     approve("safe");
-    assertThat(by("operator", "account block @a/safe --reason order").ok().out()).startsWith("blocked");
-    assertThat(pay("a", "f1", "safe", "cash", "1 --ledger EUR --code 1").exits(1).text()).contains("frozen");
+    assertThat(by("operator", "account block @a/safe --reason order").ok().out())
+        .startsWith("blocked");
+    assertThat(pay("a", "f1", "safe", "cash", "1 --ledger EUR --code 1").exits(1).text())
+        .contains("frozen");
   }
 
   @Test
@@ -173,24 +245,34 @@ class SignedQuestionsTest {
     }
     pay("b", "mn", "M", "N", "1 --ledger EUR --code 1").ok();
     pay("b", "np", "N", "P", "1 --ledger EUR --code 1").ok();
-    String split = "transfer split --debit vault --amount 10 --ledger EUR --code 5 --to @b/Q=1 --id ";
-    assertThat(by("a", split + "clean --to @b/R=1").exits(4).out()).contains("waiting for approvals");
+    String split =
+        "transfer split --debit vault --amount 10 --ledger EUR --code 5 --to @b/Q=1 --id ";
+    assertThat(by("a", split + "clean --to @b/R=1").exits(4).out())
+        .contains("waiting for approvals");
     by("a", split + "near --to @b/P=1").exits(4);
-    assertThat(by("a", split + "clean --to @b/R=1 --return --json").exits(1).text()).contains("split_not_booked");
+    assertThat(by("a", split + "clean --to @b/R=1 --return --json").exits(1).text())
+        .contains("split_not_booked");
 
     Files.writeString(folder.resolve("listed.csv"), "account\n@b/M\nM\n");
     String screen = "screen --list ~listed.csv --account @a/vault --with ~audit.pem --once";
     assertThat(by("alice", screen + " --json").exits(1).text()).contains("role_missing");
-    assertThat(by("audit", screen).exits(1).text()).contains("approved: @a/vault", "@b/M - @b/N - @b/P", "replaces a second person", "do not exist: M");
+    assertThat(by("audit", screen).exits(1).text())
+        .contains(
+            "approved: @a/vault",
+            "@b/M - @b/N - @b/P",
+            "replaces a second person",
+            "do not exist: M");
     by("a", split + "clean --to @b/R=1").ok();
     by("a", split + "near --to @b/P=1").exits(4);
-    assertThat(by("b", "account Q --json").ok().json().path("credits_posted").asText()).isEqualTo("500");
+    assertThat(by("b", "account Q --json").ok().json().path("credits_posted").asText())
+        .isEqualTo("500");
 
     // The waiting chain and a staged funding of the same split exclude each other.
     by("a", split + "near --to @b/P=1 --staged").exits(4);
     approve("vault");
     approve("vault");
     by("a", split + "near --to @b/P=1").ok();
-    assertThat(by("a", "account vault --json").ok().json().path("debits_posted").asText()).isEqualTo("2000");
+    assertThat(by("a", "account vault --json").ok().json().path("debits_posted").asText())
+        .isEqualTo("2000");
   }
 }

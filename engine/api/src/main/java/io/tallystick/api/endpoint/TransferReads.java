@@ -1,7 +1,5 @@
 package io.tallystick.api.endpoint;
 
-import java.util.function.Supplier;
-
 import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
@@ -14,6 +12,7 @@ import io.tallystick.settlement.Views.ProofRow;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The GET endpoints for transfers. */
 public final class TransferReads {
@@ -162,7 +161,10 @@ public final class TransferReads {
   private static CompletionStage<Optional<ProofRow>> proof(
       Visibility visibility, Queries queries, Id id, long treeSize, boolean ofResolution) {
     Supplier<CompletionStage<Optional<ProofRow>>> proof =
-        () -> ofResolution ? queries.resolutionProof(id.high(), id.low(), treeSize) : queries.proof(id.high(), id.low(), treeSize);
+        () ->
+            ofResolution
+                ? queries.resolutionProof(id.high(), id.low(), treeSize)
+                : queries.proof(id.high(), id.low(), treeSize);
     if (visibility.all()) {
       return proof.get();
     }
@@ -170,7 +172,8 @@ public final class TransferReads {
         .transfer(id.high(), id.low())
         .thenCompose(
             found ->
-                visibility.transfer(found).isPresent() ? proof.get()
+                visibility.transfer(found).isPresent()
+                    ? proof.get()
                     : CompletableFuture.completedFuture(Optional.empty()));
   }
 }

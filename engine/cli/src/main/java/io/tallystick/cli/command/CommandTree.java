@@ -75,7 +75,9 @@ public final class CommandTree {
         () ->
             new CommandLine(new LedgerCommand())
                 .addSubcommand(new LedgerCreateCommand(console))
-                .addSubcommand(new LedgerListCommand(console)).addSubcommand(new LedgerRegisterCommand(console)).addSubcommand(new LedgerSupplyCommand(console)));
+                .addSubcommand(new LedgerListCommand(console))
+                .addSubcommand(new LedgerRegisterCommand(console))
+                .addSubcommand(new LedgerSupplyCommand(console)));
     commands.put(
         "account",
         () ->

@@ -2,9 +2,7 @@ package io.tallystick.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cli.console.Console;
-import io.tallystick.cli.format.Times;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.protocol.member.KeyResult;

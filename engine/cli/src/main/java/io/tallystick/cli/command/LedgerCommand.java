@@ -23,6 +23,7 @@ final class LedgerCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "missing subcommand: create, list, register or supply");
+    throw new ParameterException(
+        spec.commandLine(), "missing subcommand: create, list, register or supply");
   }
 }

@@ -1,44 +1,58 @@
 package io.tallystick.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import picocli.CommandLine.Command;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.tallystick.cli.register.IssuedLedger;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.client.LedgerClient;
-import picocli.CommandLine.Mixin;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import picocli.CommandLine.Option;
-import java.util.OptionalLong;
-import java.nio.file.Path;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
-import io.tallystick.cli.register.Register;
-import java.nio.file.StandardCopyOption;
-import io.tallystick.tables.TableWriter;
-import io.tallystick.options.TextTable;
 import io.tallystick.cli.format.Times;
+import io.tallystick.cli.register.IssuedLedger;
+import io.tallystick.cli.register.Register;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.options.TextTable;
+import io.tallystick.tables.TableWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.OptionalLong;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ledger register}. */
 @Command(
     name = "register",
-    description = "List the holders of an issued ledger at one time, and check that their total equals the supply. For its registrar or an auditor.",
-    footer = {"", "Examples:", "  ./tallystick ledger register ACME", "  ./tallystick ledger register ACME --at 2026-03-01T18:00:00+01:00 \\", "      --csv register.csv"})
+    description =
+        "List the holders of an issued ledger at one time, and check that their total equals the supply. For its registrar or an auditor.",
+    footer = {
+      "",
+      "Examples:",
+      "  ./tallystick ledger register ACME",
+      "  ./tallystick ledger register ACME --at 2026-03-01T18:00:00+01:00 \\",
+      "      --csv register.csv"
+    })
 final class LedgerRegisterCommand extends ClientCommand {
   @Mixin final SpreadsheetOption format = new SpreadsheetOption();
 
   @Parameters(index = "0", paramLabel = "CODE", description = "Ledger code or number.")
   String ledger;
 
-  @Option(names = "--at", paramLabel = "TIME", description = "The record time: 2026-11-24T10:15:00Z, nanoseconds since 1970, or a date for its start in UTC (default: the newest final time).")
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      description =
+          "The record time: 2026-11-24T10:15:00Z, nanoseconds since 1970, or a date for its start in UTC (default: the newest final time).")
   String at;
 
-  @Option(names = "--csv", paramLabel = "FILE", description = "Write the holders to this file, which transfer split --pay-to reads.")
+  @Option(
+      names = "--csv",
+      paramLabel = "FILE",
+      description = "Write the holders to this file, which transfer split --pay-to reads.")
   Path file;
 
   LedgerRegisterCommand(Console console) {
@@ -50,7 +64,12 @@ final class LedgerRegisterCommand extends ClientCommand {
     OptionalLong time = at == null ? OptionalLong.empty() : OptionalLong.of(nanos("--at", at));
     Register register;
     try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      register = Register.read(client, IssuedLedger.read(client.api(), ledger), time, read -> progress.update(() -> Quantities.count(read) + " accounts read"));
+      register =
+          Register.read(
+              client,
+              IssuedLedger.read(client.api(), ledger),
+              time,
+              read -> progress.update(() -> Quantities.count(read) + " accounts read"));
     }
     if (file != null) {
       write(register);
@@ -67,10 +86,15 @@ final class LedgerRegisterCommand extends ClientCommand {
   private void write(Register register) throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + ".part");
     try {
-      try (TableWriter table = TableWriter.of(Files.newBufferedWriter(unfinished), format.spreadsheet)) {
+      try (TableWriter table =
+          TableWriter.of(Files.newBufferedWriter(unfinished), format.spreadsheet)) {
         table.row("owner", "account", "balance", "holds");
         for (Register.Holder holder : register.holders()) {
-          table.row(holder.owner(), holder.account(), exact(register, holder.balance()), exact(register, holder.holds()));
+          table.row(
+              holder.owner(),
+              holder.account(),
+              exact(register, holder.balance()),
+              exact(register, holder.holds()));
         }
       }
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
@@ -92,24 +116,39 @@ final class LedgerRegisterCommand extends ClientCommand {
     if (file == null) {
       TextTable table = TextTable.titled("owner", "account", ">balance", ">holds");
       for (Register.Holder holder : register.holders()) {
-        table.row(holder.owner().isEmpty() ? "(operator)" : holder.owner(), holder.account(), amount(register, holder.balance()), amount(register, holder.holds()));
+        table.row(
+            holder.owner().isEmpty() ? "(operator)" : holder.owner(),
+            holder.account(),
+            amount(register, holder.balance()),
+            amount(register, holder.holds()));
       }
       table.print(console().out());
     }
-    console().out().printf("%s accounts hold the supply of %s at %s%n", Quantities.count(register.holders().size()),
-        register.ledger().amountWithCode(Long.toString(register.supply())), Times.formatNanos(register.timestampNs()));
+    console()
+        .out()
+        .printf(
+            "%s accounts hold the supply of %s at %s%n",
+            Quantities.count(register.holders().size()),
+            register.ledger().amountWithCode(Long.toString(register.supply())),
+            Times.formatNanos(register.timestampNs()));
   }
 
   private JsonNode json(Register register) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("ledger", register.ledger().code()).put("timestamp", Long.toString(register.timestampNs()));
-    json.put("time", Times.formatNanos(register.timestampNs())).put("supply", Long.toString(register.supply()));
+    json.put("ledger", register.ledger().code())
+        .put("timestamp", Long.toString(register.timestampNs()));
+    json.put("time", Times.formatNanos(register.timestampNs()))
+        .put("supply", Long.toString(register.supply()));
     json.put("accounts", register.holders().size());
     if (file == null) {
       ArrayNode holders = json.putArray("holders");
       for (Register.Holder holder : register.holders()) {
-        holders.addObject().put("owner", holder.owner().isEmpty() ? null : holder.owner()).put("account", holder.account())
-            .put("balance", Long.toString(holder.balance())).put("holds", Long.toString(holder.holds()));
+        holders
+            .addObject()
+            .put("owner", holder.owner().isEmpty() ? null : holder.owner())
+            .put("account", holder.account())
+            .put("balance", Long.toString(holder.balance()))
+            .put("holds", Long.toString(holder.holds()));
       }
     }
     return json;

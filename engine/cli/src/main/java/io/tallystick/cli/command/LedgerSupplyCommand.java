@@ -1,39 +1,48 @@
 package io.tallystick.cli.command;
 
-import io.tallystick.client.BalanceSheet;
-import io.tallystick.cli.receipt.CheckedSupply;
-import picocli.CommandLine.Command;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.tallystick.cli.register.IssuedLedger;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.client.LedgerClient;
-import io.tallystick.client.LedgerInfo;
-import io.tallystick.cli.receipt.LogState;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import picocli.CommandLine.Option;
-import java.nio.file.Path;
 import io.tallystick.cli.format.ProgressLine;
 import io.tallystick.cli.format.Quantities;
+import io.tallystick.cli.format.Times;
+import io.tallystick.cli.receipt.CheckedSupply;
+import io.tallystick.cli.receipt.LogState;
 import io.tallystick.cli.receipt.ReceiptFetch;
 import io.tallystick.cli.receipt.SupplyFetch;
 import io.tallystick.cli.receipt.SupplyReceipt;
-import io.tallystick.cli.format.Times;
+import io.tallystick.cli.register.IssuedLedger;
+import io.tallystick.client.BalanceSheet;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.client.LedgerInfo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ledger supply}. */
 @Command(
     name = "supply",
     description = "Show the supply of an issued ledger and, on request, prove it.",
-    footer = {"", "Examples:", "  ./tallystick ledger supply ACME", "  ./tallystick ledger supply ACME --receipt supply.txt"})
+    footer = {
+      "",
+      "Examples:",
+      "  ./tallystick ledger supply ACME",
+      "  ./tallystick ledger supply ACME --receipt supply.txt"
+    })
 final class LedgerSupplyCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "CODE", description = "Ledger code or number.")
   String ledger;
 
-  @Option(names = "--receipt", paramLabel = "FILE", description = "Book a transfer of 0 on the issue account, and write the account's whole history with proofs, for receipt check.")
+  @Option(
+      names = "--receipt",
+      paramLabel = "FILE",
+      description =
+          "Book a transfer of 0 on the issue account, and write the account's whole history with proofs, for receipt check.")
   Path file;
 
   LedgerSupplyCommand(Console console) {
@@ -50,8 +59,14 @@ final class LedgerSupplyCommand extends ClientCommand {
     }
     SupplyReceipt receipt;
     try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      receipt = new SupplyFetch(client, issued, ReceiptFetch.patient(client.api(), server.options().participant()))
-              .fetch(UUID.randomUUID().toString(), done -> progress.update(() -> Quantities.count(done) + " records proved"));
+      receipt =
+          new SupplyFetch(
+                  client,
+                  issued,
+                  ReceiptFetch.patient(client.api(), server.options().participant()))
+              .fetch(
+                  UUID.randomUUID().toString(),
+                  done -> progress.update(() -> Quantities.count(done) + " records proved"));
     }
     CheckedSupply proved = CheckedSupply.of(receipt);
     Files.writeString(file, receipt.write());
@@ -65,9 +80,18 @@ final class LedgerSupplyCommand extends ClientCommand {
     if (output.json) {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
       json.put("ledger", info.code()).put("supply", Long.toString(supply));
-      output.print(console(), json.put("timestamp", Long.toString(timestampNs)).put("time", Times.formatNanos(timestampNs)));
+      output.print(
+          console(),
+          json.put("timestamp", Long.toString(timestampNs))
+              .put("time", Times.formatNanos(timestampNs)));
     } else {
-      console().out().println("supply " + info.amountWithCode(Long.toString(supply)) + " at " + Times.formatNanos(timestampNs));
+      console()
+          .out()
+          .println(
+              "supply "
+                  + info.amountWithCode(Long.toString(supply))
+                  + " at "
+                  + Times.formatNanos(timestampNs));
     }
   }
 }

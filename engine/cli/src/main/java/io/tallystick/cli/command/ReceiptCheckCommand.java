@@ -1,16 +1,14 @@
 package io.tallystick.cli.command;
 
-import io.tallystick.cli.receipt.CheckedSupply;
 import io.tallystick.base.ErrorKind;
-import java.util.Optional;
-import io.tallystick.cli.receipt.Signers;
-import io.tallystick.cli.receipt.SupplyReceipt;
 import io.tallystick.base.TallystickException;
-
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.receipt.CheckedReceipt;
 import io.tallystick.cli.receipt.CheckedReceipt.Outcome;
+import io.tallystick.cli.receipt.CheckedSupply;
+import io.tallystick.cli.receipt.Signers;
+import io.tallystick.cli.receipt.SupplyReceipt;
 import io.tallystick.transparency.receipt.LogProof;
 import io.tallystick.transparency.receipt.SavedText;
 import io.tallystick.transparency.receipt.TrustPolicy;
@@ -20,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,12 +72,17 @@ final class ReceiptCheckCommand implements Callable<Integer> {
     TrustPolicy trusted = TrustPolicy.parse(SavedText.read(policy));
     String text = SupplyReceipt.readText(file);
     Optional<SupplyReceipt> supply = SupplyReceipt.parse(text);
-    return supply.isPresent() ? checkSupply(supply.get(), trusted) : checkPayment(CheckedReceipt.of(LogProof.read(text), trusted));
+    return supply.isPresent()
+        ? checkSupply(supply.get(), trusted)
+        : checkPayment(CheckedReceipt.of(LogProof.read(text), trusted));
   }
 
   private int checkSupply(SupplyReceipt receipt, TrustPolicy trusted) {
     if (document != null) {
-      throw TallystickException.of(ErrorKind.UNPROCESSABLE, "receipt_not_a_payment", "This is a supply receipt, so it references no document.");
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "receipt_not_a_payment",
+          "This is a supply receipt, so it references no document.");
     }
     Signers signers = new Signers(trusted.check(receipt.checkpoint()));
     CheckedSupply supply = CheckedSupply.of(receipt);

@@ -134,8 +134,8 @@ final class TransferSplitCommand extends ClientCommand {
       view.print(console().out());
     }
     if (!outcome.waitingId().isEmpty()) {
- return ExitCode.WAITS;
-}
+      return ExitCode.WAITS;
+    }
     int done =
         outcome.in(SplitOutcome.State.PAID).size()
             + (returns ? outcome.in(SplitOutcome.State.RETURNED).size() : 0);

@@ -26,7 +26,6 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * What a receipt proves to someone who trusts only the keys in a policy. Requires no server or

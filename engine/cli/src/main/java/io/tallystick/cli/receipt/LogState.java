@@ -1,11 +1,10 @@
 package io.tallystick.cli.receipt;
 
-import java.util.Optional;
-
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
+import java.util.Optional;
 
 /**
  * What a server's status says about its public log.
@@ -33,9 +32,10 @@ public record LogState(String text) {
     return text.startsWith("off:");
   }
 
-
   /** A warning for the receiver of a new receipt, if the log is forked. */
   public Optional<String> receiptWarning() {
-    return isForked() ? Optional.of("Warning: this receipt may contradict another signed history. " + text()) : Optional.empty();
+    return isForked()
+        ? Optional.of("Warning: this receipt may contradict another signed history. " + text())
+        : Optional.empty();
   }
 }

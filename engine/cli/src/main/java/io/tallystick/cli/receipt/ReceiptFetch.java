@@ -1,8 +1,5 @@
 package io.tallystick.cli.receipt;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.TimeUnit;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -20,6 +17,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -32,7 +31,6 @@ public final class ReceiptFetch {
 
   private static final long BETWEEN_ATTEMPTS_MS = 200;
 
-
   private final ApiClient api;
   private final BooleanSupplier pause;
   private final String participant;
@@ -40,7 +38,9 @@ public final class ReceiptFetch {
   /** Waits up to a minute from now for a checkpoint. */
   public static ReceiptFetch patient(ApiClient api, String participant) {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHECKPOINT_S_MAX);
-    return new ReceiptFetch(api, participant,
+    return new ReceiptFetch(
+        api,
+        participant,
         () -> {
           LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BETWEEN_ATTEMPTS_MS));
           return System.nanoTime() < until;

@@ -1,17 +1,19 @@
 package io.tallystick.cli.receipt;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.options.TextTable;
 import io.tallystick.cli.format.Times;
-
+import io.tallystick.options.TextTable;
 import io.tallystick.transparency.receipt.TrustPolicy.Vouched;
+import java.util.stream.Collectors;
+
 /** Shows who signed a receipt's checkpoint. */
 public record Signers(Vouched vouched) {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   public TextTable addTo(TextTable facts) {
-    return facts.fact("signed by", vouched.log().name()).fact("witnessed by", vouched.witnesses().isEmpty() ? "no witness" : witnesses());
+    return facts
+        .fact("signed by", vouched.log().name())
+        .fact("witnessed by", vouched.witnesses().isEmpty() ? "no witness" : witnesses());
   }
 
   public ObjectNode addTo(ObjectNode json) {
@@ -29,6 +31,8 @@ public record Signers(Vouched vouched) {
 
   /** Empty for a signature without a time, or with one beyond the year 2262. */
   private static String at(long seconds) {
-    return seconds == 0 || seconds > Long.MAX_VALUE / SECOND_NANOS ? "" : " at " + Times.formatNanos(seconds * SECOND_NANOS);
+    return seconds == 0 || seconds > Long.MAX_VALUE / SECOND_NANOS
+        ? ""
+        : " at " + Times.formatNanos(seconds * SECOND_NANOS);
   }
 }

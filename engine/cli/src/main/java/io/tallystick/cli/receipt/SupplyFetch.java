@@ -1,26 +1,26 @@
 package io.tallystick.cli.receipt;
 
-import io.tallystick.client.AccountFlag;
-import io.tallystick.client.ApiClient;
-import java.util.ArrayList;
-import io.tallystick.transparency.note.CheckpointText;
-import io.tallystick.base.ErrorKind;
-import java.util.function.IntConsumer;
-import io.tallystick.cli.register.IssuedLedger;
-import io.tallystick.client.Json;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.client.LedgerClient;
-import java.util.List;
-import io.tallystick.transparency.receipt.LogProof;
-import io.tallystick.client.NewAccount;
-import io.tallystick.client.Pages;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.cli.format.Quantities;
 import io.tallystick.cli.format.Refusals;
-import io.tallystick.client.RowResult;
-import io.tallystick.transparency.note.SignedNote;
-import io.tallystick.base.TallystickException;
-import io.tallystick.client.Transfer;
 import io.tallystick.cli.receipt.ReceiptExtra.Proved;
+import io.tallystick.cli.register.IssuedLedger;
+import io.tallystick.client.AccountFlag;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.Json;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.client.NewAccount;
+import io.tallystick.client.Pages;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.Transfer;
+import io.tallystick.transparency.note.CheckpointText;
+import io.tallystick.transparency.note.SignedNote;
+import io.tallystick.transparency.receipt.LogProof;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
 
 /** Fetches a supply receipt from a node. */
 public final class SupplyFetch {
@@ -45,22 +45,32 @@ public final class SupplyFetch {
    */
   public SupplyReceipt fetch(String id, IntConsumer progress) {
     long timestampNs = fixTime(id);
-    String history = "/v1/accounts/" + ApiClient.encode(ledger.issueAccount()) + "/transfers?to=" + timestampNs;
-    List<JsonNode> rows = Pages.first(client.api(), history, "transfers", SupplyReceipt.RECORDS_MAX + 1);
+    String history =
+        "/v1/accounts/" + ApiClient.encode(ledger.issueAccount()) + "/transfers?to=" + timestampNs;
+    List<JsonNode> rows =
+        Pages.first(client.api(), history, "transfers", SupplyReceipt.RECORDS_MAX + 1);
     if (rows.size() > SupplyReceipt.RECORDS_MAX) {
-      throw TallystickException.of(ErrorKind.TOO_LARGE, "rows_too_many",
-          "The issue account has more than " + Quantities.count(SupplyReceipt.RECORDS_MAX) + " records, the most that a receipt holds. An auditor can check the whole log with ./tallystick monitor.");
+      throw TallystickException.of(
+          ErrorKind.TOO_LARGE,
+          "rows_too_many",
+          "The issue account has more than "
+              + Quantities.count(SupplyReceipt.RECORDS_MAX)
+              + " records, the most that a receipt holds. An auditor can check the whole log with ./tallystick monitor.");
     }
     SignedNote checkpoint = proofs.covering(path(id));
     long size = CheckpointText.read(checkpoint.text()).size();
     List<Proved> records = new ArrayList<>();
     for (JsonNode row : rows) {
       // An expiry has no id of its own.
-      records.add(row.has("id") ? proofs.proved(path(Json.text(row, "id")), size) : proofs.provedResolution(path(Json.text(row, "pending_id")), size));
+      records.add(
+          row.has("id")
+              ? proofs.proved(path(Json.text(row, "id")), size)
+              : proofs.provedResolution(path(Json.text(row, "pending_id")), size));
       progress.accept(records.size());
     }
     Proved declared = proofs.proved("/v1/ledgers/" + ledger.info().unsignedNumber(), size);
-    return new SupplyReceipt(records, new LogProof(declared.record(), declared.index(), declared.path(), checkpoint));
+    return new SupplyReceipt(
+        records, new LogProof(declared.record(), declared.index(), declared.path(), checkpoint));
   }
 
   /**
@@ -69,16 +79,32 @@ public final class SupplyFetch {
    */
   private long fixTime(String id) {
     String code = ledger.info().code();
-    NewAccount empty = NewAccount.of("supply:" + code, code, CODE).with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY);
+    NewAccount empty =
+        NewAccount.of("supply:" + code, code, CODE)
+            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY);
     settled("The account " + empty.id(), client.createAccounts(List.of(empty)).get(0));
-    Transfer zero = Transfer.withId(id).debit(empty.id()).credit(ledger.issueAccount()).amount(0).ledger(code).code(CODE).note("supply receipt").build();
+    Transfer zero =
+        Transfer.withId(id)
+            .debit(empty.id())
+            .credit(ledger.issueAccount())
+            .amount(0)
+            .ledger(code)
+            .code(CODE)
+            .note("supply receipt")
+            .build();
     return settled("The transfer of 0", client.submit(List.of(zero)).rows().get(0)).timestampNs();
   }
 
   private static RowResult settled(String what, RowResult row) {
     if (!row.isSettled()) {
-      throw TallystickException.of(ErrorKind.UNPROCESSABLE, row.result(),
-          what + ", which fixes the receipt's time, was refused: " + row.result() + ". " + Refusals.words(row.result()));
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          row.result(),
+          what
+              + ", which fixes the receipt's time, was refused: "
+              + row.result()
+              + ". "
+              + Refusals.words(row.result()));
     }
     return row;
   }

@@ -1,26 +1,25 @@
 package io.tallystick.cli.receipt;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cli.receipt.ReceiptExtra.Proved;
+import io.tallystick.ledger.StoredRecord;
+import io.tallystick.protocol.hash.Hash;
 import io.tallystick.transparency.note.SignedNote;
-
+import io.tallystick.transparency.receipt.LogProof;
+import io.tallystick.transparency.receipt.SavedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.nio.ByteBuffer;
-import io.tallystick.base.ErrorKind;
-import java.nio.file.Files;
-import io.tallystick.protocol.hash.Hash;
-import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
-import io.tallystick.transparency.receipt.LogProof;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.tallystick.transparency.receipt.SavedText;
-import java.nio.charset.StandardCharsets;
-import io.tallystick.ledger.StoredRecord;
-import io.tallystick.base.TallystickException;
-import java.io.InputStream;
-import io.tallystick.cli.receipt.ReceiptExtra.Proved;
 
 /**
  * A file that proves the supply of an issued ledger. After its first line it has a line for each
@@ -67,25 +66,35 @@ public final class SupplyReceipt {
     Base64.Encoder base64 = Base64.getEncoder();
     StringBuilder text = new StringBuilder(FIRST).append('\n');
     for (Proved one : records) {
-      ByteBuffer bytes = ByteBuffer.allocate(StoredRecord.BYTES + one.path().size() * Hash.BYTES).put(one.record());
+      ByteBuffer bytes =
+          ByteBuffer.allocate(StoredRecord.BYTES + one.path().size() * Hash.BYTES)
+              .put(one.record());
       one.path().forEach(hash -> bytes.put(hash.toBytes()));
-      text.append(one.index()).append(' ').append(base64.encodeToString(bytes.array())).append('\n');
+      text.append(one.index())
+          .append(' ')
+          .append(base64.encodeToString(bytes.array()))
+          .append('\n');
     }
     return text.append('\n').append(ledger.write()).toString();
   }
 
   /**
-   * Reads a receipt's text, with the larger limit if it is a supply receipt. The file may be a pipe.
+   * Reads a receipt's text, with the larger limit if it is a supply receipt. The file may be a
+   * pipe.
    *
    * @throws TallystickException {@code file_too_large} (TOO_LARGE)
    */
   public static String readText(Path file) throws IOException {
-    return Files.isRegularFile(file) && startsLikeOne(file) ? SavedText.read(file, BYTES_MAX) : SavedText.read(file);
+    return Files.isRegularFile(file) && startsLikeOne(file)
+        ? SavedText.read(file, BYTES_MAX)
+        : SavedText.read(file);
   }
 
   private static boolean startsLikeOne(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1).replace("\0", "").contains(FIRST);
+      return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1)
+          .replace("\0", "")
+          .contains(FIRST);
     }
   }
 
@@ -95,7 +104,11 @@ public final class SupplyReceipt {
    * @throws TallystickException INVALID: {@code receipt_malformed}, {@code proof_malformed}
    */
   public static Optional<SupplyReceipt> parse(String text) {
-    Iterator<String> lines = text.lines().map(line -> line.replace("\uFEFF", "").stripTrailing()).dropWhile(String::isEmpty).iterator();
+    Iterator<String> lines =
+        text.lines()
+            .map(line -> line.replace("\uFEFF", "").stripTrailing())
+            .dropWhile(String::isEmpty)
+            .iterator();
     if (!lines.hasNext() || !lines.next().equals(FIRST)) {
       return Optional.empty();
     }
@@ -120,7 +133,9 @@ public final class SupplyReceipt {
       int space = line.indexOf(' ');
       long index = Long.parseLong(line.substring(0, Math.max(0, space)));
       byte[] bytes = Base64.getDecoder().decode(line.substring(space + 1));
-      if (index < 0 || bytes.length < StoredRecord.BYTES || (bytes.length - StoredRecord.BYTES) % Hash.BYTES != 0) {
+      if (index < 0
+          || bytes.length < StoredRecord.BYTES
+          || (bytes.length - StoredRecord.BYTES) % Hash.BYTES != 0) {
         throw malformed("record " + position + " is incomplete");
       }
       List<Hash> path = new ArrayList<>();
@@ -134,7 +149,11 @@ public final class SupplyReceipt {
   }
 
   private static TallystickException malformed(String what) {
-    return TallystickException.of(ErrorKind.INVALID, "receipt_malformed",
-        "The supply receipt is damaged: " + what + ". If a mail program or editor has wrapped lines, use the original file.");
+    return TallystickException.of(
+        ErrorKind.INVALID,
+        "receipt_malformed",
+        "The supply receipt is damaged: "
+            + what
+            + ". If a mail program or editor has wrapped lines, use the original file.");
   }
 }

@@ -1,15 +1,15 @@
 package io.tallystick.cli.register;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.BalanceSheet;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.client.Json;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
 import java.util.List;
-import io.tallystick.base.TallystickException;
 
 /**
  * A ledger whose supply is the debit balance of one account.
@@ -29,8 +29,12 @@ public record IssuedLedger(LedgerInfo info, String issueAccount) {
         return new IssuedLedger(info, Json.text(row, "issue_account"));
       }
     }
-    throw TallystickException.of(ErrorKind.UNPROCESSABLE, "ledger_not_issued",
-        "Ledger " + info.code() + " has no issue account, so it has neither a supply nor a register.");
+    throw TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "ledger_not_issued",
+        "Ledger "
+            + info.code()
+            + " has no issue account, so it has neither a supply nor a register.");
   }
 
   /**
@@ -41,8 +45,12 @@ public record IssuedLedger(LedgerInfo info, String issueAccount) {
   public BalanceSheet now(LedgerClient client) {
     BalanceSheet sheet = client.balances(List.of(issueAccount), LedgerClient.NOW);
     if (sheet.byAccount().isEmpty()) {
-      throw TallystickException.of(ErrorKind.NOT_FOUND, "account_not_found",
-          "The issue account " + issueAccount + " has not been opened, or this key may not read it. Use a key of the issuer, the registrar or an auditor.");
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND,
+          "account_not_found",
+          "The issue account "
+              + issueAccount
+              + " has not been opened, or this key may not read it. Use a key of the issuer, the registrar or an auditor.");
     }
     return sheet;
   }

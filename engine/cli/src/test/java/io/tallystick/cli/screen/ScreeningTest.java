@@ -1,17 +1,20 @@
 package io.tallystick.cli.screen;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.cli.trace.Payment;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tallystick.cli.trace.Payment;
 import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who is near a listed account. */
 class ScreeningTest {
   private static final List<Payment> PAYMENTS =
-      Stream.of("M>N", "N>P", "P>Q", "Q>R", "S>M", "A>B").map(text -> new Payment(text, 1, text.substring(0, 1), text.substring(2), 1)).toList();
+      Stream.of("M>N", "N>P", "P>Q", "Q>R", "S>M", "A>B")
+          .map(text -> new Payment(text, 1, text.substring(0, 1), text.substring(2), 1))
+          .toList();
 
   @ParameterizedTest
   @CsvSource({
@@ -30,7 +33,11 @@ class ScreeningTest {
   })
   void aPaymentFromAWithMListed(String payee, int hops, String unreadable, String expected) {
     Neighbourhood.Payments payments =
-        account -> Optional.of(PAYMENTS.stream().filter(one -> one.id().contains(account)).toList()).filter(read -> !account.equals(unreadable));
-    assertThat(new Screening(List.of("M"), hops, payments).judge(List.of("A", payee), payments).text()).isEqualTo(expected);
+        account ->
+            Optional.of(PAYMENTS.stream().filter(one -> one.id().contains(account)).toList())
+                .filter(read -> !account.equals(unreadable));
+    assertThat(
+            new Screening(List.of("M"), hops, payments).judge(List.of("A", payee), payments).text())
+        .isEqualTo(expected);
   }
 }

@@ -1,18 +1,19 @@
 package io.tallystick.cli.split;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.tallystick.client.LedgerInfo;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.tallystick.tables.ReadOptions;
-import io.tallystick.base.TallystickException;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.LedgerInfo;
+import io.tallystick.tables.ReadOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Amounts of shares, and the files that they come from. */
 class SplitPlanTest {
@@ -23,7 +24,9 @@ class SplitPlanTest {
   }
 
   private static String parts(SplitPlan plan) {
-    return plan.parts().stream().map(part -> part.account() + "=" + part.amount()).collect(Collectors.joining(" "));
+    return plan.parts().stream()
+        .map(part -> part.account() + "=" + part.amount())
+        .collect(Collectors.joining(" "));
   }
 
   @ParameterizedTest
@@ -34,7 +37,8 @@ class SplitPlanTest {
     "10, 0 0.5 2, b=2 c=8",
     "9223372036854775807, 99999999999999999999 99999999999999999999, a=4611686018427387904 b=4611686018427387903"
   })
-  void theLargestRemainderDecidesAndTiesGoToTheEarlierShare(long amount, String weights, String expected) {
+  void theLargestRemainderDecidesAndTiesGoToTheEarlierShare(
+      long amount, String weights, String expected) {
     List<Share> shares = new ArrayList<>();
     for (String weight : weights.split(" ", -1)) {
       shares.add(Share.of("test", Character.toString('a' + shares.size()), weight));

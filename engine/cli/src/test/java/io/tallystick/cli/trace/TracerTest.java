@@ -1,12 +1,13 @@
 package io.tallystick.cli.trace;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of a trace, on histories in memory. */
 class TracerTest {
@@ -16,13 +17,20 @@ class TracerTest {
     Payment origin = null;
     for (String text : history.split(" ", -1)) {
       String[] parts = text.replace("*", "").split("[>:]", -1);
-      payments.add(new Payment(text, payments.size() + 1, parts[0], parts[1], Long.parseLong(parts[2])));
+      payments.add(
+          new Payment(text, payments.size() + 1, parts[0], parts[1], Long.parseLong(parts[2])));
       origin = text.startsWith("*") ? payments.get(payments.size() - 1) : origin;
     }
     Statements statements =
         (account, afterNs, likelyNext) -> {
-          List<Payment> own = payments.stream().filter(one -> one.debit().equals(account) || one.credit().equals(account)).toList();
-          return Optional.of(new Statement(own.stream().filter(one -> one.timestampNs() > afterNs).toList(), own.stream().mapToLong(one -> one.changeOf(account)).sum()))
+          List<Payment> own =
+              payments.stream()
+                  .filter(one -> one.debit().equals(account) || one.credit().equals(account))
+                  .toList();
+          return Optional.of(
+                  new Statement(
+                      own.stream().filter(one -> one.timestampNs() > afterNs).toList(),
+                      own.stream().mapToLong(one -> one.changeOf(account)).sum()))
               .filter(statement -> !account.equals(unreadable));
         };
     return Tracer.trace(origin, hops, statements).holdings().stream()

@@ -1,7 +1,5 @@
 package io.tallystick.node.launch;
 
-import io.tallystick.settlement.AmountRange;
-
 import static io.tallystick.node.store.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +20,7 @@ import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.query.EngineQueries;
 import io.tallystick.settlement.AccountFilter;
+import io.tallystick.settlement.AmountRange;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Consistency;
@@ -131,7 +130,20 @@ class LocalReadsTest {
     assertThat(join(here.transfer(0, 9))).isEmpty();
     assertThat(join(here.proof(0, 9))).isEmpty();
     TransferFilter transfers =
-        new TransferFilter(null, null, null, 1, 978, null, null, 0, Long.MAX_VALUE, null, 10, null, AmountRange.ANY);
+        new TransferFilter(
+            null,
+            null,
+            null,
+            1,
+            978,
+            null,
+            null,
+            0,
+            Long.MAX_VALUE,
+            null,
+            10,
+            null,
+            AmountRange.ANY);
     assertThat(join(here.transfers(transfers)).rows()).isEmpty();
     assertThat(barriers).hasValue(0);
   }

@@ -34,7 +34,10 @@ public final class SavedText {
       throw TallystickException.of(
           ErrorKind.TOO_LARGE,
           "file_too_large",
-          file + " is larger than " + (bytesMax >> 20) + " MiB, so it is neither a receipt nor a policy");
+          file
+              + " is larger than "
+              + (bytesMax >> 20)
+              + " MiB, so it is neither a receipt nor a policy");
     }
     int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
     boolean isUtf16 = mark == 0xFEFF || mark == 0xFFFE;
