@@ -14,6 +14,7 @@ import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowDesk;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
@@ -85,6 +86,23 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
     }
     windows.add(window.get());
     return now + ": window " + window.get() + " is closed";
+  }
+
+  /**
+   * The amount of a sale with a member's card that makes it pay in more than {@link #SHORT_BY} for
+   * the open window. Its nets vary from run to run, since windows close while files are cleared.
+   */
+  long saleThatNeedsFunding(String member) {
+    long funds = reads.funds(List.of(member), CURRENCY).get(member).available();
+    String account = Accounts.position(member, CURRENCY);
+    long open = ledger.balances(List.of(account), Ledger.NOW).get(account).net();
+    for (int window : windows) {
+      long net = reads.nets(window, CURRENCY).of(member);
+      funds = Math.max(0, funds + net);
+      open -= net;
+    }
+    // The second SHORT_BY exceeds the highest interchange fee, which the issuer earns.
+    return Math.max(0, funds + open) + 2 * SHORT_BY;
   }
 
   /**

@@ -65,6 +65,16 @@ final class DemoFiles {
     }
   }
 
+  /** Writes a file with one valid sale, in minor units. */
+  void writeSale(Path file, Bank sender, int sequence, long number, Bank issuer, long amount)
+      throws IOException {
+    FileHeader header = new FileHeader(sender.code(), sequence, created);
+    try (FileWriter writer =
+        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+      writer.add(valid(sender, number, issuer, "sale").set(Field.AMOUNT, Long.toString(amount)));
+    }
+  }
+
   private RecordDraft record(Bank sender, long number) {
     int share = random.nextInt(SHARES);
     Bank issuer = DemoNetwork.BANKS.get(random.nextInt(DemoNetwork.BANKS.size()));
@@ -72,22 +82,25 @@ final class DemoFiles {
       issuer = DemoNetwork.BANKS.get(random.nextInt(DemoNetwork.BANKS.size()));
     }
     String kind = share < REFUNDS ? "refund" : share < REFUNDS + CASH ? "cash" : "sale";
-    RecordDraft record =
-        new RecordDraft()
-            .set(Field.ARN, Arn.of(sender.bin(), day, number))
-            .set(Field.KIND, kind)
-            .set(Field.CARD, card(issuer.bin()))
-            .set(Field.AMOUNT, Integer.toString(1 + random.nextInt(AMOUNT_MAX)))
-            .set(Field.CURRENCY, DemoNetwork.CURRENCY)
-            .set(Field.DATE, day.toString())
-            .set(Field.MCC, MCCS.get(random.nextInt(MCCS.size())))
-            .set(Field.MERCHANT, "M-" + random.nextInt(SHARES))
-            .set(Field.TERMINAL, "T-1")
-            .set(Field.NAME, "Shop " + random.nextInt(SHARES))
-            .set(Field.CITY, "Town")
-            .set(Field.COUNTRY, sender.country())
-            .set(Field.ENTRY, ENTRIES.get(random.nextInt(ENTRIES.size())));
+    RecordDraft record = valid(sender, number, issuer, kind);
     return share >= SHARES - WRONG ? spoilt(record, sender) : record;
+  }
+
+  private RecordDraft valid(Bank sender, long number, Bank issuer, String kind) {
+    return new RecordDraft()
+        .set(Field.ARN, Arn.of(sender.bin(), day, number))
+        .set(Field.KIND, kind)
+        .set(Field.CARD, card(issuer.bin()))
+        .set(Field.AMOUNT, Integer.toString(1 + random.nextInt(AMOUNT_MAX)))
+        .set(Field.CURRENCY, DemoNetwork.CURRENCY)
+        .set(Field.DATE, day.toString())
+        .set(Field.MCC, MCCS.get(random.nextInt(MCCS.size())))
+        .set(Field.MERCHANT, "M-" + random.nextInt(SHARES))
+        .set(Field.TERMINAL, "T-1")
+        .set(Field.NAME, "Shop " + random.nextInt(SHARES))
+        .set(Field.CITY, "Town")
+        .set(Field.COUNTRY, sender.country())
+        .set(Field.ENTRY, ENTRIES.get(random.nextInt(ENTRIES.size())));
   }
 
   private RecordDraft spoilt(RecordDraft record, Bank sender) {

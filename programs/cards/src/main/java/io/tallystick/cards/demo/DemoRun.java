@@ -30,6 +30,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -112,14 +113,18 @@ public final class DemoRun {
             new BankDay(ledger, program, place.folder().resolve("bank"), today, clock),
             screen);
     for (Bank bank : DemoNetwork.BANKS) {
-      String files = "file " + bank.code() + '/';
-      long before =
-          ledger.find(Query.of(Code.FILE_TAKEN)).stream()
-              .filter(taken -> taken.note().startsWith(files))
-              .count();
-      firstSequences.put(bank.code(), (int) before + 1);
+      firstSequences.put(bank.code(), nextSequence(bank));
     }
     screen.accept(DemoNetwork.BANKS.size() + " members and the network are open");
+  }
+
+  private int nextSequence(Bank bank) {
+    String files = "file " + bank.code() + '/';
+    long before =
+        ledger.find(Query.of(Code.FILE_TAKEN)).stream()
+            .filter(taken -> taken.note().startsWith(files))
+            .count();
+    return (int) before + 1;
   }
 
   /** Writes the members' files. */
@@ -306,7 +311,24 @@ public final class DemoRun {
    * Closes the last window. Then members pay in, the windows settle, and creditors are paid out.
    */
   public void settle() throws IOException {
+    leaveADebtor();
     screen.accept(day.close());
     day.settle();
+  }
+
+  /** Clears one large sale, so that its issuer has to pay in for the last window. */
+  private void leaveADebtor() throws IOException {
+    Bank acquirer = DemoNetwork.BANKS.get(0);
+    Bank issuer = DemoNetwork.BANKS.get(DemoNetwork.BANKS.size() - 1);
+    int sequence = nextSequence(acquirer);
+    new DemoFiles(new Random(sequence), clock.instant())
+        .writeSale(
+            file(acquirer, sequence),
+            acquirer,
+            sequence,
+            sequence * ARNS_OF_A_FILE,
+            issuer,
+            day.saleThatNeedsFunding(issuer.code()));
+    clear(acquirer, sequence);
   }
 }

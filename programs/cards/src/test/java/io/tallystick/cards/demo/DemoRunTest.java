@@ -19,6 +19,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The demonstration on a plain ledger whose policy requires no approvals. */
 class DemoRunTest {
@@ -46,6 +48,23 @@ class DemoRunTest {
                 return method.invoke(ledger, arguments);
               }
             });
+  }
+
+  /** One presentment leaves the last window without volume, as late closes can. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 16, 100})
+  void theLastWindowIsHeldAtAnySize(int presentments, @TempDir Path folder) throws IOException {
+    DemoRun.Place place = new DemoRun.Place(folder, CardKeys.create(new Random(1)), 1);
+    List<String> screen = new ArrayList<>();
+    DemoRun run =
+        new DemoRun(
+            synchronised(), place, () -> Instant.ofEpochSecond(0, plain.newestNs()), screen::add);
+    run.open();
+    run.write(presentments, new Random(presentments));
+    run.clear();
+    run.settle();
+    assertThat(String.join("\n", screen))
+        .containsSubsequence("window 3 HELD", "pays in the rest", "window 3 SETTLED");
   }
 
   @Test
