@@ -1,56 +1,74 @@
-// Pages of a program beside the ledger. The program sends finished texts; this script only lays them out.
-import { get, signFor } from './api.js';
+// Starts the pages of a program beside the ledger: navigation, search, the band, and the page that the address names.
+import { address } from './address.js';
+import { get, segment, signFor } from './api.js';
 import { keyNeeded, onKeyChange } from './keyring.js';
 import { Page, failed } from './live.js';
-import { command, figure, h, table } from './view.js';
+import { content } from './program-blocks.js';
+import { linkLedger } from './program-cells.js';
+import { band, h, navigationLink } from './view.js';
 
-const EVERY_MS = 5000;
-const main = document.getElementById('main');
+const EVERY_MS = 3000;
+const ICONS = {
+  now: 'home', windows: 'clock', files: 'file', rejects: 'lock', disputes: 'flag', members: 'people', treasury: 'bank',
+  positions: 'wallet', trades: 'arrows', waiting: 'clock', unmatched: 'flag', banks: 'people', queue: 'layers',
+};
 let shown = null;
 
-function show(pages) {
-  const wanted = location.hash.replace(/^#\//, '');
-  const page = pages.find((one) => one.name === wanted) ?? pages[0];
+/**
+ * Shows the page that the address names.
+ *
+ * @param {{title: string, pages: {name: string, title: string}[]}} program
+ */
+function show(program) {
+  const { name: wanted, id, parameters } = address();
+  const name = wanted || program.pages[0].name;
+  const section = program.pages.find((page) => page.name === name && page.title);
   for (const entry of document.querySelectorAll('#pages a')) {
-    entry.ariaCurrent = entry.dataset.page === page.name ? 'page' : null;
+    entry.ariaCurrent = entry.dataset.page === name ? 'page' : null;
   }
   shown?.left.abort();
-  shown = new Page(null, new URLSearchParams(), keyNeeded);
-  let before = '';
-  const reader = shown;
-  // Another page's figures would stand under this page's name until the first answer.
-  reader.draw(h('h1', null, page.title));
-  reader.live(EVERY_MS, () => get(`/data/${page.name}`), (content) => {
-    // Drawn again only if something changed, so that a reader's place and focus stay.
-    const state = JSON.stringify(content);
-    if (state !== before) reader.draw(h('h1', null, page.title), body(page, content));
-    before = state;
+  const page = new Page(id, parameters, keyNeeded);
+  shown = page;
+  /** Tables keep their state in the address, so each read takes it from there. */
+  const read = (changes = {}) => {
+    const query = new URLSearchParams({ ...Object.fromEntries(address().parameters), ...changes });
+    return get(`/data/${segment(name)}${id === null ? '' : `/${segment(id)}`}?${query}`);
+  };
+  const above = id !== null && section && h('a', { href: `#/${name}` }, section.title);
+  page.live(EVERY_MS, read, (data) => {
+    // After a click on a table, the response to the earlier address would not fit its controls.
+    if (page.isDue) return;
+    document.title = `${data.title} · ${program.title}`;
+    page.draw(content(data, above, { read, changed: () => page.refresh() }));
   });
 }
 
-function body(page, { tasks, figures, tables }) {
-  const nothing = tasks.length + figures.length + tables.length === 0;
-  return [
-    nothing ? h('p', { class: 'done' }, h('b', { class: 'good' }, 'Nothing needs attention')) : null,
-    tasks.map((task) => h('section', { class: 'todo' }, h('h2', null, task.what), h('p', null, task.why),
-      task.command ? command(task.command) : null)),
-    figures.length ? h('div', { class: 'figures' }, figures.map((one) => figure(one.name, one.value))) : null,
-    tables.map((one) => [tables.length + tasks.length > 1 || !one.rows.length ? h('h2', null, one.title) : null, table(`${page.name}-${one.title}`.toLowerCase().replace(/\W+/g, '-'),
-      one.columns.map((column, i) => ({ ...column, text: (row) => row[i] })), one.rows)]),
-  ];
+/** Asks until the ledger responds, so that a page that is opened during an outage gets its band. */
+function showBand() {
+  get('/console/title.json').then(band, () => setTimeout(showBand, EVERY_MS));
 }
 
 async function start() {
-  const { title, ledger, signed_path: signedPath, pages } = await get('/data/');
-  signFor(signedPath);
-  document.title = `${title} · Tallystick`;
-  document.querySelector('.brand').textContent = title;
+  const program = await get('/data/');
+  showBand();
+  signFor(program.signed_path);
+  linkLedger(program.ledger);
+  document.querySelector('.brand').textContent = program.title;
   document.getElementById('pages').append(
-    ...pages.map((page) => h('a', { href: `#/${page.name}`, 'data-page': page.name }, page.title)),
-    h('a', { href: ledger }, 'Ledger'));
-  onKeyChange(() => show(pages));
-  window.addEventListener('hashchange', () => { show(pages); main.focus({ preventScroll: true }); });
-  show(pages);
+    ...program.pages.filter((page) => page.title)
+      .map((page) => navigationLink(`#/${page.name}`, page.title, ICONS[page.name], page.name)),
+    h('hr'), navigationLink(program.ledger, 'Ledger', 'server'));
+  document.getElementById('search').addEventListener('submit', (event) => {
+    event.preventDefault();
+    location.hash = `#/search?q=${segment(event.currentTarget.elements.text.value.trim())}`;
+  });
+  onKeyChange(() => show(program));
+  window.addEventListener('hashchange', () => {
+    show(program);
+    document.getElementById('main').focus({ preventScroll: true });
+    window.scrollTo(0, 0);
+  });
+  show(program);
 }
 
 start().catch(failed);

@@ -43,7 +43,8 @@ final class ConsoleReadsTest {
   @Test
   void the_title_is_shown_to_everybody_and_is_data() throws Exception {
     ApiSettings settings =
-        ApiSettings.development(0).withConsole(new ApiSettings.Console(true, "Test \"A\"", "green"));
+        ApiSettings.development(0)
+            .withConsole(new ApiSettings.Console(true, "Test \"A\"", "green"));
     try (ServerUnderTest server = new ServerUnderTest(settings)) {
       HttpResponse<String> title = server.get("/console/title.json");
       assertThat(ServerUnderTest.json(title).get("title").asText()).isEqualTo("Test \"A\"");

@@ -31,7 +31,9 @@ final class NodeHttp {
     this.http = settings.http();
     this.console =
         new ApiSettings.Console(
-            http.isLoopback() || settings.security().signed(), settings.console().title(), settings.console().colour());
+            http.isLoopback() || settings.security().signed(),
+            settings.console().title(),
+            settings.console().colour());
   }
 
   ApiSettings settings() {

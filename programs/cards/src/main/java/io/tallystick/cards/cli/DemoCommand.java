@@ -2,14 +2,18 @@ package io.tallystick.cards.cli;
 
 import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
+import io.tallystick.cards.console.CardsPages;
 import io.tallystick.cards.demo.DemoRun;
 import io.tallystick.cards.demo.DemoRun.Place;
+import io.tallystick.cards.demo.LivingDay;
+import io.tallystick.cards.demo.LivingPurchases;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsoleServer;
+import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.ServerDemo;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
@@ -17,6 +21,8 @@ import io.tallystick.program.remote.RemoteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -38,6 +44,7 @@ final class DemoCommand extends ServerDemo {
   private static final int PRESENTMENTS_MAX = 100_000_000;
   private static final int DISPUTES_MAX = 1_000_000;
   private static final int SALES_PER_DISPUTE = 200;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   @Option(
       names = "--presentments",
@@ -72,6 +79,9 @@ final class DemoCommand extends ServerDemo {
       description = "Seed of the generated records (default: ${DEFAULT-VALUE}).")
   long seed;
 
+  /** A temporary key suffices for tokens of generated cards. */
+  private CardKeys keys;
+
   DemoCommand(ProgramContext context) {
     super(context);
   }
@@ -94,6 +104,7 @@ final class DemoCommand extends ServerDemo {
     if (authorise) {
       parameters.put("authorise", "true");
     }
+    keys = CardKeys.create(new SecureRandom());
     return runOn(data, new Kind("cards demo", parameters));
   }
 
@@ -101,14 +112,8 @@ final class DemoCommand extends ServerDemo {
   protected void run(ClientOptions options, Map<Metric, Double> figures) throws IOException {
     try (LedgerClient client =
         LedgerClient.connect(options.inFlight(FileCommands.BODIES_IN_FLIGHT))) {
-      // A temporary key suffices for tokens of generated cards.
-      Place place =
-          new Place(
-              data.resolve("cards"),
-              CardKeys.create(new SecureRandom()),
-              FileCommands.BODIES_IN_FLIGHT);
       DemoRun run =
-          new DemoRun(new RemoteLedger(client, Code::isOurs), place, context.clock(), this::tell);
+          new DemoRun(new RemoteLedger(client, Code::isOurs), place(), context.clock(), this::tell);
       run.open();
       ControlPolicy.askNobody(client);
       run.write(presentments, new Random(seed));
@@ -126,10 +131,24 @@ final class DemoCommand extends ServerDemo {
     }
   }
 
+  private Place place() {
+    return new Place(data.resolve("cards"), keys, FileCommands.BODIES_IN_FLIGHT);
+  }
+
   @Override
-  protected ConsoleServer pages(ClientOptions options) {
-    Ledger ledger = new RemoteLedger(LedgerClient.connect(options), Code::isOurs);
-    return ConsoleServer.start(
-        0, CardsPages.TITLE, new CardsPages(ledger, context.clock()).all(), options);
+  protected LivingDemo live(ClientOptions options) throws IOException {
+    LedgerClient client = LedgerClient.connect(options.inFlight(FileCommands.BODIES_IN_FLIGHT));
+    Ledger ledger = new RemoteLedger(client, Code::isOurs);
+    InstantSource clock = context.clock();
+    LivingDay day = new LivingDay(ledger, place(), clock, new Random(seed));
+    day.begin();
+    LivingPurchases purchases = new LivingPurchases(ledger, keys, clock, new Random(seed));
+    CardsPages pages = new CardsPages(ledger, place().folder(), clock);
+    return new LivingDemo(
+            ConsoleServer.start(0, CardsPages.TITLE, pages.all(), options), this::tell)
+        .every(PAUSE, day::step)
+        .every(Duration.ofMillis(1), purchases::step)
+        .closing(purchases::close)
+        .closing(client::close);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.console.CardsPages;
 import io.tallystick.cards.exchange.ClearedFile;
 import io.tallystick.cards.exchange.Exchange;
 import io.tallystick.cards.exchange.MemberTurns;
@@ -80,7 +81,7 @@ final class ServeCommand extends LedgerCommand {
   @Mixin final ConsoleOption console = new ConsoleOption();
 
   private ServerLog log;
-  private CardsPages pages;
+
   private Instant latestClose = Instant.EPOCH;
   private Instant nextRound = Instant.EPOCH;
 
@@ -94,7 +95,7 @@ final class ServeCommand extends LedgerCommand {
       throw usage("--close-every must be at least 1 second");
     }
     log = new ServerLog(context, "cards", connection.isJson());
-    pages = new CardsPages(ledger, context.clock());
+    CardsPages pages = new CardsPages(ledger, folder, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
     Path out = Files.createDirectories(folder.resolve("out"));
     FileClearing clearing =
@@ -207,7 +208,7 @@ final class ServeCommand extends LedgerCommand {
   }
 
   private void log(ClearedFile cleared) {
-    pages.cleared(cleared);
+
     String text = FileCommands.text(cleared).lines().map(String::strip).collect(joining("; "));
     log.log(text, log.event("file").setAll(FileCommands.json(cleared)));
   }

@@ -45,7 +45,7 @@ final class DemoCards implements Acceptor.Events {
   static final DemoNetwork.Bank ACQUIRER = DemoNetwork.BANKS.get(1);
 
   private static final DemoNetwork.Bank ISSUER = DemoNetwork.BANKS.get(0);
-  private static final int CARDS = 20_000;
+  static final int CARDS = 20_000;
 
   /** Above the numbers of {@link DemoFiles}, whose cards are not on the ledger. */
   private static final int FIRST_NUMBER = 500_000_000;
@@ -72,13 +72,14 @@ final class DemoCards implements Acceptor.Events {
     this.screen = screen;
   }
 
-  void open() {
+  /** Opens and funds a number of cards, and returns them. */
+  List<TestCard> open(int count) {
     Row link = new Row(TableName.LINKS.fileName(), 2, Map.of("member", ACQUIRER.code()));
     new TableLoading(ledger).load(Map.of(TableName.LINKS, List.of(link)), DemoRun.WHO);
     CardTokens tokens = new CardTokens(keys, first -> "");
     YearMonth expiry = YearMonth.from(today()).plusYears(3);
     List<CardEntry> entries = new ArrayList<>();
-    for (int at = 0; at < CARDS; at++) {
+    for (int at = 0; at < count; at++) {
       byte[] digits =
           (ISSUER.bin() + (FIRST_NUMBER + at) + '0').getBytes(StandardCharsets.US_ASCII);
       digits[digits.length - 1] = (byte) ('0' + Luhn.checkDigit(digits, 0, digits.length - 1));
@@ -99,6 +100,7 @@ final class DemoCards implements Acceptor.Events {
     int opened = new CardLoading(ledger, progress -> {}).load(entries, DemoRun.WHO).opened();
     screen.accept(
         String.format(Locale.ROOT, "%,d cards of %s are open and funded", opened, ISSUER.code()));
+    return cards;
   }
 
   private LocalDate today() {

@@ -3,6 +3,7 @@ package io.tallystick.cards.demo;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.bank.AutomaticPayOuts;
+import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.exchange.ReportPage;
 import io.tallystick.cards.exchange.Statements.Written;
 import io.tallystick.cards.exchange.WindowReports;
@@ -19,14 +20,17 @@ import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.nostro.desk.PayOut;
+import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.SettlementZones;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,8 +45,8 @@ import java.util.function.Consumer;
  * ahead, and with members that pay in at a simulated bank.
  */
 final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
-  /** Shortfall of a member in the last window, in minor units. */
-  private static final long SHORT_BY = 5_000;
+  /** A demonstration that was stopped leaves few windows unsettled. */
+  private static final int EARLIER_WINDOWS = 20;
 
   private static final String CURRENCY = DemoNetwork.CURRENCY;
 
@@ -50,7 +54,9 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   private final DemoRun.Place place;
   private final InstantSource clock;
   private final Consumer<String> screen;
-  private final BankDay bank;
+  private final long shortBy;
+  private final WindowClosing closing;
+  private final Catalogue catalogue;
   private final WindowReads reads;
   private final ScheduledCloses schedule;
   private final WindowRound round;
@@ -58,23 +64,89 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   private final List<Integer> windows = new ArrayList<>();
   private Instant now;
 
+  /** The bank's bookings since its last statement; null if there are none. */
+  private BankDay bank;
+
+  /**
+   * A day that also funds the windows that an earlier one left unsettled.
+   *
+   * @param shortBy minor units that a member pays too little for the last window; above the highest
+   *     interchange fee
+   */
   DemoDay(
       Ledger ledger,
       DemoRun.Place place,
       InstantSource clock,
-      BankDay bank,
+      long shortBy,
       Consumer<String> screen) {
     this.ledger = ledger;
     this.place = place;
     this.clock = clock;
     this.screen = screen;
-    this.bank = bank;
+    this.shortBy = shortBy;
+    this.catalogue = new Catalogue(ledger);
     this.reads = new WindowReads(ledger);
-    WindowClosing closing = new WindowClosing(ledger);
+    this.closing = new WindowClosing(ledger);
     this.schedule = new ScheduledCloses(ledger, closing);
     this.round = new WindowRound(ledger, closing);
     this.payOuts = new AutomaticPayOuts(ledger, place.folder(), clock, this);
     this.now = clock.instant().truncatedTo(ChronoUnit.HOURS);
+    closing.netEarlier();
+    reads
+        .statesFrom(Math.max(1, reads.latestClosed() - EARLIER_WINDOWS))
+        .forEach(
+            (window, states) -> {
+              if (states.containsKey(CURRENCY) && !states.get(CURRENCY).state().isLast()) {
+                windows.add(0, window);
+              }
+            });
+  }
+
+  private BankDay bank() {
+    if (bank == null) {
+      LocalDate today = LocalDate.ofInstant(clock.instant(), SettlementZones.of(CURRENCY));
+      bank = new BankDay(ledger, new CardBank(), place.folder().resolve("bank"), today, clock);
+    }
+    return bank;
+  }
+
+  /** The bank sends a statement of its bookings, if it has any. */
+  private void sendStatement() throws IOException {
+    if (bank != null) {
+      for (Reconciliation account : bank.close()) {
+        screen.accept(bank.summary(account));
+      }
+      bank = null;
+    }
+  }
+
+  /**
+   * Closes the open window now, and holds it because a member pays too little.
+   *
+   * @param charge minor units that the bank debits on its statement
+   */
+  void closeAndHold(long charge) throws IOException {
+    int window = closing.close(DemoRun.WHO);
+    windows.add(window);
+    round.advance(clock.instant());
+    payIn();
+    new WindowDesk(ledger).settle(window, CURRENCY, DemoRun.WHO);
+    new WindowReports(ledger, place.out(), clock, this).run();
+    bank().charge(CURRENCY, charge);
+    sendStatement();
+  }
+
+  /** Closes, settles and pays out by the real clock. */
+  void keepUp() throws IOException {
+    now = clock.instant();
+    Instant closed = reads.mark(reads.latestClosed()).orElseThrow().time();
+    // Not by the schedule, whose next moments the clock that skips ahead has used up.
+    if (catalogue.asOf(Long.MAX_VALUE).latestClose(now).filter(closed::isBefore).isPresent()) {
+      closing.close(DemoRun.WHO);
+      new WindowReports(ledger, place.out(), clock, this).run();
+    }
+    advance();
+    sendStatement();
   }
 
   /** Advances the clock to the next close. Returns a line about it. */
@@ -89,8 +161,8 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   }
 
   /**
-   * The amount of a sale with a member's card that makes it pay in more than {@link #SHORT_BY} for
-   * the open window. Its nets vary from run to run, since windows close while files are cleared.
+   * The amount of a sale with a member's card that makes it pay in more than its shortfall for the
+   * open window. Its nets vary from run to run, since windows close while files are cleared.
    */
   long saleThatNeedsFunding(String member) {
     long funds = reads.funds(List.of(member), CURRENCY).get(member).available();
@@ -101,8 +173,8 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
       funds = Math.max(0, funds + net);
       open -= net;
     }
-    // The second SHORT_BY exceeds the highest interchange fee, which the issuer earns.
-    return Math.max(0, funds + open) + 2 * SHORT_BY;
+    // Twice, since the issuer earns interchange.
+    return Math.max(0, funds + open) + 2 * shortBy;
   }
 
   /**
@@ -116,20 +188,20 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
     int last = windows.get(windows.size() - 1);
     Instant closed = reads.mark(last).orElseThrow().time();
     now =
-        new Catalogue(ledger)
-            .asOf(Long.MAX_VALUE)
-            .settlementDay(CURRENCY, closed)
-            .orElseThrow()
-            .fundingUntil();
+        catalogue.asOf(Long.MAX_VALUE).settlementDay(CURRENCY, closed).orElseThrow().fundingUntil();
     screen.accept(now + ": funding ends");
     for (Shortfall shortfall : advance()) {
-      bank.receive(
-          shortfall.member(), CURRENCY, shortfall.missing(), shortfall.member() + "/rest-" + last);
-      bank.report();
+      bank()
+          .receive(
+              shortfall.member(),
+              CURRENCY,
+              shortfall.missing(),
+              shortfall.member() + "/rest-" + last);
+      bank().report();
       screen.accept("  " + shortfall.member() + " pays in the rest");
     }
     advance();
-    bank.close().forEach(account -> screen.accept(bank.summary(account)));
+    sendStatement();
   }
 
   /** Returns the members that are short. */
@@ -147,7 +219,7 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   private void payIn() throws IOException {
     Map<String, Long> funds = new HashMap<>();
     for (int window : windows) {
-      long less = window == windows.get(windows.size() - 1) ? SHORT_BY : 0;
+      long less = window == windows.get(windows.size() - 1) ? shortBy : 0;
       Nets nets = reads.nets(window, CURRENCY);
       reads
           .funds(nets, CURRENCY)
@@ -156,13 +228,13 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
         long lacks = -funds.merge(member, nets.of(member), Long::sum);
         if (lacks > 0) {
           long withheld = lacks > less ? less : 0;
-          bank.receive(member, CURRENCY, lacks - withheld, member + "/window-" + window);
+          bank().receive(member, CURRENCY, lacks - withheld, member + "/window-" + window);
           funds.put(member, 0L);
           less -= withheld;
         }
       }
     }
-    bank.report();
+    bank().report();
   }
 
   private void showNets(int window) {
@@ -199,7 +271,7 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
 
   @Override
   public void ordered(Payment payment, Path file) {
-    bank.execute(new PayOut(payment.member(), CURRENCY, payment.amount(), payment.reference()));
+    bank().execute(new PayOut(payment.member(), CURRENCY, payment.amount(), payment.reference()));
     screen.accept(
         "  "
             + payment.member()

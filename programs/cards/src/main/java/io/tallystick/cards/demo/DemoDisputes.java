@@ -66,19 +66,12 @@ final class DemoDisputes {
         .filter(number -> reaches(number, stage))
         .mapToObj(sales::get)
         .filter(sale -> sender.equals(isAcquirers ? sale.acquirer() : sale.issuer()))
-        .map(
-            sale ->
-                new DisputeRecord(
-                    0,
-                    sale.arn(),
-                    CASE,
-                    stage,
-                    sale.amount(),
-                    DemoNetwork.CURRENCY,
-                    "fraud",
-                    "",
-                    ""))
+        .map(sale -> record(sale.arn(), stage, sale.amount()))
         .toList();
+  }
+
+  static DisputeRecord record(String arn, Stage stage, long amount) {
+    return new DisputeRecord(0, arn, CASE, stage, amount, DemoNetwork.CURRENCY, "fraud", "", "");
   }
 
   private static boolean reaches(int number, Stage stage) {

@@ -2,6 +2,7 @@ package io.tallystick.cards.demo;
 
 import io.tallystick.cards.demo.DemoNetwork.Bank;
 import io.tallystick.cards.file.Arn;
+import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileWriter;
@@ -36,6 +37,7 @@ final class DemoFiles {
   private final RandomGenerator random;
   private final Instant created;
   private final LocalDate day;
+  private final int wrongPerThousand;
 
   /**
    * Files of a day.
@@ -44,6 +46,11 @@ final class DemoFiles {
    * @param created creation time in the headers
    */
   DemoFiles(RandomGenerator random, Instant created) {
+    this(random, created, WRONG);
+  }
+
+  DemoFiles(RandomGenerator random, Instant created, int wrongPerThousand) {
+    this.wrongPerThousand = wrongPerThousand;
     this.random = random;
     this.created = created;
     this.day = created.atZone(ZoneOffset.UTC).toLocalDate();
@@ -75,6 +82,21 @@ final class DemoFiles {
     }
   }
 
+  void writeDisputes(Path file, Bank sender, int sequence, List<DisputeRecord> records)
+      throws IOException {
+    FileHeader header = new FileHeader(sender.code(), sequence, created);
+    try (FileWriter writer =
+        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+      for (DisputeRecord record : records) {
+        writer.add(record);
+      }
+    }
+  }
+
+  String arn(Bank sender, long number) {
+    return Arn.of(sender.bin(), day, number);
+  }
+
   private RecordDraft record(Bank sender, long number) {
     int share = random.nextInt(SHARES);
     Bank issuer = DemoNetwork.BANKS.get(random.nextInt(DemoNetwork.BANKS.size()));
@@ -83,12 +105,12 @@ final class DemoFiles {
     }
     String kind = share < REFUNDS ? "refund" : share < REFUNDS + CASH ? "cash" : "sale";
     RecordDraft record = valid(sender, number, issuer, kind);
-    return share >= SHARES - WRONG ? spoilt(record, sender) : record;
+    return share >= SHARES - wrongPerThousand ? spoilt(record, sender) : record;
   }
 
   private RecordDraft valid(Bank sender, long number, Bank issuer, String kind) {
     return new RecordDraft()
-        .set(Field.ARN, Arn.of(sender.bin(), day, number))
+        .set(Field.ARN, arn(sender, number))
         .set(Field.KIND, kind)
         .set(Field.CARD, card(issuer.bin()))
         .set(Field.AMOUNT, Integer.toString(1 + random.nextInt(AMOUNT_MAX)))

@@ -5,8 +5,6 @@ import io.tallystick.cards.demo.DemoNetwork.Bank;
 import io.tallystick.cards.exchange.ClearedFile;
 import io.tallystick.cards.exchange.Exchange;
 import io.tallystick.cards.file.DisputeRecord;
-import io.tallystick.cards.file.FileHeader;
-import io.tallystick.cards.file.FileWriter;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.FileClearing;
@@ -16,11 +14,9 @@ import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardKeys;
-import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.currency.SettlementZones;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +41,10 @@ public final class DemoRun {
   private static final int FILES = 4;
 
   private static final int CLOSES = 2;
+
+  /** Shortfall of a member in the last window, in minor units. */
+  private static final long SHORT_BY = 5_000;
+
   private static final double MS_PER_SECOND = 1_000;
   private static final long ARNS_OF_A_FILE = 10_000_000;
 
@@ -105,20 +105,14 @@ public final class DemoRun {
       }
     }
     new TableLoading(ledger).load(rows, WHO);
-    day =
-        new DemoDay(
-            ledger,
-            place,
-            clock,
-            new BankDay(ledger, program, place.folder().resolve("bank"), today, clock),
-            screen);
+    day = new DemoDay(ledger, place, clock, SHORT_BY, screen);
     for (Bank bank : DemoNetwork.BANKS) {
-      firstSequences.put(bank.code(), nextSequence(bank));
+      firstSequences.put(bank.code(), nextSequence(ledger, bank));
     }
     screen.accept(DemoNetwork.BANKS.size() + " members and the network are open");
   }
 
-  private int nextSequence(Bank bank) {
+  static int nextSequence(Ledger ledger, Bank bank) {
     String files = "file " + bank.code() + '/';
     long before =
         ledger.find(Query.of(Code.FILE_TAKEN)).stream()
@@ -270,14 +264,10 @@ public final class DemoRun {
   }
 
   private Path write(Bank sender, int round, List<DisputeRecord> records) throws IOException {
-    FileHeader header = new FileHeader(sender.code(), sequence(sender, round), clock.instant());
-    Path file = file(sender, header.sequence());
-    try (FileWriter writer =
-        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
-      for (DisputeRecord record : records) {
-        writer.add(record);
-      }
-    }
+    int sequence = sequence(sender, round);
+    Path file = file(sender, sequence);
+    new DemoFiles(new Random(sequence), clock.instant())
+        .writeDisputes(file, sender, sequence, records);
     return file;
   }
 
@@ -290,7 +280,7 @@ public final class DemoRun {
    */
   public double authorise(int requestsMax, RandomGenerator random) throws IOException {
     DemoCards cards = new DemoCards(ledger, place.keys(), clock, screen);
-    cards.open();
+    cards.open(DemoCards.CARDS);
     cards.authorise(requestsMax, random);
     int sequence = sequence(DemoCards.ACQUIRER, FILES + DemoDisputes.STAGES.size());
     int records =
@@ -320,7 +310,7 @@ public final class DemoRun {
   private void leaveADebtor() throws IOException {
     Bank acquirer = DemoNetwork.BANKS.get(0);
     Bank issuer = DemoNetwork.BANKS.get(DemoNetwork.BANKS.size() - 1);
-    int sequence = nextSequence(acquirer);
+    int sequence = nextSequence(ledger, acquirer);
     new DemoFiles(new Random(sequence), clock.instant())
         .writeSale(
             file(acquirer, sequence),

@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,9 +23,11 @@ import java.util.stream.Stream;
  * Notices to a member about refused files. A notice is deleted when a file with the same number, or
  * a later file sent after the notice, is accepted.
  */
-final class RefusalNotices {
+public final class RefusalNotices {
   private static final String ENDING = ".refused";
   private static final Pattern NUMBERED = Pattern.compile(".*-([0-9]{1,9})\\.refused");
+
+  private static final int NOTICE_BYTES_MAX = 1 << 16;
 
   private final Path folder;
   private final InstantSource clock;
@@ -39,6 +43,53 @@ final class RefusalNotices {
   RefusalNotices(Path folder, InstantSource clock) {
     this.folder = folder;
     this.clock = clock;
+  }
+
+  /**
+   * A notice in a member's folder.
+   *
+   * @param sequence of the refused file; 0 if it had none
+   * @param text the code of the refusal, a colon and its message
+   */
+  public record Notice(String member, int sequence, Instant written, String text) {}
+
+  /**
+   * A member's latest notice. The member can change it, so no booking may depend on it.
+   *
+   * @param out contains a folder for each member
+   */
+  public static Optional<Notice> latest(Path out, String member) {
+    try {
+      Path latest = null;
+      FileTime written = null;
+      for (Path notice : notices(MemberFolders.of(out, member))) {
+        FileTime time = MemberFile.attributes(notice).lastModifiedTime();
+        if (written == null || time.compareTo(written) > 0) {
+          latest = notice;
+          written = time;
+        }
+      }
+      return latest == null
+          ? Optional.empty()
+          : Optional.of(new Notice(member, number(latest), written.toInstant(), text(latest)));
+    } catch (IOException | TallystickException removedOrReplaced) {
+      return Optional.empty();
+    }
+  }
+
+  private static String text(Path notice) throws IOException {
+    try (MemberFile file = MemberFile.open(notice, NOTICE_BYTES_MAX)) {
+      return new String(file.peek(0, NOTICE_BYTES_MAX), StandardCharsets.UTF_8).strip();
+    }
+  }
+
+  private static List<Path> notices(Path folder) throws IOException {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(file -> file.toString().endsWith(ENDING))
+          .limit(MemberFolders.ENTRIES_MAX)
+          .toList();
+    }
   }
 
   /** Writes the notice of a refused file. */
@@ -63,15 +114,7 @@ final class RefusalNotices {
     if (accepted == null) {
       return;
     }
-    List<Path> notices;
-    try (Stream<Path> entries = Files.list(folder)) {
-      notices =
-          entries
-              .filter(file -> file.toString().endsWith(ENDING))
-              .limit(MemberFolders.ENTRIES_MAX)
-              .toList();
-    }
-    for (Path notice : notices) {
+    for (Path notice : notices(folder)) {
       FileTime written = MemberFile.attributes(notice).lastModifiedTime();
       if (number(notice) <= accepted.sequence() && accepted.modified().compareTo(written) > 0) {
         Files.deleteIfExists(notice);

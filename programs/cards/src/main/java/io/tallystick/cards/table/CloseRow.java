@@ -2,6 +2,7 @@ package io.tallystick.cards.table;
 
 import io.tallystick.cards.file.WireNames;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -70,6 +71,16 @@ public record CloseRow(Set<DayOfWeek> weekdays, LocalTime at, ZoneId zone) {
         .filter(moment -> !moment.isAfter(now))
         .max(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /** Its first moment after a time. */
+  Instant next(Instant now) {
+    Instant next = latest(now);
+    for (int halves = 1; !next.isAfter(now); halves++) {
+      // Half a day at a time, since a day without its skipped hour has only 23.
+      next = latest(now.plus(Duration.ofDays(halves).dividedBy(2)));
+    }
+    return next;
   }
 
   String[] texts() {

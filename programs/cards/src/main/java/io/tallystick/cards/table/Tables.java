@@ -7,6 +7,7 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Money;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -257,6 +258,16 @@ public final class Tables {
   /** The latest moment of the table {@code closes} up to a time; empty without rows. */
   public Optional<Instant> latestClose(Instant now) {
     return closes.stream().map(row -> row.latest(now)).max(Comparator.naturalOrder());
+  }
+
+  /** The next moment of the table {@code closes}; empty without rows. */
+  public Optional<Instant> nextClose(Instant now) {
+    return closes.stream().map(row -> row.next(now)).min(Comparator.naturalOrder());
+  }
+
+  /** The zone in which the network works: that of its first close, or else UTC. */
+  public ZoneId zone() {
+    return closes.stream().map(CloseRow::zone).findFirst().orElse(ZoneId.of("UTC"));
   }
 
   /** The currencies whose creditors are paid out after each settlement. */

@@ -27,7 +27,7 @@ class PackagesTest {
         .layer("cli")
         .definedBy("..cards.cli..")
         .layer("demo")
-        .definedBy("..cards.demo..")
+        .definedBy("..cards.demo..", "..cards.console..")
         .layer("exchange")
         .definedBy("..cards.exchange..", "..cards.acceptor..", "..cards.drive..")
         .layer("flow")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.console.CardsPages;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
@@ -11,6 +12,7 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
@@ -46,12 +48,7 @@ class CardsCommandLineTest {
 
   /** A page as the browser receives it. */
   private String page(String name) {
-    return new CardsPages(ledger, () -> Instant.EPOCH)
-        .all().stream()
-            .filter(page -> page.name().equals(name))
-            .map(page -> page.read().get().toJson().toString())
-            .findFirst()
-            .orElseThrow();
+    return ShownPage.text(new CardsPages(ledger, folder, () -> Instant.EPOCH).all(), name);
   }
 
   @Test

@@ -44,7 +44,9 @@ public final class ConsoleServer implements AutoCloseable {
   private final ExecutorService connections;
   private final ExecutorService reading;
   private final ReaderAccess access;
-  private final Map<String, PageReader> pages = new LinkedHashMap<>();
+  private final Map<String, ConsolePage> pages = new LinkedHashMap<>();
+  private final PageReader reader;
+  private final LedgerBand band;
   private final ConsoleFiles files = new ConsoleFiles();
   private final byte[] contents;
 
@@ -55,8 +57,9 @@ public final class ConsoleServer implements AutoCloseable {
     this.access = ReaderAccess.of(ledger);
     this.connections = Executors.newFixedThreadPool(THREADS, new DaemonThreads("console"));
     this.reading = Executors.newSingleThreadExecutor(new DaemonThreads("console-pages"));
-    String options = options(ledger.url());
-    all.forEach(page -> pages.put(page.name(), new PageReader(page, options, reading)));
+    this.band = new LedgerBand(ledger);
+    this.reader = new PageReader(options(ledger.url()), reading, band::ledgerResponds);
+    all.forEach(page -> pages.put(page.name(), page));
     this.contents = contents(all, ledger.url());
   }
 
@@ -87,8 +90,10 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /** Options for commands that use the same ledger. */
-  private static String options(URI ledger) {
-    return ledger.toString().equals(ConnectionChoice.DEFAULT_URL) ? "" : " --url " + ledger;
+  private static List<String> options(URI ledger) {
+    return ledger.toString().equals(ConnectionChoice.DEFAULT_URL)
+        ? List.of()
+        : List.of("--url", ledger.toString());
   }
 
   /** Settings for the script. */
@@ -138,18 +143,30 @@ public final class ConsoleServer implements AutoCloseable {
     String path = exchange.getRequestURI().getPath();
     if (path.equals("/") || path.equals(FILES)) {
       file(exchange, INDEX);
+    } else if (path.equals(LedgerBand.PATH)) {
+      String json = band.json().orElseThrow(() -> new IOException("no response"));
+      send(exchange, OK, JSON, json.getBytes(StandardCharsets.UTF_8));
     } else if (path.startsWith(FILES)) {
       file(exchange, path.substring(FILES.length()));
     } else if (path.equals(DATA)) {
       send(exchange, OK, JSON, contents);
+    } else if (path.startsWith(DATA)) {
+      page(exchange);
     } else {
-      PageReader page = path.startsWith(DATA) ? pages.get(path.substring(DATA.length())) : null;
-      if (page == null) {
-        throw refusal(ErrorKind.NOT_FOUND, "path_unknown", "There is no such page.");
-      }
-      access.check(exchange.getRequestHeaders()::getFirst);
-      send(exchange, OK, JSON, page.json());
+      throw ConsolePage.notFound("such page");
     }
+  }
+
+  private void page(HttpExchange exchange) throws IOException, InterruptedException {
+    URI uri = exchange.getRequestURI();
+    String query = uri.getRawQuery() == null ? "" : '?' + uri.getRawQuery();
+    Address address = Address.parse(uri.getRawPath().substring(DATA.length()) + query);
+    ConsolePage page = pages.get(address.page());
+    if (page == null) {
+      throw ConsolePage.notFound("such page");
+    }
+    access.check(exchange.getRequestHeaders()::getFirst);
+    send(exchange, OK, JSON, reader.read(page, address));
   }
 
   private void file(HttpExchange exchange, String name) throws IOException {

@@ -1,68 +1,89 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.options.TextTable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Content of a page, from top to bottom: tasks, figures, tables. The browser shows the texts as
- * they are, never as markup.
+ * Content of a page: its heading, tasks, and rows of blocks. The server makes every text and
+ * amount; the browser lays them out, and never reads them as markup.
  */
 public final class PageContent {
-  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
-  private final ArrayNode tasks = json.putArray("tasks");
-  private final ArrayNode figures = json.putArray("figures");
-  private final ArrayNode tables = json.putArray("tables");
+  private final String title;
+  private final PageClock clock;
+  private final List<Task> tasks = new ArrayList<>();
+  private final List<List<Block>> rows = new ArrayList<>();
+  private String subtitle = "";
+  private Cell state = Cell.EMPTY;
+  private boolean hasAllTasks;
+
+  public PageContent(String title, PageClock clock) {
+    this.title = title;
+    this.clock = clock;
+  }
+
+  public PageContent subtitle(String text) {
+    subtitle = text;
+    return this;
+  }
+
+  /** Sets the badge beside the title. */
+  public PageContent state(Cell badge) {
+    state = badge;
+    return this;
+  }
+
+  public PageContent tasks(Collection<Task> some) {
+    tasks.addAll(some);
+    return this;
+  }
+
+  /** Adds all tasks of the program. Only such a page says that nothing needs attention. */
+  public PageContent allTasks(Collection<Task> all) {
+    hasAllTasks = true;
+    return tasks(all);
+  }
+
+  /** Adds blocks, side by side where the screen is wide enough. */
+  public PageContent row(Block... blocks) {
+    rows.add(List.of(blocks));
+    return this;
+  }
+
+  /** Adds a table, unless it has no rows. */
+  public PageContent rowIfAny(Table<?> table) {
+    return table.isEmpty() ? this : row(table);
+  }
+
+  /** Adds the tables of a search that have rows, and states if none has. */
+  public PageContent results(String hint, Table<?>... tables) {
+    Stream.of(tables).forEach(this::rowIfAny);
+    return rows.isEmpty() ? subtitle("Nothing was found. " + hint) : this;
+  }
 
   /**
-   * Adds a task for the operator.
+   * The page for the browser.
    *
-   * @param what a short title
-   * @param why one sentence
-   * @param command resolves it; empty for none
+   * @param options appended to each command
    */
-  public PageContent task(String what, String why, String command) {
-    tasks.addObject().put("what", what).put("why", why).put("command", command);
-    return this;
-  }
-
-  /** Adds a headline figure. */
-  public PageContent figure(String name, String value) {
-    figures.addObject().put("name", name).put("value", value);
-    return this;
-  }
-
-  /** Adds a table with a heading. */
-  public PageContent table(String title, TextTable table) {
-    ObjectNode one = tables.addObject().put("title", title);
-    List<List<String>> rows = table.rows();
-    ArrayNode columns = one.putArray("columns");
-    for (int column = 0; column < rows.get(0).size(); column++) {
-      columns
-          .addObject()
-          .put("title", rows.get(0).get(column))
-          .put("number", table.isNumber(column));
+  public ObjectNode toJson(Address address, List<String> options) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("title", title).put("subtitle", subtitle).put("as_of", clock.caption());
+    json.put("has_all_tasks", hasAllTasks).set("state", state.toJson());
+    ArrayNode urgentFirst = json.putArray("tasks");
+    tasks.stream()
+        .sorted(Comparator.comparing(Task::tone).reversed())
+        .forEach(task -> urgentFirst.add(task.toJson(options)));
+    ArrayNode all = json.putArray("rows");
+    for (List<Block> row : rows) {
+      ArrayNode blocks = all.addArray();
+      row.forEach(block -> blocks.add(block.toJson(address)));
     }
-    ArrayNode cells = one.putArray("rows");
-    rows.stream().skip(1).forEach(row -> row.forEach(cells.addArray()::add));
-    return this;
-  }
-
-  /** Adds options to the commands of all tasks. */
-  PageContent commandsWith(String options) {
-    for (JsonNode task : tasks) {
-      String command = task.path("command").asText();
-      if (!command.isEmpty()) {
-        ((ObjectNode) task).put("command", command + options);
-      }
-    }
-    return this;
-  }
-
-  public ObjectNode toJson() {
     return json;
   }
 }

@@ -1,72 +1,102 @@
 package io.tallystick.program.console;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
-/** Reads one page at most every two seconds, however many readers there are. */
+/** Reads each address at most every two seconds, however many readers there are. */
 final class PageReader {
+
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final long WAIT_SECONDS = 10;
 
-  private final ConsolePage page;
-  private final String options;
+  /** A read that takes longer is a reason to check whether the ledger responds. */
+  private static final long PROMPT_MS = 1_000;
+
+  private static final long WAIT_MS = 10_000;
+  private static final int ADDRESSES_MAX = 64;
+
+  private final List<String> options;
   private final Executor thread;
+  private final BooleanSupplier ledgerResponds;
+  private final Map<Address, Reading> latest = new HashMap<>();
 
-  private CompletableFuture<byte[]> latest;
-  private long begunNanos;
+  private record Reading(CompletableFuture<byte[]> content, long begunNanos) {}
 
   /**
-   * @param options appended to each command on the page
-   * @param thread shared by all pages of a program
+   * @param options appended to each command on a page
+   * @param thread the only one on which pages are read
    */
-  PageReader(ConsolePage page, String options, Executor thread) {
-    this.page = page;
+  PageReader(List<String> options, Executor thread, BooleanSupplier ledgerResponds) {
     this.options = options;
     this.thread = thread;
+    this.ledgerResponds = ledgerResponds;
   }
 
   /**
-   * The page's content as JSON.
+   * A page as JSON.
    *
-   * @throws TallystickException if the page fails, or {@code read_timed_out} (UNAVAILABLE) if the
-   *     ledger takes too long
+   * @throws TallystickException if the page fails, or UNAVAILABLE if it takes too long
    */
-  byte[] json() throws InterruptedException {
+  byte[] read(ConsolePage page, Address address) throws InterruptedException {
+    CompletableFuture<byte[]> content = reading(page, address);
+    Optional<byte[]> prompt = await(content, PROMPT_MS);
+    if (prompt.isPresent()) {
+      return prompt.get();
+    }
+    // The program's client retries for minutes, while the browser would show old figures as new.
+    if (!ledgerResponds.getAsBoolean()) {
+      throw unavailable("ledger_unreachable", "The ledger does not respond.");
+    }
+    return await(content, WAIT_MS)
+        .orElseThrow(() -> unavailable("read_timed_out", "The ledger is still being read."));
+  }
+
+  private static TallystickException unavailable(String code, String message) {
+    return TallystickException.of(ErrorKind.UNAVAILABLE, code, message);
+  }
+
+  private static Optional<byte[]> await(CompletableFuture<byte[]> content, long timeoutMs)
+      throws InterruptedException {
     try {
-      return reading().get(WAIT_SECONDS, TimeUnit.SECONDS);
+      return Optional.of(content.get(timeoutMs, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "read_timed_out", "The ledger does not respond.", e);
+      return Optional.empty();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof TallystickException known) {
         throw known;
       }
-      throw new IllegalStateException(page.name() + " cannot be read", e.getCause());
+      throw new IllegalStateException("the page cannot be read: " + e.getCause(), e.getCause());
     }
   }
 
-  private synchronized CompletableFuture<byte[]> reading() {
+  private synchronized CompletableFuture<byte[]> reading(ConsolePage page, Address address) {
     long now = System.nanoTime();
-    boolean old = latest == null || now - begunNanos > FRESH_NANOS;
-    if (old && (latest == null || latest.isDone())) {
-      begunNanos = now;
-      latest =
-          CompletableFuture.supplyAsync(
-              () ->
-                  page.read()
-                      .get()
-                      .commandsWith(options)
-                      .toJson()
-                      .toString()
-                      .getBytes(StandardCharsets.UTF_8),
-              thread);
+    latest.values().removeIf(one -> one.content().isDone() && now - one.begunNanos() > FRESH_NANOS);
+    if (!latest.containsKey(address)) {
+      if (latest.values().stream().filter(one -> !one.content().isDone()).count()
+          >= ADDRESSES_MAX) {
+        throw unavailable("read_timed_out", "Too many pages are waiting for the ledger.");
+      }
+      latest.put(
+          address,
+          new Reading(CompletableFuture.supplyAsync(() -> content(page, address), thread), now));
     }
-    return latest;
+    return latest.get(address).content();
+  }
+
+  private byte[] content(ConsolePage page, Address address) {
+    ObjectNode json = page.read().apply(address).toJson(address, options);
+    return json.toString().getBytes(StandardCharsets.UTF_8);
   }
 }

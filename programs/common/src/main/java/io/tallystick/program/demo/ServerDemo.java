@@ -39,8 +39,8 @@ public abstract class ServerDemo implements Callable<Integer> {
   @Option(
       names = "--serve",
       description =
-          "Then serve the result to browsers until Ctrl-C: the program's pages and the ledger's"
-              + " console.")
+          "Then go on until Ctrl-C, with tasks to finish, and serve the program's pages and the"
+              + " ledger's console.")
   boolean serve;
 
   @Mixin final ComparisonOptions comparison = new ComparisonOptions();
@@ -109,10 +109,12 @@ public abstract class ServerDemo implements Callable<Integer> {
   }
 
   /** Serves until a signal ends this process, or until the server has ended. */
-  private int serve(ClientOptions options, End end) throws InterruptedException {
-    try (ConsoleServer pages = pages(options)) {
-      tell("");
-      tell("The result is served until Ctrl-C. In a browser:");
+  private int serve(ClientOptions options, End end) throws IOException, InterruptedException {
+    tell("");
+    tell("preparing a day with tasks");
+    try (LivingDemo demo = live(options)) {
+      ConsoleServer pages = demo.pages();
+      tell("The day goes on until Ctrl-C. In a browser:");
       tell("  " + pages.url() + "  " + pages.title());
       tell("  " + options.url() + "/console/  Ledger");
       end.await();
@@ -139,8 +141,8 @@ public abstract class ServerDemo implements Callable<Integer> {
   protected abstract void run(ClientOptions options, Map<Metric, Double> figures)
       throws IOException;
 
-  /** Starts the program's pages for browsers, on a free port. */
-  protected abstract ConsoleServer pages(ClientOptions options);
+  /** Begins a day with tasks after {@link #run}, and serves its pages on a free port. */
+  protected abstract LivingDemo live(ClientOptions options) throws IOException;
 
   /** Prints a line and flushes it. */
   protected final void tell(String line) {

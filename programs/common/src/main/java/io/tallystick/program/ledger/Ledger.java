@@ -104,6 +104,9 @@ public interface Ledger {
   /** A settled transfer by the id with which this program submitted it. */
   Optional<Settled> find(Id id);
 
+  /** The rows of all chains that wait for approval at {@link Ops#CONTROL}, oldest first. */
+  List<WaitingRow> awaitingApproval();
+
   /** Whether a refusal has used up an id, so that it can never settle. */
   boolean isRefused(Id id);
 

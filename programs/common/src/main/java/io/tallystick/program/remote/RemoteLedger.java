@@ -30,6 +30,7 @@ import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.protocol.Id;
 import java.util.Collection;
 import java.util.Collections;
@@ -220,6 +221,11 @@ public final class RemoteLedger implements Ledger {
   @Override
   public Optional<Settled> find(Id id) {
     return find(TransferId.of(id));
+  }
+
+  @Override
+  public List<WaitingRow> awaitingApproval() {
+    return WaitingRows.read(client);
   }
 
   @Override

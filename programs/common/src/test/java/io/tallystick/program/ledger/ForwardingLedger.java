@@ -115,4 +115,9 @@ public class ForwardingLedger implements Ledger {
   public Optional<Settled> latest(Query query) {
     return ledger.latest(query);
   }
+
+  @Override
+  public List<WaitingRow> awaitingApproval() {
+    return ledger.awaitingApproval();
+  }
 }

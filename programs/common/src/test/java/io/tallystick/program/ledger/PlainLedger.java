@@ -200,6 +200,17 @@ public final class PlainLedger implements Ledger {
     return apply(rows);
   }
 
+  @Override
+  public synchronized List<WaitingRow> awaitingApproval() {
+    return waiting.values().stream()
+        .flatMap(List::stream)
+        .map(
+            row ->
+                new WaitingRow(
+                    row.code(), row.movement().credit(), row.movement().amount(), row.note()))
+        .toList();
+  }
+
   /** A second person approves all waiting requests. Returns the results of the first rows. */
   public synchronized List<String> approveAll() {
     List<List<Posting>> chains = new ArrayList<>(waiting.values());

@@ -9,6 +9,7 @@ import io.tallystick.fx.demo.DemoClock;
 import io.tallystick.fx.demo.DemoDesk;
 import io.tallystick.fx.demo.DemoMarket;
 import io.tallystick.fx.demo.DemoRun;
+import io.tallystick.fx.demo.LivingDay;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.tables.SharedTables;
@@ -16,12 +17,15 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsoleServer;
+import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.ServerDemo;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Random;
@@ -39,6 +43,7 @@ import picocli.CommandLine.ParameterException;
     })
 final class DemoCommand extends ServerDemo {
   private static final int TRADES_MAX = 1_000_000;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** Rates are valid from the first run. */
   private static final LocalDate RATES_FROM = LocalDate.of(2026, 1, 1);
@@ -111,13 +116,20 @@ final class DemoCommand extends ServerDemo {
   }
 
   @Override
-  protected ConsoleServer pages(ClientOptions options) {
+  protected LivingDemo live(ClientOptions options) throws IOException {
+    LedgerClient client = LedgerClient.connect(options.inFlight(FxMain.BODIES_IN_FLIGHT));
+    Ledger ledger = new RemoteLedger(client, Code::isOurs);
+    DeskFolder place = new DeskFolder(data.resolve("fx"));
+    DeskRules rules = place.rules(ledger);
+    DemoClock clock = new DemoClock(rules.matching().zone(), context.clock().instant());
+    Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
+    LivingDay day =
+        new LivingDay(new DemoDesk(ledger, desk, rules, place.bank()), clock, new Random(seed));
+    day.begin(context.clock());
     FxPages pages =
-        new FxPages(
-            new RemoteLedger(LedgerClient.connect(options), Code::isOurs),
-            () -> new RemoteLedger(LedgerClient.connect(options), QueueCode::isOurs),
-            new DeskFolder(data.resolve("fx")),
-            context.clock());
-    return ConsoleServer.start(0, FxPages.TITLE, pages.all(), options);
+        new FxPages(ledger, () -> new RemoteLedger(client, QueueCode::isOurs), place, clock);
+    return new LivingDemo(ConsoleServer.start(0, FxPages.TITLE, pages.all(), options), this::tell)
+        .every(PAUSE, day::step)
+        .closing(client::close);
   }
 }

@@ -1,15 +1,16 @@
 package io.tallystick.fx.demo;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 
-/** Clock of the simulated day. It advances only between steps. Not thread-safe. */
+/** Clock of the simulated day. It advances only between steps, until it follows a real one. */
 public final class DemoClock implements InstantSource {
   private final ZoneId zone;
-  private Instant now;
+  private volatile InstantSource source;
 
   /**
    * Creates a clock.
@@ -19,19 +20,24 @@ public final class DemoClock implements InstantSource {
    */
   public DemoClock(ZoneId zone, Instant begin) {
     this.zone = zone;
-    this.now = begin;
+    this.source = InstantSource.fixed(begin);
   }
 
   void set(LocalDate date, LocalTime time) {
-    now = date.atTime(time).atZone(zone).toInstant();
+    source = InstantSource.fixed(date.atTime(time).atZone(zone).toInstant());
+  }
+
+  /** Goes on from its time at the speed of another clock. */
+  void follow(InstantSource real) {
+    source = InstantSource.offset(real, Duration.between(real.instant(), instant()));
   }
 
   LocalDate today() {
-    return now.atZone(zone).toLocalDate();
+    return instant().atZone(zone).toLocalDate();
   }
 
   @Override
   public Instant instant() {
-    return now;
+    return source.instant();
   }
 }

@@ -22,13 +22,24 @@ record DemoDay(LocalDate tradeDate, LocalDate valueDate) {
   /** Determines the dates, opens the value date and sets the clock to its morning. */
   static DemoDay open(Desk desk, DeskRules rules, DemoClock clock, Instant now) {
     ValueDates dates = new ValueDates(rules.calendars());
+    DemoDay spot = spot(rules, now);
+    LocalDate valueDate = spot.valueDate();
+    while (!isGood(dates, valueDate) || !opens(desk, clock, valueDate)) {
+      valueDate = valueDate.plusDays(1);
+    }
+    return new DemoDay(spot.tradeDate(), valueDate);
+  }
+
+  /** The trade date at a time, and the first day from spot on that is good for all pairs. */
+  static DemoDay spot(DeskRules rules, Instant now) {
+    ValueDates dates = new ValueDates(rules.calendars());
     LocalDate tradeDate = TradeDates.at(PAIRS.get(0), now);
     LocalDate valueDate = tradeDate;
     for (CurrencyPair pair : PAIRS) {
       LocalDate spot = dates.spot(pair, tradeDate);
       valueDate = spot.isAfter(valueDate) ? spot : valueDate;
     }
-    while (!isGood(dates, valueDate) || !opens(desk, clock, valueDate)) {
+    while (!isGood(dates, valueDate)) {
       valueDate = valueDate.plusDays(1);
     }
     return new DemoDay(tradeDate, valueDate);

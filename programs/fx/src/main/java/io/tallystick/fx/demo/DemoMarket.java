@@ -42,12 +42,12 @@ public final class DemoMarket {
 
   private static final String CURRENCIES =
       """
-      currency,cut_off,zone,instalments
-      USD,23:59,America/New_York,34/33/33
-      EUR,23:59,Europe/Berlin,34/33/33
-      GBP,23:59,Europe/London,34/33/33
-      JPY,23:59,Asia/Tokyo,50/50
-      CHF,23:59,Europe/Zurich,34/33/33
+      currency,cut_off,zone,instalments,due_at
+      USD,23:59,America/New_York,34/33/33,02:00/03:00/05:00
+      EUR,23:59,Europe/Berlin,34/33/33,08:00/09:00/11:00
+      GBP,23:59,Europe/London,34/33/33,07:00/08:00/10:00
+      JPY,23:59,Asia/Tokyo,50/50,16:00/17:00
+      CHF,23:59,Europe/Zurich,34/33/33,08:00/09:00/11:00
       """;
 
   private static final String LIMITS =

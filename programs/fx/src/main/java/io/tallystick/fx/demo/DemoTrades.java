@@ -59,6 +59,12 @@ final class DemoTrades {
     return trades;
   }
 
+  /** Both sides of a deal, whose quote amounts differ by a minor unit. */
+  List<Trade> nearMiss() {
+    Trade ours = trade(0);
+    return List.of(ours, slipped(ours, 0));
+  }
+
   private Trade trade(int deal) {
     int bank = random.nextInt(DemoMarket.BANKS.size());
     int other = (bank + 1 + random.nextInt(DemoMarket.BANKS.size() - 1)) % DemoMarket.BANKS.size();

@@ -43,6 +43,7 @@ import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -188,6 +189,11 @@ public final class Desk {
   public TradeView cancel(TradeId id) {
     catchUp();
     return trades.cancel(id);
+  }
+
+  /** A trade by its id, also if it is no longer in memory. */
+  public Optional<TradeView> find(TradeId id) {
+    return book().state(id).isPresent() ? Optional.of(book().get(id)) : past.find(id);
   }
 
   /** All trades of a value date; those no longer in memory come from the ledger. Read-only. */

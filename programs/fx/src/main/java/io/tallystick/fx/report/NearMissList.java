@@ -23,20 +23,21 @@ public final class NearMissList {
 
   /** Such as {@code A/1 and B/9: quote_amount is 110.00 here and 110.01 there}. */
   public String text(NearMiss miss) {
-    return miss.ours()
-        + " and "
-        + miss.theirs()
-        + ": "
-        + miss.differences().stream()
-            .map(
-                one ->
-                    one.field()
-                        + " is "
-                        + value(miss, one.field(), one.ours())
-                        + " here and "
-                        + value(miss, one.field(), one.theirs())
-                        + " there")
-            .collect(Collectors.joining("; "));
+    return miss.ours() + " and " + miss.theirs() + ": " + differences(miss);
+  }
+
+  /** Such as {@code quote_amount is 110.00 here and 110.01 there}. */
+  public String differences(NearMiss miss) {
+    return miss.differences().stream()
+        .map(
+            one ->
+                one.field()
+                    + " is "
+                    + value(miss, one.field(), one.ours())
+                    + " here and "
+                    + value(miss, one.field(), one.theirs())
+                    + " there")
+        .collect(Collectors.joining("; "));
   }
 
   /** An array of near misses with their differences. */

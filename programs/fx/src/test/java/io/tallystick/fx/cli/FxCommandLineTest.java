@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.PlainLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -245,12 +246,7 @@ class FxCommandLineTest {
   /** A page as the browser receives it. */
   private String page(String name) {
     DeskFolder place = new DeskFolder(folder.resolve("fx"));
-    return new FxPages(ledger, PlainLedger::new, place, () -> now)
-        .all().stream()
-            .filter(page -> page.name().equals(name))
-            .map(page -> page.read().get().toJson().toString())
-            .findFirst()
-            .orElseThrow();
+    return ShownPage.text(new FxPages(ledger, PlainLedger::new, place, () -> now).all(), name);
   }
 
   /** The example of three banks: its net positions and savings, and the JSON that programs use. */

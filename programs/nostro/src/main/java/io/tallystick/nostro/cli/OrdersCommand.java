@@ -4,28 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.desk.OrderLine;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderRequests;
-import io.tallystick.nostro.ledger.OrderRequests.Stage;
-import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
-import io.tallystick.nostro.order.OrderName;
-import io.tallystick.nostro.order.OrderProgress;
-import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.options.TextTable;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
-import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 
 /** {@code bank orders}. */
@@ -35,30 +22,6 @@ import picocli.CommandLine.Command;
 final class OrdersCommand extends LedgerCommand {
   private final BankProgram program;
 
-  /**
-   * One order.
-   *
-   * @param timeNs when its money moved; until then, when it was requested
-   * @param isOpen whether a person or the bank has yet to act
-   */
-  private record Line(
-      PaymentOrder order,
-      OrderName name,
-      String state,
-      long timeNs,
-      boolean isOpen,
-      long refunded,
-      String remark) {
-    /** Charges that the banks deducted from a returned payment. */
-    long charges() {
-      return refunded == 0 ? 0 : order.amount() - refunded;
-    }
-
-    String time() {
-      return Instant.ofEpochSecond(0, timeNs).truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-  }
-
   OrdersCommand(ProgramContext context, BankProgram program) {
     super(context);
     this.program = program;
@@ -67,13 +30,9 @@ final class OrdersCommand extends LedgerCommand {
   @Override
   protected int run(Ledger ledger) {
     MemberMoney money = program.money(ledger);
-    OrderBook book = new OrderBook(ledger, money);
-    List<Line> lines = new ArrayList<>();
-    new OrderRequests(ledger, money, book).unpaid().forEach(order -> lines.add(line(order)));
-    for (Nostro nostro : program.tables(ledger).nostros()) {
-      book.placed(nostro, 0, Long.MAX_VALUE).forEach(order -> lines.add(line(order)));
-    }
-    lines.sort(Comparator.comparing((Line line) -> !line.isOpen()).thenComparing(Line::timeNs));
+    List<OrderLine> lines =
+        OrderLine.all(
+            ledger, money, new OrderBook(ledger, money), program.tables(ledger).nostros());
     if (connection.isJson()) {
       print(json(lines));
     } else {
@@ -82,62 +41,14 @@ final class OrdersCommand extends LedgerCommand {
     return DONE;
   }
 
-  private static Line line(Unpaid unpaid) {
-    String remark = "";
-    if (unpaid.stage() == Stage.APPROVED) {
-      remark = unpaid.isDue() ? "not paid yet" : "not paid in seven days: repeat the command";
-    }
-    return new Line(
-        unpaid.order(),
-        unpaid.name(),
-        unpaid.stage().text(),
-        unpaid.requestedNs(),
-        unpaid.stage() != Stage.WITHDRAWN,
-        0,
-        remark);
-  }
-
-  private static Line line(Placed placed) {
-    OrderProgress progress = placed.progress();
-    return new Line(
-        placed.order(),
-        placed.name(),
-        progress.state().text(),
-        placed.orderedNs(),
-        progress.state() == OrderState.ORDERED || progress.isInDoubt(),
-        progress.refunded(),
-        remark(placed.order(), progress));
-  }
-
-  private static String remark(PaymentOrder order, OrderProgress progress) {
-    List<String> remarks = new ArrayList<>();
-    if (progress.isInDoubt()) {
-      remarks.add("rejected, but possibly paid: wait for the debit, or use bank reject");
-    }
-    if (progress.refunded() > 0 && progress.refunded() < order.amount()) {
-      remarks.add("less " + amount(order, order.amount() - progress.refunded()) + " of charges");
-    }
-    if (progress.awaitsCredit()) {
-      remarks.add("refunded, but not yet credited by the bank");
-    } else if (progress.state() == OrderState.RETURNED && progress.refunded() == 0) {
-      remarks.add("in another currency: not refunded");
-    }
-    return String.join("; ", remarks);
-  }
-
-  private static String amount(PaymentOrder order, long minorUnits) {
-    return String.format(
-        Locale.ROOT, "%,." + order.scale() + "f", BigDecimal.valueOf(minorUnits, order.scale()));
-  }
-
-  private static TextTable table(List<Line> lines) {
+  private static TextTable table(List<OrderLine> lines) {
     TextTable table =
         new TextTable("pay-out", "amount", "currency", "state", "ordered", "name", "remark");
-    for (Line line : lines) {
+    for (OrderLine line : lines) {
       PaymentOrder order = line.order();
       table.row(
           TerminalText.of(order.payOut()),
-          amount(order, order.amount()),
+          OrderLine.amount(order, order.amount()),
           order.payee().currency(),
           line.state(),
           line.time(),
@@ -147,9 +58,9 @@ final class OrdersCommand extends LedgerCommand {
     return table;
   }
 
-  private static ArrayNode json(List<Line> lines) {
+  private static ArrayNode json(List<OrderLine> lines) {
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    for (Line line : lines) {
+    for (OrderLine line : lines) {
       PaymentOrder order = line.order();
       all.addObject()
           .put("pay_out", order.payOut())

@@ -102,6 +102,11 @@ public final class BankDay {
         .receive(day, amount, new Counterparty(payer.account(), payer.bic(), member), reference);
   }
 
+  /** The bank debits a fee, which its next statement reports. */
+  public void charge(String currency, long amount) {
+    banks.get(nostro(currency)).charge(day, amount);
+  }
+
   /** Sends notices (camt.054) of all payments since the last ones, and loads them. */
   public void report() throws IOException {
     for (Map.Entry<Nostro, SimulatedBank> one : banks.entrySet()) {

@@ -1,0 +1,64 @@
+// Lays out a program's page: its heading, its tasks, and rows of blocks.
+import { barChart, lineChart, timeLine } from './chart.js';
+import { cellContent, href, phrase, value } from './program-cells.js';
+import { servedTable } from './program-table.js';
+import { allClear, badge, columns, command, facts, figure, figures, h, heading, panel } from './view.js';
+
+const URGENCY = { bad: 'Urgent', warn: 'To do', info: 'Waiting' };
+
+/** Times of charts come without an offset, so that they show the program's zone in every browser. */
+const BLOCKS = {
+  table: servedTable,
+  tiles: (block) => figures(block.facts.map(({ name, value: cell }) =>
+    figure(name, value(cell), null, { note: cell.detail, href: href(cell.link) }))),
+  facts: (block) => panel(block.title, facts(...block.facts.map(({ name, value: cell }) => [name, cellContent(cell)]))),
+  bars: (block) => withNote(block, barChart(block.title, block.bars.map((bar) => ({
+    label: bar.label.text, href: href(bar.label.link), text: phrase(bar.value), value: bar.length, limit: bar.limit,
+    tone: bar.tone === 'quiet' ? undefined : bar.tone,
+  })), block.empty)),
+  timeline: (block) => withNote(block, timeLine(block.title, block.lanes.map((lane) => ({ ...lane, href: href(lane.link) })),
+    { now: block.now, empty: 'No times are set.' })),
+  rates: (block) => withNote(block, lineChart({
+    name: 'rates', title: block.title, times: block.times, least: 5,
+    lines: block.lines.map((line) => ({ ...line, text: String })),
+  })),
+};
+
+function withNote({ note }, chart) {
+  if (note) chart.querySelector('.caption h2').after(h('p', { class: 'note' }, note));
+  return chart;
+}
+
+/**
+ * All elements of a page.
+ *
+ * @param {*} page as the program sends it
+ * @param {import('./dom.js').Content} above the link to its list
+ * @param {import('./program-table.js').Source} source
+ */
+export function content(page, above, source) {
+  const rows = page.rows.map((row) => {
+    const blocks = row.map((block) => BLOCKS[block.type](block, source));
+    return blocks.length === 1 ? blocks[0] : columns(blocks);
+  });
+  // Tiles at the top stay there, however many tasks there are.
+  const tiles = page.rows[0]?.[0].type === 'tiles' ? rows.shift() : null;
+  return [
+    heading(page.title, { above, beside: value(page.state), below: page.subtitle, actions: h('span', { class: 'note' }, page.as_of) }),
+    tiles,
+    page.tasks.length > 0 && h('section', { class: 'tasks', 'aria-label': 'Tasks' }, page.tasks.map(task)),
+    page.has_all_tasks && page.tasks.length === 0 && allClear('Nothing needs attention'),
+    rows,
+  ];
+}
+
+/** Several commands are folded away, so that the figures stay in view. */
+function task({ tone, what, why, see, commands }) {
+  const lines = commands.map(({ label, line }) => h('div', { class: 'step' }, h('p', { class: 'note' }, label), command(line)));
+  return h('div', { class: 'task', 'data-key': what },
+    badge(URGENCY[tone], tone),
+    h('div', { class: 'cause' }, h('h2', null, what), h('p', { class: 'quiet' }, why)),
+    see.link && h('a', { class: 'button small', href: href(see.link) }, see.text, ' ›'),
+    lines.length > 0 && h('details', { class: 'steps', open: tone === 'bad' && lines.length === 1 },
+      h('summary', null, lines.length === 1 ? 'Command' : `${lines.length} commands`), lines));
+}

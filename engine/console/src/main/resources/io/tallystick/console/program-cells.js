@@ -1,0 +1,51 @@
+// Values that a program has finished. They are laid out as text, and never computed with.
+import { badge, h } from './view.js';
+
+/**
+ * @typedef {object} Cell
+ * @property {string} text
+ * @property {'amount' | 'time' | 'badge' | 'meter'} [form]
+ * @property {string} [unit] the currency of an amount
+ * @property {string} [detail] a second line
+ * @property {string} [link] an address of the program, or `ledger:` and one of the ledger's console
+ * @property {import('./view.js').Tone} [tone]
+ * @property {number} [percent] of a meter
+ * @property {string} [exact] a time by RFC 3339
+ */
+
+const LEDGER = 'ledger:';
+let ledgerConsole = '';
+
+/** @param {string} url of the ledger's console */
+export function linkLedger(url) {
+  ledgerConsole = url;
+}
+
+/** @param {string} [link] as in a {@link Cell} */
+export function href(link) {
+  if (!link) return undefined;
+  return link.startsWith(LEDGER) ? `${ledgerConsole}#/${link.slice(LEDGER.length)}` : `#/${link}`;
+}
+
+/** @param {Cell} cell */
+export const phrase = (cell) => (cell.unit ? `${cell.text} ${cell.unit}` : cell.text);
+
+/**
+ * A cell without its link and second line.
+ *
+ * @param {Cell} cell
+ */
+export function value(cell) {
+  if (!cell.text) return null;
+  if (cell.form === 'badge') return badge(cell.text, cell.tone);
+  const meter = cell.form === 'meter' && h('span', { class: 'track share meter' },
+    cell.percent > 0 && h('i', { class: `fill ${cell.tone ?? 'first'}`, style: { width: `${cell.percent}%` } }));
+  return h('span', { class: ['value', cell.form, cell.tone].filter(Boolean).join(' '), title: cell.exact },
+    meter, cell.text, cell.unit && h('span', { class: 'unit' }, ` ${cell.unit}`));
+}
+
+/** @param {Cell} cell */
+export function cellContent(cell) {
+  return [cell.link ? h('a', { href: href(cell.link) }, value(cell)) : value(cell),
+    cell.detail && h('small', { class: 'detail' }, cell.detail)];
+}

@@ -1,0 +1,114 @@
+package io.tallystick.cards.console;
+
+import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.table.Tables;
+import io.tallystick.nostro.console.NostroAccounts;
+import io.tallystick.nostro.console.TreasuryPages;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.PageClock;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Task;
+import io.tallystick.program.console.Tone;
+import io.tallystick.program.ledger.Ledger;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** The pages of card clearing for a browser. Not thread-safe. */
+public final class CardsPages {
+  public static final String TITLE = "Card clearing";
+
+  private final Ledger ledger;
+  private final InstantSource clock;
+  private final Catalogue catalogue;
+  private final Path out;
+  private final WindowLog windows;
+  private final FileLog files;
+  private final OpenCases cases;
+  private final AuthorisationCounts authorisations;
+  private Tables tables;
+  private NostroAccounts nostros;
+
+  /**
+   * Pages of a ledger.
+   *
+   * @param folder contains {@code out}, with members' results and the notices of refused files
+   */
+  public CardsPages(Ledger ledger, Path folder, InstantSource clock) {
+    this.ledger = ledger;
+    this.clock = clock;
+    this.catalogue = new Catalogue(ledger);
+    this.out = folder.resolve("out");
+    this.windows = new WindowLog(ledger);
+    this.files = new FileLog(ledger, out);
+    this.cases = new OpenCases(ledger);
+    this.authorisations = new AuthorisationCounts(ledger);
+  }
+
+  /** All pages, the one with open tasks first. */
+  public List<ConsolePage> all() {
+    return List.of(
+        page("now", "Now", (day, id) -> new TodayPage(day, authorisations).read()),
+        page(
+            Links.WINDOWS,
+            "Windows",
+            (day, id) -> id.isEmpty() ? new WindowPages(day).all() : new WindowPages(day).one(id)),
+        page(
+            Links.FILES,
+            "Files",
+            (day, id) -> id.isEmpty() ? new FilePages(day).all() : new FilePages(day).one(id)),
+        page(Links.REJECTS, "Rejects", (day, id) -> new FilePages(day).rejects()),
+        page(
+            Links.DISPUTES,
+            "Disputes",
+            (day, id) -> id.isEmpty() ? new DisputePages(day).all() : new SalePage(day).read(id)),
+        page(
+            Links.MEMBERS,
+            "Members",
+            (day, id) -> id.isEmpty() ? new MemberPages(day).all() : new MemberPages(day).one(id)),
+        page(TreasuryPages.NAME, "Treasury", CardsPages::treasury),
+        page(Links.SALES, "", (day, id) -> new SalePage(day).read(id)),
+        new ConsolePage(
+            "search",
+            "",
+            address -> read(day -> new SearchPage(day).read(address.parameter("q")))));
+  }
+
+  private static PageContent treasury(ClearingDay day, String id) {
+    TreasuryPages pages = new TreasuryPages(day.nostros(), day.clock(), Links.MEMBERS);
+    return id.isEmpty() ? pages.all() : pages.one(id);
+  }
+
+  private ConsolePage page(
+      String name, String title, BiFunction<ClearingDay, String, PageContent> content) {
+    return new ConsolePage(name, title, address -> read(day -> content.apply(day, address.id())));
+  }
+
+  private PageContent read(Function<ClearingDay, PageContent> content) {
+    if (catalogue.inForce(TableName.MEMBERS, Long.MAX_VALUE).isEmpty()) {
+      return new PageContent(TITLE, new PageClock(clock.instant(), ZoneId.of("UTC")))
+          .tasks(
+              List.of(
+                  new Task(
+                      Tone.WARN, "No tables are loaded", "Load the members with cards load.")));
+    }
+    Tables latest = catalogue.asOf(Long.MAX_VALUE);
+    if (!latest.equals(tables)) {
+      CardBank bank = new CardBank();
+      nostros = new NostroAccounts(ledger, bank.money(ledger), bank.tables(ledger), Money::scale);
+      tables = latest;
+    }
+    long newestNs = ledger.newestNs();
+    windows.readTo(newestNs);
+    files.readTo(newestNs);
+    PageClock now = new PageClock(clock.instant(), tables.zone());
+    return content.apply(
+        new ClearingDay(ledger, newestNs, now, tables, out, windows, files, cases, nostros));
+  }
+}

@@ -1,0 +1,174 @@
+package io.tallystick.cards.console;
+
+import io.tallystick.cards.clearing.FinishedFile;
+import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.file.CurrencyTotal;
+import io.tallystick.cards.flow.WindowClock;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.Bars;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Tone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/** Accepted files, and their rejected records. */
+record FilePages(ClearingDay day) {
+  /** Result files are read whole, so the list of rejects and the search have a limit. */
+  static final int REJECT_DAYS = 7;
+
+  private static final int BARS_MAX = 8;
+
+  PageContent all() {
+    PageContent page = new PageContent("Files", day.clock());
+    day.tables()
+        .members()
+        .keySet()
+        .forEach(member -> page.tasks(new ClearingTasks(day).refusal(member)));
+    return page.row(table("Accepted files", day.files().all()));
+  }
+
+  Table<FileLog.File> table(String title, List<FileLog.File> files) {
+    return new Table<>("files", title, files)
+        .text("File", file -> Links.file(file.name()))
+        .text("Member", file -> Links.member(file.member()))
+        .text("Accepted", file -> day.clock().at(file.taken().time()))
+        .number("Records", file -> Cell.count(file.records()))
+        .number(
+            "Rejected",
+            file -> file.result().map(one -> rejected(one.rejected())).orElse(Cell.EMPTY))
+        .number("Debits", file -> total(file, CurrencyTotal::debits))
+        .number("Credits", file -> total(file, CurrencyTotal::credits))
+        .state("State", FilePages::state)
+        .orElse("No file was accepted.");
+  }
+
+  private static Cell rejected(long count) {
+    return Cell.count(count).in(count > 0 ? Tone.WARN : Tone.PLAIN);
+  }
+
+  private static Cell total(FileLog.File file, ToLongFunction<CurrencyTotal> side) {
+    List<CurrencyTotal> totals = file.result().map(FinishedFile::cleared).orElse(List.of());
+    return switch (totals.size()) {
+      case 0 -> Cell.EMPTY;
+      case 1 -> Cell.money(side.applyAsLong(totals.get(0)), totals.get(0).currency());
+      default -> Cell.text(totals.size() + " currencies").to(Address.of(Links.FILES, file.name()));
+    };
+  }
+
+  private static Cell state(FileLog.File file) {
+    if (file.end().isPresent()) {
+      return file.result().isPresent()
+          ? Cell.badge("finished", Tone.GOOD)
+          : Cell.badge("abandoned", Tone.BAD);
+    }
+    return TakenFile.isMarkedWhenFinished(file.taken())
+        ? Cell.badge("unfinished", Tone.INFO)
+        : Cell.badge("unknown", Tone.PLAIN);
+  }
+
+  PageContent one(String name) {
+    FileLog.File file =
+        day.files().find(name).orElseThrow(() -> ConsolePage.notFound("accepted file " + name));
+    List<FileLog.File> alone = List.of(file);
+    Cell unknown = Cell.text("Unknown");
+    return new PageContent("File " + name, day.clock())
+        .state(state(file))
+        .row(
+            Facts.tiles()
+                .add("Records", Cell.count(file.records()))
+                .add(
+                    "Cleared", file.result().map(one -> Cell.count(one.accepted())).orElse(unknown))
+                .add(
+                    "Rejected", file.result().map(one -> rejected(one.rejected())).orElse(unknown)))
+        .row(
+            Facts.list("Details")
+                .add("Member", Links.member(file.member()))
+                .add("Accepted", day.clock().at(file.taken().time()))
+                .add(
+                    "Accepted in",
+                    Links.window(
+                        new WindowClock(day.ledger()).windowOf(file.taken().timestampNs())))
+                .add("Ended", file.end().map(end -> day.clock().at(end.time())).orElse(Cell.EMPTY))
+                .add("On the ledger", Links.transfer(file.taken())),
+            reasons(alone, ""))
+        .rowIfAny(
+            new Table<>(
+                    "cleared",
+                    "Cleared amounts",
+                    file.result().map(FinishedFile::cleared).orElse(List.of()))
+                .text("Currency", total -> Cell.text(total.currency()))
+                .number("Records", total -> Cell.count(total.count()))
+                .number("Debits", total -> Cell.money(total.debits(), total.currency()))
+                .number("Credits", total -> Cell.money(total.credits(), total.currency())))
+        .row(rejects(alone));
+  }
+
+  /** The files whose rejects are listed and searched. */
+  List<FileLog.File> recent() {
+    return day.files().since(day.clock().now().minus(Duration.ofDays(REJECT_DAYS)));
+  }
+
+  PageContent rejects() {
+    List<FileLog.File> files = recent();
+    return new PageContent("Rejects", day.clock())
+        .subtitle(
+            "Records that were not cleared, from the files of the last " + REJECT_DAYS + " days.")
+        .row(reasons(files, ""))
+        .row(rejects(files));
+  }
+
+  private Table<FileLog.Reject> rejects(List<FileLog.File> files) {
+    List<FileLog.Reject> rejects = day.files().rejects(files);
+    long all = files.stream().mapToLong(FileLog.File::rejected).sum();
+    return rejectTable(rejects)
+        .orElse(
+            all == 0
+                ? "No record was rejected."
+                : "The result files are not in this server's folder.")
+        .note(
+            all == rejects.size()
+                ? ""
+                : "Lists "
+                    + Cell.count(rejects.size()).text()
+                    + " of "
+                    + Cell.counted(all, "reject")
+                    + "; the members' result files have all.");
+  }
+
+  Table<FileLog.Reject> rejectTable(List<FileLog.Reject> rejects) {
+    return new Table<>("rejects", "Rejected records", rejects)
+        .text("ARN", one -> Cell.text(one.rejection().arn()))
+        .text("File", one -> Links.file(one.file().name()))
+        .number("Line", one -> Cell.count(one.rejection().line()))
+        .text("Field", one -> Cell.text(one.rejection().field()))
+        .text("Cause", one -> Cell.text(one.rejection().text()))
+        .state("Reason", one -> Cell.badge(one.rejection().code(), Tone.WARN));
+  }
+
+  Bars reasons(List<FileLog.File> files, String note) {
+    List<Map.Entry<String, Long>> reasons =
+        day.files().reasons(files).entrySet().stream()
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+            .toList();
+    Bars bars = new Bars("Rejects by reason", note, "No record was rejected.");
+    String page = files.size() == 1 ? Address.of(Links.FILES, files.get(0).name()) : Links.REJECTS;
+    for (Map.Entry<String, Long> reason : reasons.subList(0, Math.min(BARS_MAX, reasons.size()))) {
+      String words = Cell.words(reason.getKey());
+      bars.bar(
+          Cell.text(words).to(Address.of(page, "rejects.state", words)),
+          Cell.count(reason.getValue()),
+          reason.getValue(),
+          Tone.PLAIN);
+    }
+    long others = reasons.stream().skip(BARS_MAX).mapToLong(Map.Entry::getValue).sum();
+    return others == 0
+        ? bars
+        : bars.bar(Cell.text("Other reasons").to(page), Cell.count(others), others, Tone.PLAIN);
+  }
+}

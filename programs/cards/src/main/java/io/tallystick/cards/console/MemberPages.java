@@ -1,0 +1,195 @@
+package io.tallystick.cards.console;
+
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.flow.WindowReads;
+import io.tallystick.cards.table.Cap;
+import io.tallystick.cards.table.Member;
+import io.tallystick.cards.window.Funds;
+import io.tallystick.program.console.Bars;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Tone;
+import io.tallystick.program.ledger.Ledger;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Members: positions against caps, and each one's funding, files, statements and disputes. */
+record MemberPages(ClearingDay day) {
+  private static final int BARS_MAX = 8;
+  private static final int ROWS = 10;
+
+  /** Percent of a cap from which its bar is amber and red; two of the cap's alarms. */
+  private static final int WARN_PERCENT = 80;
+
+  private static final int BAD_PERCENT = 95;
+
+  /**
+   * A member in one currency.
+   *
+   * @param amount minor units, negative if it owes
+   */
+  private record Position(
+      Member member, String currency, long amount, Funds funds, Optional<Cap> cap) {
+    long used() {
+      return Math.max(0, -amount);
+    }
+
+    Cell capUsed() {
+      return cap.map(
+              one -> {
+                int alarm = one.alarm(amount);
+                return Cell.meter(used(), one.cap())
+                    .in(
+                        alarm >= BAD_PERCENT
+                            ? Tone.BAD
+                            : alarm >= WARN_PERCENT ? Tone.WARN : Tone.PLAIN);
+              })
+          .orElse(Cell.EMPTY);
+    }
+  }
+
+  private List<Position> read(Collection<Member> members) {
+    WindowReads reads = day.windows().reads();
+    List<Position> all = new ArrayList<>();
+    reads
+        .positions(members, Ledger.NOW)
+        .forEach(
+            (currency, positions) -> {
+              Map<String, Funds> funds = reads.funds(positions.keySet(), currency);
+              positions.forEach(
+                  (code, balance) ->
+                      all.add(
+                          new Position(
+                              day.tables().members().get(code),
+                              currency,
+                              balance.net(),
+                              funds.get(code),
+                              day.tables().cap(code, currency))));
+            });
+    return all;
+  }
+
+  PageContent all() {
+    return new PageContent("Members", day.clock()).row(positions("Positions and funds"));
+  }
+
+  Table<?> positions(String title) {
+    return positions(title, day.tables().members().values());
+  }
+
+  Table<?> positions(String title, Collection<Member> members) {
+    return new Table<>("members", title, read(members))
+        .text(
+            "Member",
+            one ->
+                Links.member(one.member().code())
+                    .over(one.member().name() + (one.member().left() ? ", has left" : "")))
+        .number("Position", one -> Cell.money(one.amount(), one.currency()))
+        .number("Paid in", one -> Cell.money(one.funds().paidIn(), one.currency()))
+        .number("Collateral", one -> Cell.money(one.funds().collateral().net(), one.currency()))
+        .number("On hold", one -> Cell.money(one.funds().onHold(), one.currency()))
+        .number(
+            "Cap",
+            one -> one.cap().map(cap -> Cell.money(cap.cap(), one.currency())).orElse(Cell.EMPTY))
+        .number("Cap in use", Position::capUsed);
+  }
+
+  /** The most used caps. */
+  Bars caps() {
+    List<Position> capped =
+        read(day.tables().members().values()).stream()
+            .filter(one -> one.cap().isPresent())
+            .sorted(Comparator.comparing((Position one) -> one.capUsed().number()).reversed())
+            .toList();
+    String note =
+        capped.size() > BARS_MAX
+            ? "The fullest " + BARS_MAX + " of " + capped.size()
+            : "Net debit against the cap";
+    Bars bars = new Bars("Caps in use", note, "The table caps has no rows.");
+    for (Position one : capped.subList(0, Math.min(BARS_MAX, capped.size()))) {
+      long cap = one.cap().orElseThrow().cap();
+      bars.share(
+          Links.member(one.member().code()),
+          Cell.text(one.capUsed().text() + " of " + Cell.money(cap, one.currency()).phrase()),
+          one.used(),
+          cap,
+          one.capUsed().tone());
+    }
+    return bars;
+  }
+
+  PageContent one(String code) {
+    Member member = day.tables().members().get(code);
+    if (member == null) {
+      throw ConsolePage.notFound("member " + code);
+    }
+    ClearingTasks tasks = new ClearingTasks(day);
+    PageContent page =
+        new PageContent(member.name().isEmpty() ? code : member.name(), day.clock())
+            .subtitle("Member " + code + (member.bic().isEmpty() ? "" : ", " + member.bic()))
+            .state(member.left() ? Cell.badge("has left", Tone.PLAIN) : Cell.EMPTY)
+            .tasks(tasks.shortfalls((window, one) -> one.equals(code)))
+            .tasks(tasks.refusal(code));
+    read(List.of(member)).forEach(position -> page.row(tiles(position)));
+    List<FileLog.File> files =
+        day.files().all().stream().filter(file -> file.member().equals(code)).toList();
+    List<CaseState> cases =
+        day.openCases().stream()
+            .filter(one -> one.step().issuer().equals(code) || one.step().acquirer().equals(code))
+            .toList();
+    return page.row(windows(member))
+        .row(new FilePages(day).table("Files", files).rowsPerPage(ROWS))
+        .row(new DisputePages(day).table("Open disputes", cases).rowsPerPage(ROWS));
+  }
+
+  private static Facts tiles(Position one) {
+    String currency = one.currency();
+    String cap =
+        one.cap().map(limit -> "Of " + Cell.money(limit.cap(), currency).phrase()).orElse("");
+    return Facts.tiles()
+        .add("Position", Cell.money(one.amount(), currency).over("Open and unsettled windows"))
+        .add("Paid in", Cell.money(one.funds().paidIn(), currency))
+        .add("Collateral", Cell.money(one.funds().collateral().net(), currency))
+        .add("Cap in use", one.capUsed().over(cap));
+  }
+
+  private Table<WindowLog.Window> windows(Member member) {
+    String code = member.code();
+    List<WindowLog.Window> windows =
+        day.windows().all().stream()
+            .filter(one -> member.currencies().contains(one.currency()))
+            .toList();
+    return new Table<>("windows", "Funding and statements", windows)
+        .note("Statements are in " + day.out().resolve(code))
+        .text("Window", window -> Links.window(window.number()))
+        .text("Closed", window -> day.clock().at(window.closed()))
+        .text("Statement", window -> statement(code, window))
+        .lookedUp("Net", window -> Cell.money(window.nets().of(code), window.currency()))
+        .lookedUp("Missing", window -> missing(code, window))
+        .state("State", window -> WindowPages.badge(window.state()))
+        .rowsPerPage(ROWS)
+        .orElse("No window is closed yet.");
+  }
+
+  private Cell statement(String code, WindowLog.Window window) {
+    String name = code + '-' + window.currency() + '-' + window.number() + ".csv";
+    return Cell.text(
+        Files.exists(day.out().resolve(code).resolve(name)) ? name : "Not in the folder");
+  }
+
+  private static Cell missing(String code, WindowLog.Window window) {
+    return window.shortfalls().stream()
+        .filter(one -> one.member().equals(code))
+        .map(one -> Cell.money(one.missing(), window.currency()).in(Tone.BAD))
+        .findFirst()
+        .orElse(Cell.EMPTY);
+  }
+}

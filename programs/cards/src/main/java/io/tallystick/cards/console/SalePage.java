@@ -1,0 +1,132 @@
+package io.tallystick.cards.console;
+
+import io.tallystick.cards.clearing.Original;
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.dispute.Sale;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.flow.DisputeReads;
+import io.tallystick.cards.flow.WindowClock;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Tone;
+import io.tallystick.program.ledger.Settled;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+
+/** A cleared record by its ARN: its money, fees, window and disputes. */
+record SalePage(ClearingDay day) {
+  private record Leg(String what, Settled transfer) {}
+
+  PageContent read(String arn) {
+    Sale sale = new DisputeReads(day.ledger()).sale(arn);
+    Original original = sale.original();
+    int window = new WindowClock(day.ledger()).windowOf(original.principal().timestampNs());
+    Cell windowState =
+        day.windows().of(window).stream()
+            .filter(one -> one.currency().equals(sale.currency()))
+            .map(one -> WindowPages.badge(one.state()))
+            .findFirst()
+            .orElse(Cell.badge(window == day.windows().open() ? "open" : "closed", Tone.INFO));
+    Collection<CaseState> cases = sale.cases().values();
+    String kind = Cell.words(original.kind().name());
+    return new PageContent(
+            kind + " of " + Cell.money(sale.amount(), sale.currency()).phrase(), day.clock())
+        .subtitle("ARN " + arn)
+        .state(state(sale))
+        .tasks(
+            cases.stream()
+                .filter(CaseState::isInArbitration)
+                .map(new ClearingTasks(day)::decision)
+                .toList())
+        .row(
+            Facts.list("Clearing")
+                .add("Acquirer", Links.member(original.acquirer()))
+                .add("Issuer", Links.member(original.issuer()))
+                .add("Cleared", day.clock().at(original.principal().time()))
+                .add("File", Links.file(file(original)))
+                .add("Window", Links.window(window))
+                .add("State of the window", windowState),
+            purchase(original.principal().note()))
+        .row(
+            legs(
+                List.of(
+                    new Leg(kind, original.principal()),
+                    new Leg("Interchange", original.interchange()))))
+        .rowIfAny(new DisputePages(day).table("Disputes", cases))
+        .rowIfAny(steps(sale));
+  }
+
+  private Cell state(Sale sale) {
+    if (sale.isReversed()) {
+      return Cell.badge("reversed", Tone.PLAIN);
+    }
+    if (sale.steps().isEmpty()) {
+      return Cell.badge("cleared", Tone.GOOD);
+    }
+    return sale.cases().values().stream().anyMatch(one -> one.isOpen(day.disputeDay()))
+        ? Cell.badge("disputed", Tone.WARN)
+        : Cell.badge("dispute closed", Tone.PLAIN);
+  }
+
+  private static String file(Original original) {
+    return original.acquirer() + '/' + (original.principal().data().data64() >>> Integer.SIZE);
+  }
+
+  private static Facts purchase(String note) {
+    Function<Field, Cell> field = one -> Cell.text(RecordNote.field(note, one));
+    // tok:FIRST:HMAC:LAST
+    String[] token = RecordNote.field(note, Field.CARD).split(":", -1);
+    return Facts.list("Transaction")
+        .add(
+            "Merchant",
+            Cell.text(
+                (field.apply(Field.NAME).text() + ' ' + field.apply(Field.MERCHANT).text())
+                    .strip()))
+        .add(
+            "Place",
+            Cell.text(
+                (field.apply(Field.CITY).text() + ' ' + field.apply(Field.COUNTRY).text()).strip()))
+        .add("Category (MCC)", field.apply(Field.MCC))
+        .add("Date", field.apply(Field.DATE))
+        .add("Card", Cell.text(token[1] + " •••• " + token[3]))
+        .add("Entry", field.apply(Field.ENTRY))
+        .add("Authorisation", field.apply(Field.AUTHORISATION));
+  }
+
+  private static Table<Leg> legs(List<Leg> legs) {
+    return new Table<>("legs", "Amount and fees", legs)
+        .note("Scheme fees are charged on the totals of the file.")
+        .text("Leg", leg -> Cell.text(leg.what()))
+        .text("Payer", leg -> Links.member(Accounts.memberOf(leg.transfer().movement().debit())))
+        .text("Payee", leg -> Links.member(Accounts.memberOf(leg.transfer().movement().credit())))
+        .text("Transfer", leg -> Links.transfer(leg.transfer()))
+        .number(
+            "Amount",
+            leg ->
+                Cell.money(leg.transfer().movement().amount(), leg.transfer().movement().ledger()));
+  }
+
+  private Table<CaseState> steps(Sale sale) {
+    return new Table<>("steps", "Steps of the disputes", sale.steps())
+        .text(
+            "Booked",
+            one -> day.clock().at(one.booked()).over("Case " + one.step().record().reference()))
+        .text("Sender or winner", one -> Links.member(one.step().party()))
+        .text("File", one -> Links.file(one.step().file()))
+        .text(
+            "Text",
+            one -> Cell.text(one.step().record().text()).over(one.step().record().evidence()))
+        .number("Amount", one -> Cell.money(one.step().record().amount(), sale.currency()))
+        .number(
+            "Fee",
+            one ->
+                Cell.money(one.step().fee(), sale.currency())
+                    .over(one.isInArbitration() ? "charged with the decision" : ""))
+        .state("Stage", one -> Cell.badge(one.step().stage().wireName(), Tone.PLAIN));
+  }
+}

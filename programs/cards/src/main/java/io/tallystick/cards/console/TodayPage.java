@@ -1,0 +1,66 @@
+package io.tallystick.cards.console;
+
+import io.tallystick.cards.clearing.FinishedFile;
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageClock;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Tone;
+import java.time.Instant;
+import java.util.List;
+
+/** The first page: the operator's tasks, and the day at a glance. */
+record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
+  PageContent read() {
+    Instant midnight = day.clock().today().atStartOfDay(day.clock().zone()).toInstant();
+    List<FileLog.File> files = day.files().since(midnight);
+    WindowPages windows = new WindowPages(day);
+    return new PageContent("Now", day.clock())
+        .allTasks(new ClearingTasks(day).all())
+        .row(tiles(files))
+        .row(windows.timeline(midnight))
+        .row(windows.latestNets(), new MemberPages(day).caps())
+        .row(new FilePages(day).reasons(files, "Today's files"), new DisputePages(day).deadlines())
+        .row(authorisations.chart(day.clock(), day.newestNs()));
+  }
+
+  private Facts tiles(List<FileLog.File> files) {
+    PageClock clock = day.clock();
+    int open = day.windows().open();
+    String closes =
+        day.tables()
+            .nextClose(clock.now())
+            .map(at -> "Closes " + clock.text(at))
+            .orElse("No close is scheduled");
+    List<WindowLog.Window> unsettled = day.windows().unsettled();
+    long held = unsettled.stream().filter(one -> one.state() == WindowState.HELD).count();
+    long accepted =
+        files.stream()
+            .flatMap(file -> file.result().stream())
+            .mapToLong(FinishedFile::accepted)
+            .sum();
+    long rejected = files.stream().mapToLong(FileLog.File::rejected).sum();
+    List<CaseState> cases = day.openCases();
+    long arbitrations = cases.stream().filter(CaseState::isInArbitration).count();
+    return Facts.tiles()
+        .add("Open window", Cell.count(open).over(closes).to(Address.of(Links.WINDOWS, open)))
+        .add(
+            "Unsettled windows",
+            Cell.count(unsettled.size())
+                .over(held + " held")
+                .in(held > 0 ? Tone.BAD : Tone.PLAIN)
+                .to(Links.WINDOWS))
+        .add(
+            "Cleared today",
+            Cell.count(accepted)
+                .over("Records in " + Cell.counted(files.size(), "file"))
+                .to(Links.FILES))
+        .add("Rejected today", Cell.count(rejected).over("Records").to(Links.REJECTS))
+        .add(
+            "Open disputes",
+            Cell.count(cases.size()).over(arbitrations + " in arbitration").to(Links.DISPUTES));
+  }
+}

@@ -1,0 +1,80 @@
+package io.tallystick.program.console;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/** Words times in the program's zone, by the program's clock: that one decides what is late. */
+public record PageClock(Instant now, ZoneId zone) {
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+  private static final DateTimeFormatter SECONDS =
+      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
+  private static final DateTimeFormatter DAY_OF_YEAR =
+      DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
+
+  public LocalDate today() {
+    return LocalDate.ofInstant(now, zone);
+  }
+
+  /** Such as {@code Mon 28 Dec}, or {@code 4 Jan 2027} in another year. */
+  public String day(LocalDate day) {
+    return (day.getYear() == today().getYear() ? DAY : DAY_OF_YEAR).format(day);
+  }
+
+  /** Such as {@code 14:00} today, and {@code Mon 28 Dec 14:00} on another day. */
+  public String text(Instant time) {
+    return text(time, TIME);
+  }
+
+  private String text(Instant time, DateTimeFormatter format) {
+    ZonedDateTime local = time.atZone(zone);
+    String day = local.toLocalDate().equals(today()) ? "" : day(local.toLocalDate()) + ' ';
+    return day + format.format(local);
+  }
+
+  /** The time of an event, to the second. */
+  public Cell at(Instant time) {
+    return Cell.time(text(time, SECONDS), time);
+  }
+
+  /** A deadline, over the time that is left. */
+  public Cell deadline(Instant time) {
+    return Cell.time(text(time), time)
+        .over(left(time))
+        .in(now.isAfter(time) ? Tone.BAD : Tone.PLAIN);
+  }
+
+  /** Such as {@code 2 h 10 min left} or {@code 25 min late}. */
+  public String left(Instant deadline) {
+    return span(Duration.between(now, deadline).abs())
+        + (now.isAfter(deadline) ? " late" : " left");
+  }
+
+  private static String span(Duration span) {
+    if (span.toDays() > 0) {
+      return span.toDays() + " d " + span.toHoursPart() + " h";
+    }
+    if (span.toHours() > 0) {
+      return span.toHours() + " h " + span.toMinutesPart() + " min";
+    }
+    return span.toMinutes() > 0 ? span.toMinutes() + " min" : "under 1 min";
+  }
+
+  /** A time without an offset, which charts label as it is, whatever the reader's zone. */
+  String local(Instant time) {
+    return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
+        time.truncatedTo(ChronoUnit.SECONDS).atZone(zone));
+  }
+
+  /** Such as {@code Mon 28 Dec 14:05, Europe/Zurich}. */
+  String caption() {
+    return day(today()) + ' ' + TIME.format(now.atZone(zone)) + ", " + zone.getId();
+  }
+}

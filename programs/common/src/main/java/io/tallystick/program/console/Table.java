@@ -1,0 +1,205 @@
+package io.tallystick.program.console;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A list that the server filters, sorts and pages by the parameters {@code NAME.q}, {@code
+ * NAME.state}, {@code NAME.sort} and {@code NAME.page}; {@code NAME.page=all} returns every row.
+ * Cells are made only where they are shown, searched or sorted.
+ */
+public final class Table<T> implements Block {
+  private static final int PAGE_ROWS = 25;
+
+  /** A saved table is built in memory. */
+  private static final int SAVED_ROWS_MAX = 100_000;
+
+  /** Empty cells come first; amounts of one currency stay together. */
+  private static final Comparator<Cell> ORDER =
+      Comparator.comparing(Cell::unit)
+          .thenComparing(Cell::number, Comparator.nullsFirst(Comparator.naturalOrder()))
+          .thenComparing(cell -> cell.text(), String.CASE_INSENSITIVE_ORDER);
+
+  private final String name;
+  private final String title;
+  private final List<T> rows;
+  private final List<Column<T>> columns = new ArrayList<>();
+  private int pageRows = PAGE_ROWS;
+  private String note = "";
+  private String empty = "None.";
+
+  private enum Role {
+    TEXT,
+    /** Aligned to the right, and not searched. */
+    NUMBER,
+    /** A number that costs a request for each row, so that it is not sorted either. */
+    LOOKED_UP,
+    /** Has few values, which a filter offers. It stays in view on a narrow screen. */
+    STATE
+  }
+
+  private record Column<T>(String title, Role role, Function<T, Cell> cell) {
+    boolean isNumber() {
+      return role == Role.NUMBER || role == Role.LOOKED_UP;
+    }
+  }
+
+  /**
+   * A table without columns.
+   *
+   * @param name unique on its page, lower case
+   * @param rows in the order in which they are shown unless the reader sorts them
+   */
+  public Table(String name, String title, Collection<T> rows) {
+    this.name = name;
+    this.title = title;
+    this.rows = List.copyOf(rows);
+  }
+
+  public Table<T> text(String heading, Function<T, Cell> cell) {
+    return column(heading, Role.TEXT, cell);
+  }
+
+  public Table<T> number(String heading, Function<T, Cell> cell) {
+    return column(heading, Role.NUMBER, cell);
+  }
+
+  /** A number that costs a request to the ledger for each row. */
+  public Table<T> lookedUp(String heading, Function<T, Cell> cell) {
+    return column(heading, Role.LOOKED_UP, cell);
+  }
+
+  /** The column that a filter offers, and that stays in view on a narrow screen. */
+  public Table<T> state(String heading, Function<T, Cell> cell) {
+    return column(heading, Role.STATE, cell);
+  }
+
+  private Table<T> column(String heading, Role role, Function<T, Cell> cell) {
+    columns.add(new Column<>(heading, role, cell));
+    return this;
+  }
+
+  public Table<T> rowsPerPage(int count) {
+    pageRows = count;
+    return this;
+  }
+
+  /** Sets a line below the title, such as the period that the table covers. */
+  public Table<T> note(String text) {
+    note = text;
+    return this;
+  }
+
+  /** Sets the text of a table without rows. */
+  public Table<T> orElse(String text) {
+    empty = text;
+    return this;
+  }
+
+  public boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
+  @Override
+  public ObjectNode toJson(Address address) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "table");
+    json.put("name", name).put("title", title).put("note", note).put("empty", empty);
+    List<T> matching = matching(address, json.putObject("states"));
+    json.put("total", matching.size()).put("page_rows", pageRows);
+    ArrayNode heads = json.putArray("columns");
+    for (Column<T> column : columns) {
+      heads
+          .addObject()
+          .put("title", column.title())
+          .put("number", column.isNumber())
+          .put("sorts", column.role() != Role.LOOKED_UP)
+          .put("state", column.role() == Role.STATE);
+    }
+    ArrayNode shown = json.putArray("rows");
+    for (T row : page(matching, address.parameter(name + ".page"))) {
+      ArrayNode cells = shown.addArray();
+      columns.forEach(column -> cells.add(column.cell().apply(row).toJson()));
+    }
+    return json;
+  }
+
+  /** A page beyond the last one is the last one. */
+  private List<T> page(List<T> matching, String wanted) {
+    if (wanted.equals("all")) {
+      if (matching.size() > SAVED_ROWS_MAX) {
+        throw TallystickException.of(
+            ErrorKind.INVALID,
+            "table_too_large",
+            "At most " + Cell.counted(SAVED_ROWS_MAX, "row") + " can be saved: filter the table.");
+      }
+      return matching;
+    }
+    int page = wanted.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(wanted) : 1;
+    int from = Math.min(page - 1, Math.max(0, matching.size() - 1) / pageRows) * pageRows;
+    return matching.subList(from, Math.min(matching.size(), from + pageRows));
+  }
+
+  /**
+   * The rows that pass the filters, in order.
+   *
+   * @param states receives the number of rows in each state that contain the text
+   */
+  private List<T> matching(Address address, ObjectNode states) {
+    String query = address.parameter(name + ".q");
+    SearchText text = new SearchText(query);
+    List<T> found =
+        query.isEmpty() ? rows : rows.stream().filter(row -> text.isIn(searched(row))).toList();
+    String state = address.parameter(name + ".state");
+    for (Column<T> column : columns) {
+      if (column.role() == Role.STATE) {
+        Map<String, List<T>> byState =
+            found.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        row -> column.cell().apply(row).text(), TreeMap::new, Collectors.toList()));
+        byState.forEach((one, some) -> states.put(one, some.size()));
+        found = state.isEmpty() ? found : byState.getOrDefault(state, List.of());
+      }
+    }
+    return sorted(found.stream(), address.parameter(name + ".sort")).toList();
+  }
+
+  private String[] searched(T row) {
+    return columns.stream()
+        .filter(column -> !column.isNumber())
+        .map(column -> column.cell().apply(row))
+        .map(cell -> cell.text() + ' ' + cell.detail())
+        .toArray(String[]::new);
+  }
+
+  /**
+   * Sorts rows.
+   *
+   * @param sort a column's title, after a minus for the descending order
+   */
+  private Stream<T> sorted(Stream<T> found, String sort) {
+    boolean descends = sort.startsWith("-");
+    for (Column<T> column : columns) {
+      if (column.role() != Role.LOOKED_UP
+          && column.title().equals(sort.substring(descends ? 1 : 0))) {
+        return found
+            .map(row -> Map.entry(column.cell().apply(row), row))
+            .sorted(Map.Entry.comparingByKey(descends ? ORDER.reversed() : ORDER))
+            .map(Map.Entry::getValue);
+      }
+    }
+    return found;
+  }
+}

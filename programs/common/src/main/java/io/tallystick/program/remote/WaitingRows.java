@@ -1,0 +1,63 @@
+package io.tallystick.program.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Account;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.Json;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.WaitingRow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the chains that wait for approval at {@link Ops#CONTROL}. */
+final class WaitingRows {
+  private static final String PATH = "/v1/accounts/" + ApiClient.encode(Ops.CONTROL) + "/approvals";
+
+  private WaitingRows() {}
+
+  static List<WaitingRow> read(LedgerClient client) {
+    List<WaitingRow> rows = new ArrayList<>();
+    Map<String, String> names = new HashMap<>();
+    String query = "";
+    do {
+      JsonNode page = page(client, query);
+      for (JsonNode request : page.path("waiting")) {
+        for (JsonNode leg : request.path("legs")) {
+          rows.add(
+              new WaitingRow(
+                  leg.path("code").asInt(),
+                  names.computeIfAbsent(
+                      leg.path("credit_account_id").asText(), id -> name(client, id)),
+                  Long.parseLong(leg.path("amount").asText()),
+                  leg.path("note").asText()));
+        }
+      }
+      String cursor = Json.text(page, "cursor");
+      query = cursor.isEmpty() ? "" : "?cursor=" + ApiClient.encode(cursor);
+    } while (!query.isEmpty());
+    return rows;
+  }
+
+  private static JsonNode page(LedgerClient client, String query) {
+    try {
+      return client.api().get(PATH + query);
+    } catch (TallystickException e) {
+      if (e.kind() != ErrorKind.NOT_FOUND) {
+        throw e;
+      }
+      // No tables were loaded yet.
+      return JsonNodeFactory.instance.objectNode();
+    }
+  }
+
+  /** Some keys see only the internal ids of a request's accounts. */
+  private static String name(LedgerClient client, String id) {
+    return id.startsWith("0x") ? client.account(id).map(Account::id).orElse(id) : id;
+  }
+}

@@ -1,0 +1,161 @@
+package io.tallystick.fx.console;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.desk.settle.Waiting;
+import io.tallystick.fx.load.Member;
+import io.tallystick.fx.risk.Exposure;
+import io.tallystick.fx.risk.RiskTest;
+import io.tallystick.fx.risk.Room;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Tone;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Member banks, and each one's dues, balances, risk tests and trades. */
+record BankPages(DeskDay day) {
+  private static final int ROWS = 10;
+
+  PageContent all() {
+    return new PageContent("Banks", day.clock()).row(table(List.copyOf(day.banks())));
+  }
+
+  Table<Member> table(List<Member> banks) {
+    Map<String, Long> unmatched =
+        day.desk()
+            .book()
+            .trades(TradeState.ALLEGED)
+            .collect(Collectors.groupingBy(Trade::party, Collectors.counting()));
+    return new Table<>("banks", "Banks", banks)
+        .text("Bank", bank -> Links.bank(bank.id()).over(bank.name()))
+        .number("Open pay-ins", bank -> Cell.count(unpaid(bank.id()).size()))
+        .text("Deadline", bank -> deadline(bank.id()).map(day.clock()::deadline).orElse(Cell.EMPTY))
+        .number("Trades waiting for it", bank -> Cell.count(day.waitingFor(bank.id()).size()))
+        .number("Unmatched", bank -> Cell.count(unmatched.getOrDefault(bank.id(), 0L)))
+        .state("Funding", bank -> state(bank.id()));
+  }
+
+  /** Up to the current value date, and the open ones. */
+  private List<Funding.Line> unpaid(String bank) {
+    LocalDate last =
+        day.desk().openDays().stream().max(Comparator.naturalOrder()).orElse(day.valueDate());
+    return lines(bank).stream()
+        .filter(line -> line.open() > 0 && !line.position().valueDate().isAfter(last))
+        .toList();
+  }
+
+  private List<Funding.Line> lines(String bank) {
+    return day.funding().lines().stream()
+        .filter(line -> line.position().member().equals(bank))
+        .toList();
+  }
+
+  private Optional<Instant> deadline(String bank) {
+    return unpaid(bank).stream()
+        .flatMap(line -> line.deadline().stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  private Cell state(String bank) {
+    if (deadline(bank).filter(day.clock().now()::isAfter).isPresent()) {
+      return Cell.badge("late", Tone.BAD);
+    }
+    return unpaid(bank).isEmpty() ? Cell.badge("funded", Tone.GOOD) : Cell.badge("due", Tone.WARN);
+  }
+
+  PageContent one(String id) {
+    Member bank = day.rules().tables().members().get(id);
+    if (bank == null) {
+      throw ConsolePage.notFound("bank " + id);
+    }
+    Exposure exposure = day.balances().available().of(id);
+    Facts balances = Facts.tiles();
+    for (String currency : new TreeSet<>(day.rules().tables().instalments().keySet())) {
+      balances.add(
+          "Available in " + currency,
+          Cell.text(day.money(exposure.balance(currency), currency).text()));
+    }
+    TradeTables trades = new TradeTables(day);
+    return new PageContent(bank.name().isEmpty() ? id : bank.name(), day.clock())
+        .subtitle("Bank " + id + (bank.bic().isEmpty() ? "" : ", " + bank.bic()))
+        .state(state(id))
+        .tasks(new DeskTasks(day).funding(List.of(id)))
+        .row(balances)
+        .row(new FundingPages(day).table("Nets and dues", lines(id)).rowsPerPage(ROWS))
+        .row(tests(id, exposure))
+        .rowIfAny(trades.waiting(day.waitingFor(id)).rowsPerPage(ROWS))
+        .rowIfAny(
+            trades
+                .unmatched(trade -> trade.party().equals(id) || trade.counterparty().equals(id))
+                .rowsPerPage(ROWS))
+        .row(
+            trades
+                .trades(
+                    "Its trades",
+                    TradeTables.newestFirst(day.desk().book()).stream()
+                        .filter(view -> view.trade().party().equals(id))
+                        .toList())
+                .note(
+                    day.desk().pastDays().isEmpty()
+                        ? ""
+                        : "Without the earlier value dates, which the page Trades lists.")
+                .rowsPerPage(ROWS));
+  }
+
+  /** A test that passes on the present balances can still hold a trade, which would break it. */
+  private Table<Room> tests(String bank, Exposure exposure) {
+    Function<Room, List<Waiting>> held =
+        room ->
+            day.waitingFor(bank).stream()
+                .filter(
+                    one ->
+                        one.reason().equals(room.test().code())
+                            && one.currency().equals(room.currency()))
+                .toList();
+    List<Room> rooms = List.of();
+    String empty = "";
+    try {
+      rooms = exposure.report().rooms();
+    } catch (TallystickException rateMissing) {
+      empty = "The tests cannot be computed: " + rateMissing.getMessage();
+    }
+    return new Table<>("tests", "Risk tests", rooms)
+        .text(
+            "Test",
+            room ->
+                Cell.text(
+                    Cell.words(room.test().code())
+                        + (room.test() == RiskTest.SHORT_POSITION_LIMIT
+                            ? " in " + room.currency()
+                            : "")))
+        .number(
+            "Headroom now", room -> day.ofTest(room.test().code(), room.amount(), room.currency()))
+        .number(
+            "Trades held",
+            room -> held.apply(room).isEmpty() ? Cell.EMPTY : Cell.count(held.apply(room).size()))
+        .number(
+            "Missing for the next trade",
+            room -> new TradeTables(day).leastMissing(held.apply(room)).in(Tone.BAD))
+        .state("Result", room -> result(room, held.apply(room)))
+        .orElse(empty);
+  }
+
+  private static Cell result(Room room, List<Waiting> held) {
+    if (!room.holds()) {
+      return Cell.badge("fails", Tone.BAD);
+    }
+    return held.isEmpty() ? Cell.badge("passes", Tone.GOOD) : Cell.badge("holds trades", Tone.WARN);
+  }
+}

@@ -1,0 +1,139 @@
+package io.tallystick.fx.console;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bank.OpenDesk;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.position.PositionReader;
+import io.tallystick.fx.desk.settle.Settlement;
+import io.tallystick.fx.desk.settle.Waiting;
+import io.tallystick.fx.load.Member;
+import io.tallystick.fx.risk.RiskTest;
+import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeView;
+import io.tallystick.nostro.console.NostroAccounts;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.PageClock;
+import io.tallystick.program.ledger.Ledger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The desk at one reading of a page. Each figure is computed when it is first used. */
+public final class DeskDay {
+  private final Ledger ledger;
+  private final Desk desk;
+  private final DeskRules rules;
+  private final NostroAccounts nostros;
+  private final PageClock clock;
+  private final List<String> folderOption;
+  private Funding funding;
+  private List<Waiting> waiting;
+
+  /**
+   * A reading.
+   *
+   * @param folderOption for commands, to use the same folder as the pages
+   */
+  public DeskDay(
+      Ledger ledger,
+      OpenDesk open,
+      NostroAccounts nostros,
+      Instant now,
+      List<String> folderOption) {
+    this.ledger = ledger;
+    this.desk = open.desk();
+    this.rules = open.rules();
+    this.nostros = nostros;
+    this.clock = new PageClock(now, rules.matching().zone());
+    this.folderOption = folderOption;
+  }
+
+  Ledger ledger() {
+    return ledger;
+  }
+
+  Desk desk() {
+    return desk;
+  }
+
+  DeskRules rules() {
+    return rules;
+  }
+
+  NostroAccounts nostros() {
+    return nostros;
+  }
+
+  public PageClock clock() {
+    return clock;
+  }
+
+  Collection<Member> banks() {
+    return rules.tables().members().values();
+  }
+
+  /** The arguments of a command of this desk. */
+  List<String> command(String... words) {
+    return Stream.of(List.of("fx"), List.of(words), folderOption).flatMap(List::stream).toList();
+  }
+
+  Cell money(long minorUnits, String currency) {
+    return Cell.money(minorUnits, currency, rules.scales().of(currency));
+  }
+
+  /** An amount of a risk test. Those across currencies count US cents, even without dollars. */
+  Cell ofTest(String test, long amount, String currency) {
+    return test.equals(RiskTest.SHORT_POSITION_LIMIT.code())
+        ? money(amount, currency)
+        : Cell.money(amount, "USD");
+  }
+
+  Funding funding() {
+    if (funding == null) {
+      funding = Funding.of(desk);
+    }
+    return funding;
+  }
+
+  /** The earliest open value date; else the next one with unsettled trades; else today. */
+  LocalDate valueDate() {
+    return Stream.concat(desk.openDays().stream(), funding().savings().keySet().stream())
+        .findFirst()
+        .orElse(desk.currentDay());
+  }
+
+  PositionReader balances() {
+    return new PositionReader(ledger, rules.tables(), rules.scales(), clock::now);
+  }
+
+  /** Trades of open value dates that cannot settle, each with the first test that it would fail. */
+  List<Waiting> waiting() {
+    if (waiting == null) {
+      List<LocalDate> open = desk.openDays();
+      waiting =
+          Settlement.waiting(
+              desk.book().matched().filter(trade -> open.contains(trade.valueDate())).toList(),
+              balances().available());
+    }
+    return waiting;
+  }
+
+  List<Waiting> waitingFor(String bank) {
+    return waiting().stream().filter(one -> one.bank().equals(bank)).toList();
+  }
+
+  /** A trade by its label or id; empty also for a text that is neither. */
+  Optional<TradeView> find(String label) {
+    TradeId id;
+    try {
+      id = TradeId.ofLabel(label);
+    } catch (TallystickException malformed) {
+      return Optional.empty();
+    }
+    return desk.find(id);
+  }
+}

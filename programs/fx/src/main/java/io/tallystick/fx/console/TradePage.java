@@ -1,0 +1,177 @@
+package io.tallystick.fx.console;
+
+import io.tallystick.fx.desk.settle.Waiting;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.report.ChangeText;
+import io.tallystick.fx.report.NearMissList;
+import io.tallystick.fx.trade.NearMiss;
+import io.tallystick.fx.trade.Terms;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeView;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Task;
+import io.tallystick.program.console.Tone;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/** One side of a trade: its state and the reason for it, its terms, and both legs. */
+record TradePage(DeskDay day) {
+  private record Leg(String payer, String payee, Cell amount, Optional<Settled> transfer) {}
+
+  PageContent read(String label) {
+    TradeView view = day.find(label).orElseThrow(() -> ConsolePage.notFound("trade " + label));
+    Trade trade = view.trade();
+    Optional<Waiting> waiting =
+        view.state() == TradeState.MATCHED
+            ? day.waiting().stream()
+                .filter(one -> one.trade().equals(view.id()) || one.match().equals(view.id()))
+                .findFirst()
+            : Optional.empty();
+    PageContent page =
+        new PageContent(trade.label(), day.clock())
+            .state(
+                waiting.isPresent()
+                    ? Cell.badge("waiting", Tone.WARN)
+                    : TradeTables.badge(view.state()))
+            .subtitle(waiting.isPresent() ? "" : sentence(view))
+            .tasks(waiting.map(this::held).stream().toList());
+    if (view.state() == TradeState.ALLEGED) {
+      addUnmatched(page, view);
+    }
+    return page.row(legs(view)).row(terms(trade), history(view));
+  }
+
+  private String sentence(TradeView view) {
+    LocalDate date = view.trade().terms().valueDate();
+    return switch (view.state()) {
+      case ALLEGED -> "No money has moved.";
+      case MATCHED ->
+          day.desk().openDays().contains(date)
+              ? "It passes the risk tests, and is due in the next settlement run."
+              : "It can settle while value date " + date + " is open.";
+      case SETTLED -> "Both legs settled together.";
+      case CANCELLED -> "It was cancelled. No money has moved.";
+      case FAILED -> "It had not settled when its value date closed. No money has moved.";
+      case EXPIRED -> "It had no match at the cut-off. No money has moved.";
+    };
+  }
+
+  private Task held(Waiting one) {
+    Cell missing = new TradeTables(day).missing(one);
+    String test = one.reason().replace('_', ' ');
+    return new Task(
+            Tone.WARN,
+            "It waits for " + one.bank(),
+            missing.text().isEmpty()
+                ? "It cannot be tested: " + test + '.'
+                : "After this trade "
+                    + one.bank()
+                    + " would fail the test \""
+                    + test
+                    + "\": "
+                    + missing.phrase()
+                    + " is missing.")
+        .see(one.bank(), Address.of(Links.BANKS, one.bank()));
+  }
+
+  private void addUnmatched(PageContent page, TradeView view) {
+    TradeBook book = day.desk().book();
+    Trade trade = view.trade();
+    NearMissList texts = new NearMissList(book, day.rules().scales());
+    List<NearMiss> misses =
+        book.nearMisses(trade.party()).stream()
+            .filter(miss -> miss.ours().equals(view.id()))
+            .toList();
+    String why = misses.isEmpty() ? TradeTables.cause(view) : texts.text(misses.get(0));
+    Task task = new Task(Tone.WARN, "It has no match", why + '.');
+    for (TradeId other : view.ambiguous()) {
+      task.command(
+          "If it is " + other, day.command("match", view.id().toString(), other.toString()));
+    }
+    page.tasks(List.of(new DeskTasks(day).withCancellation(task, trade)))
+        .rowIfAny(
+            new Table<>("likely", "Likely counterparts", misses)
+                .text("Trade", miss -> Links.trade(book.get(miss.theirs()).trade()))
+                .text("Difference", miss -> Cell.text(texts.differences(miss))));
+  }
+
+  private Table<Leg> legs(TradeView view) {
+    Trade trade = view.trade();
+    boolean isSettled = view.state() == TradeState.SETTLED;
+    Optional<TradeId> own = Optional.of(view.id());
+    List<Leg> legs =
+        List.of(
+            new Leg(
+                trade.party(),
+                trade.counterparty(),
+                day.money(trade.paidAmount(), trade.paidCurrency()),
+                own.filter(any -> isSettled).flatMap(id -> leg(id, trade.paidCurrency()))),
+            new Leg(
+                trade.counterparty(),
+                trade.party(),
+                day.money(trade.receivedAmount(), trade.receivedCurrency()),
+                view.match()
+                    .filter(any -> isSettled)
+                    .flatMap(id -> leg(id, trade.receivedCurrency()))));
+    Cell state = isSettled ? Cell.badge("paid", Tone.GOOD) : Cell.badge("not paid", Tone.PLAIN);
+    return new Table<>("legs", "Legs", legs)
+        .text("Payer", leg -> Links.bank(leg.payer()))
+        .text("Payee", leg -> Links.bank(leg.payee()))
+        .text(
+            "Transfer",
+            leg ->
+                leg.transfer()
+                    .map(one -> Cell.text(one.id().toReference()).to(Address.of(one.id())))
+                    .orElse(Cell.EMPTY))
+        .number("Amount", Leg::amount)
+        .state("State", leg -> state);
+  }
+
+  private Optional<Settled> leg(TradeId payer, String currency) {
+    Ids ids = new Ids();
+    return new Treasury(day.ledger()).find(attempt -> ids.leg(payer, currency, attempt));
+  }
+
+  private static Facts terms(Trade trade) {
+    Terms terms = trade.terms();
+    return Facts.list("Terms")
+        .add("Bank", Links.bank(trade.party()))
+        .add("Counterparty", Links.bank(trade.counterparty()))
+        .add("Side", Cell.text(Cell.words(trade.side().name()) + ' ' + terms.pair()))
+        .add("Rate", Cell.text(terms.rate().toPlainString()))
+        .add("Trade date", Cell.text(terms.tradeDate()))
+        .add("Value date", Links.valueDate(terms.valueDate()))
+        .add("UTI", Cell.text(trade.references().uti()))
+        .add("Broker's reference", Cell.text(trade.references().brokerReference()));
+  }
+
+  private Facts history(TradeView view) {
+    Ids ids = new Ids();
+    return Facts.list("History")
+        .add("Captured", event(day.ledger().find(ids.trade(view.id()))))
+        .add("Match", view.match().map(Links::trade).orElse(Cell.EMPTY))
+        .add("Replaces", view.trade().replaces().map(Links::trade).orElse(Cell.EMPTY))
+        .add("Change", Cell.text(ChangeText.of(view)))
+        .add("Replacement", view.change().replacement().map(Links::trade).orElse(Cell.EMPTY))
+        .add(
+            Cell.words(view.state().name()),
+            view.state().isEnd() ? event(day.ledger().find(ids.end(view.id()))) : Cell.EMPTY);
+  }
+
+  private Cell event(Optional<Settled> transfer) {
+    return transfer
+        .map(one -> day.clock().at(one.time()).to(Address.of(one.id())))
+        .orElse(Cell.EMPTY);
+  }
+}

@@ -1,0 +1,257 @@
+package io.tallystick.fx.console;
+
+import io.tallystick.fx.desk.settle.Waiting;
+import io.tallystick.fx.report.ChangeText;
+import io.tallystick.fx.report.NearMissList;
+import io.tallystick.fx.trade.NearMiss;
+import io.tallystick.fx.trade.Side;
+import io.tallystick.fx.trade.Terms;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeView;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Tone;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Lists of trades: all, those that wait, and the unmatched beside their likely counterparts. */
+record TradeTables(DeskDay day) {
+  /** Trades that one test of one bank holds. */
+  private record Cause(String bank, String test, String currency) {}
+
+  private record Unmatched(TradeView view, Optional<NearMiss> likely) {}
+
+  static List<TradeView> newestFirst(TradeBook book) {
+    List<TradeView> all = new ArrayList<>(book.trades().toList());
+    Collections.reverse(all);
+    return all;
+  }
+
+  /**
+   * The trades in memory, or those of one value date.
+   *
+   * @param date empty for all
+   */
+  PageContent listPage(String date) {
+    if (!date.isEmpty()) {
+      LocalDate valueDate = parse(date);
+      return new PageContent("Trades of " + valueDate, day.clock())
+          .row(
+              trades(
+                  "Each side of a trade",
+                  newestFirst(day.desk().bookOf(valueDate)).stream()
+                      .filter(view -> view.trade().terms().valueDate().equals(valueDate))
+                      .toList()));
+    }
+    List<TradeView> trades = newestFirst(day.desk().book());
+    long older = day.desk().captured() - trades.size();
+    return new PageContent("Trades", day.clock())
+        .row(
+            trades("Each side of a trade", trades)
+                .note(
+                    older == 0
+                        ? ""
+                        : "Without "
+                            + Cell.counted(older, "trade")
+                            + " of the earlier value dates below."))
+        .rowIfAny(
+            new Table<>(
+                    "dates",
+                    "Earlier value dates",
+                    day.desk().pastDays().stream().sorted(Comparator.reverseOrder()).toList())
+                .text("Value date", Links::valueDate));
+  }
+
+  private static LocalDate parse(String date) {
+    try {
+      return LocalDate.parse(date);
+    } catch (DateTimeException e) {
+      throw ConsolePage.notFound("value date " + date);
+    }
+  }
+
+  Table<TradeView> trades(String title, List<TradeView> trades) {
+    return new Table<>("trades", title, trades)
+        .text("Trade", view -> Links.trade(view.trade()))
+        .text("With", view -> Links.bank(view.trade().counterparty()))
+        .text("Pair", view -> Cell.text(view.trade().terms().pair()))
+        .text("Value date", view -> Links.valueDate(view.trade().terms().valueDate()))
+        .number(
+            "Receives",
+            view -> day.money(view.trade().receivedAmount(), view.trade().receivedCurrency()))
+        .number("Pays", view -> day.money(view.trade().paidAmount(), view.trade().paidCurrency()))
+        .state("State", view -> badge(view.state()))
+        .orElse("No trade was captured.");
+  }
+
+  static Cell badge(TradeState state) {
+    return switch (state) {
+      case ALLEGED -> Cell.badge("unmatched", Tone.WARN);
+      case MATCHED -> Cell.badge(state.name(), Tone.INFO);
+      case SETTLED -> Cell.badge(state.name(), Tone.GOOD);
+      case FAILED -> Cell.badge(state.name(), Tone.BAD);
+      case CANCELLED, EXPIRED -> Cell.badge(state.name(), Tone.PLAIN);
+    };
+  }
+
+  PageContent waitingPage() {
+    return new PageContent("Waiting", day.clock())
+        .subtitle(
+            "Matched trades of open value dates, each with the first test that it would fail.")
+        .rowIfAny(causes())
+        .row(waiting(day.waiting()));
+  }
+
+  Table<?> causes() {
+    Map<Cause, List<Waiting>> causes =
+        day.waiting().stream()
+            .collect(
+                Collectors.groupingBy(
+                    one -> new Cause(one.bank(), one.reason(), one.currency()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    return new Table<>("causes", "Why trades wait", causes.keySet())
+        .text("Waits for", cause -> Links.bank(cause.bank()))
+        .number(
+            "Trades",
+            cause ->
+                Cell.count(causes.get(cause).size())
+                    .to(Address.of(Links.WAITING, "waiting.q", cause.bank())))
+        .number("Missing for the next trade", cause -> leastMissing(causes.get(cause)))
+        .state("Test", cause -> Cell.badge(cause.test(), Tone.WARN));
+  }
+
+  /** The smallest amount that would let one of the trades pass its test. */
+  Cell leastMissing(List<Waiting> ofOneTest) {
+    return ofOneTest.stream()
+        .min(Comparator.comparingLong(Waiting::missing))
+        .map(this::missing)
+        .orElse(Cell.EMPTY);
+  }
+
+  Cell missing(Waiting one) {
+    return one.missing() == 0
+        ? Cell.EMPTY
+        : day.ofTest(one.reason(), one.missing(), one.currency());
+  }
+
+  Table<Waiting> waiting(List<Waiting> waiting) {
+    return new Table<>("waiting", "Trades that wait", waiting)
+        .text("Trade", one -> Links.trade(heldSide(one)))
+        .text("Waits for", one -> Links.bank(one.bank()))
+        .number(
+            "It pays", one -> day.money(heldSide(one).paidAmount(), heldSide(one).paidCurrency()))
+        .number(
+            "It receives",
+            one -> day.money(heldSide(one).receivedAmount(), heldSide(one).receivedCurrency()))
+        .number("Missing", this::missing)
+        .state("Test", one -> Cell.badge(one.reason(), Tone.WARN))
+        .orElse("No trade waits.");
+  }
+
+  private Trade heldSide(Waiting one) {
+    return day.desk()
+        .book()
+        .find(one.trade().bank().equals(one.bank()) ? one.trade() : one.match())
+        .orElseThrow();
+  }
+
+  PageContent unmatchedPage() {
+    return new PageContent("Unmatched", day.clock())
+        .subtitle("A likely counterpart differs in one field, or has the same UTI.")
+        .row(unmatched(trade -> true));
+  }
+
+  Table<?> unmatched(Predicate<Trade> isWanted) {
+    TradeBook book = day.desk().book();
+    List<Trade> trades = book.trades(TradeState.ALLEGED).filter(isWanted).toList();
+    Map<TradeId, NearMiss> likely = new HashMap<>();
+    trades.stream()
+        .map(Trade::party)
+        .distinct()
+        .forEach(
+            bank -> book.nearMisses(bank).forEach(miss -> likely.putIfAbsent(miss.ours(), miss)));
+    return new Table<>(
+            "unmatched",
+            "Unmatched trades",
+            trades.stream()
+                .map(
+                    trade ->
+                        new Unmatched(
+                            book.get(trade.id()), Optional.ofNullable(likely.get(trade.id()))))
+                .toList())
+        .text("Trade", one -> Links.trade(one.view().trade()).over(summary(one.view().trade())))
+        .text(
+            "Likely counterpart",
+            one ->
+                one.likely()
+                    .map(miss -> counterpart(book.get(miss.theirs()).trade()))
+                    .orElse(Cell.EMPTY))
+        .text("Difference", this::difference)
+        .text(
+            "Expires",
+            one ->
+                day.clock()
+                    .deadline(day.rules().matching().on(one.view().trade().terms().valueDate())))
+        .state("State", TradeTables::state)
+        .orElse("Every trade has its match.");
+  }
+
+  private Cell counterpart(Trade trade) {
+    return Links.trade(trade).over(summary(trade));
+  }
+
+  private String summary(Trade trade) {
+    Terms terms = trade.terms();
+    return (trade.side() == Side.BUY ? "Buys " : "Sells ")
+        + day.money(terms.baseAmount(), terms.pair().base()).phrase()
+        + " for "
+        + day.money(terms.quoteAmount(), terms.pair().quote()).phrase();
+  }
+
+  private Cell difference(Unmatched one) {
+    return one.likely()
+        .map(
+            miss ->
+                Cell.text(
+                    new NearMissList(day.desk().book(), day.rules().scales()).differences(miss)))
+        .orElse(Cell.text(cause(one.view())));
+  }
+
+  /** Why a trade without a near miss has no match. */
+  static String cause(TradeView view) {
+    if (!view.ambiguous().isEmpty()) {
+      return Cell.counted(view.ambiguous().size(), "trade")
+          + " of "
+          + view.trade().counterparty()
+          + " would match it";
+    }
+    String change = ChangeText.of(view);
+    return change.isEmpty() ? view.trade().counterparty() + " has not captured it" : change;
+  }
+
+  private static Cell state(Unmatched one) {
+    if (!one.view().ambiguous().isEmpty()) {
+      return Cell.badge("ambiguous", Tone.WARN);
+    }
+    return one.likely().isPresent()
+        ? Cell.badge("near miss", Tone.WARN)
+        : Cell.badge("one side", Tone.PLAIN);
+  }
+}

@@ -1,0 +1,2 @@
+/** The pages of the currency desk for a browser. */
+package io.tallystick.fx.console;

@@ -1,0 +1,102 @@
+package io.tallystick.nostro.console;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.desk.OrderLine;
+import io.tallystick.nostro.ledger.Backlog;
+import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.reconcile.Reconciler;
+import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.PageClock;
+import io.tallystick.program.ledger.Ledger;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/** Reads a program's nostro accounts for pages, and keeps what it has read. Not thread-safe. */
+public final class NostroAccounts {
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final BankTables tables;
+  private final ToIntFunction<String> scales;
+  private final OrderBook orders;
+  private final Map<Nostro, Backlog> backlogs = new HashMap<>();
+  private final Map<Nostro, OpenItems> items = new HashMap<>();
+
+  /** An open item with its account. */
+  record Item(Nostro nostro, OpenItem item) {
+    long ageDays(PageClock clock) {
+      return Math.max(
+          0, ChronoUnit.DAYS.between(item.day(), LocalDate.ofInstant(clock.now(), nostro.zone())));
+    }
+  }
+
+  /**
+   * The accounts of one version of a program's tables.
+   *
+   * @param scales decimal places by currency
+   */
+  public NostroAccounts(
+      Ledger ledger, MemberMoney money, BankTables tables, ToIntFunction<String> scales) {
+    this.scales = scales;
+    this.ledger = ledger;
+    this.money = money;
+    this.tables = tables;
+    this.orders = new OrderBook(ledger, money);
+  }
+
+  List<Nostro> all() {
+    return tables.nostros();
+  }
+
+  String program() {
+    return money.program();
+  }
+
+  Cell money(long minorUnits, String currency) {
+    return Cell.money(minorUnits, currency, scales.applyAsInt(currency));
+  }
+
+  Backlog backlog(Nostro nostro) {
+    Backlog backlog = backlogs.computeIfAbsent(nostro, one -> new Backlog(ledger, money, one));
+    backlog.catchUp();
+    return backlog;
+  }
+
+  private OpenItems openItems(Nostro nostro) {
+    return items.computeIfAbsent(nostro, one -> new OpenItems(ledger, money, tables, one));
+  }
+
+  List<Item> items(Nostro nostro) {
+    return openItems(nostro).list().stream().map(item -> new Item(nostro, item)).toList();
+  }
+
+  /** Both books on the day of the latest statement; empty before the first one. */
+  Optional<Reconciliation> reconciliation(Nostro nostro) {
+    try {
+      return Optional.of(new Reconciler(openItems(nostro)).latest());
+    } catch (TallystickException e) {
+      if (!e.code().equals(Reconciler.STATEMENT_MISSING)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** The open orders, then the others, each newest first. */
+  List<OrderLine> orders() {
+    return OrderLine.all(ledger, money, orders, all()).stream()
+        .sorted(Comparator.comparing(OrderLine::isOpen).thenComparing(OrderLine::timeNs).reversed())
+        .toList();
+  }
+}

@@ -1,0 +1,249 @@
+package io.tallystick.nostro.console;
+
+import io.tallystick.nostro.desk.OrderLine;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.Bars;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.Facts;
+import io.tallystick.program.console.PageClock;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.console.Table;
+import io.tallystick.program.console.Tone;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Each nostro account: the bank's balance against the books, open items and payment orders. */
+public final class TreasuryPages {
+  public static final String NAME = "treasury";
+
+  private static final List<Age> AGES =
+      List.of(
+          new Age("Today", 0, 0, Tone.INFO),
+          new Age("1 to 2 days", 1, 2, Tone.WARN),
+          new Age("3 to 7 days", 3, 7, Tone.WARN),
+          new Age("Over 7 days", 8, Long.MAX_VALUE, Tone.BAD));
+
+  private final NostroAccounts accounts;
+  private final PageClock clock;
+  private final String memberPage;
+
+  private record Age(String name, long fromDays, long toDays, Tone tone) {}
+
+  private record Account(
+      Nostro nostro, Optional<Reconciliation> books, List<NostroAccounts.Item> items) {}
+
+  private record Difference(String side, Reconciliation.Line line) {}
+
+  /**
+   * Pages for one reading.
+   *
+   * @param memberPage name of the program's page of members
+   */
+  public TreasuryPages(NostroAccounts accounts, PageClock clock, String memberPage) {
+    this.accounts = accounts;
+    this.clock = clock;
+    this.memberPage = memberPage;
+  }
+
+  private Account read(Nostro nostro) {
+    return new Account(nostro, accounts.reconciliation(nostro), accounts.items(nostro));
+  }
+
+  /** All accounts. */
+  public PageContent all() {
+    List<Account> all = accounts.all().stream().map(this::read).toList();
+    List<NostroAccounts.Item> items = all.stream().flatMap(one -> one.items().stream()).toList();
+    List<OrderLine> orders = accounts.orders();
+    PageContent page =
+        new PageContent("Treasury", clock)
+            .subtitle("Each nostro account on its latest statement, against the books.");
+    all.forEach(one -> page.tasks(new BankTasks(accounts).of(one.nostro(), one.items())));
+    return page.row(
+            new Table<>("nostros", "Nostro accounts", all)
+                .text("Account", one -> link(one.nostro()).over(one.nostro().bic()))
+                .text(
+                    "Statement", one -> one.books().map(b -> Cell.text(b.day())).orElse(Cell.EMPTY))
+                .number("At the bank", one -> amount(one, Reconciliation::closing))
+                .number("In the books", one -> amount(one, Reconciliation::ours))
+                .number("Difference", one -> amount(one, books -> books.closing() - books.ours()))
+                .number("Open items", one -> Cell.count(one.items().size()))
+                .state("State", TreasuryPages::state)
+                .orElse("The table nostros has no rows, so operators enter payments."))
+        .row(ages(items), states(orders))
+        .rowIfAny(items(items))
+        .row(orders(orders));
+  }
+
+  /** One account. */
+  public PageContent one(String name) {
+    Nostro nostro =
+        accounts.all().stream()
+            .filter(one -> one.name().equals(name))
+            .findFirst()
+            .orElseThrow(() -> ConsolePage.notFound("nostro account " + name));
+    Account account = read(nostro);
+    String day = account.books().map(books -> "Statement of " + books.day()).orElse("");
+    return new PageContent("Nostro " + name, clock)
+        .subtitle(
+            "Account " + nostro.account() + " at " + nostro.bic() + ", in " + nostro.currency())
+        .state(state(account))
+        .tasks(new BankTasks(accounts).of(nostro, account.items()))
+        .row(
+            Facts.tiles()
+                .add("At the bank", amount(account, Reconciliation::closing).over(day))
+                .add("In the books", amount(account, Reconciliation::ours))
+                .add("Difference", amount(account, books -> books.closing() - books.ours()))
+                .add("Unexplained", amount(account, Reconciliation::unexplained))
+                .add("Open items", Cell.count(account.items().size())))
+        .rowIfAny(differences(account))
+        .rowIfAny(items(account.items()))
+        .row(
+            orders(
+                accounts.orders().stream()
+                    .filter(line -> line.order().nostro().name().equals(name))
+                    .toList()));
+  }
+
+  private Cell amount(Account account, ToLongFunction<Reconciliation> amount) {
+    return account
+        .books()
+        .map(books -> accounts.money(amount.applyAsLong(books), books.currency()))
+        .orElse(Cell.text("Unknown"));
+  }
+
+  private static Cell link(Nostro nostro) {
+    return Cell.text(nostro.name()).to(Address.of(NAME, nostro.name()));
+  }
+
+  private static Cell state(Account account) {
+    if (account.books().filter(books -> books.unexplained() != 0).isPresent()) {
+      return Cell.badge("unexplained", Tone.BAD);
+    }
+    if (!account.items().isEmpty()) {
+      return Cell.badge("open items", Tone.WARN);
+    }
+    return account
+        .books()
+        .map(
+            books ->
+                books.isEven()
+                    ? Cell.badge("reconciled", Tone.GOOD)
+                    : Cell.badge("in transit", Tone.INFO))
+        .orElse(Cell.badge("no statement", Tone.PLAIN));
+  }
+
+  private Table<Difference> differences(Account account) {
+    List<Difference> all = new ArrayList<>();
+    account
+        .books()
+        .ifPresent(
+            books -> {
+              books.onlyBank().forEach(line -> all.add(new Difference("only at the bank", line)));
+              books
+                  .onlyLedger()
+                  .forEach(line -> all.add(new Difference("only in the books", line)));
+              books.inDoubt().forEach(line -> all.add(new Difference("in neither", line)));
+            });
+    return new Table<>("differences", "Why the balances differ", all)
+        .text("Entry", one -> Cell.text(one.line().what()).over(one.line().name()))
+        .number("Amount", one -> accounts.money(one.line().amount(), account.nostro().currency()))
+        .state("Booked", one -> Cell.badge(one.side(), Tone.PLAIN));
+  }
+
+  private Bars ages(List<NostroAccounts.Item> items) {
+    Bars bars = new Bars("Open items by age", "", "No item is open.");
+    for (Age age : items.isEmpty() ? List.<Age>of() : AGES) {
+      long count =
+          items.stream()
+              .map(item -> item.ageDays(clock))
+              .filter(days -> days >= age.fromDays() && days <= age.toDays())
+              .count();
+      bars.bar(Cell.text(age.name()), Cell.count(count), count, age.tone());
+    }
+    return bars;
+  }
+
+  private static Bars states(List<OrderLine> orders) {
+    Bars bars = new Bars("Payment orders by state", "", "No payment was ordered.");
+    orders.stream()
+        .collect(
+            Collectors.groupingBy(line -> state(line).text(), TreeMap::new, Collectors.toList()))
+        .forEach(
+            (state, some) ->
+                bars.bar(
+                    Cell.text(state).to(Address.of(NAME, "orders.state", state)),
+                    Cell.count(some.size()),
+                    some.size(),
+                    state(some.get(0)).tone()));
+    return bars;
+  }
+
+  private static Cell state(OrderLine line) {
+    Tone tone =
+        switch (line.state()) {
+          case "executed" -> Tone.GOOD;
+          case "rejected", "returned" -> Tone.BAD;
+          case "withdrawn" -> Tone.PLAIN;
+          default -> line.isOpen() ? Tone.WARN : Tone.INFO;
+        };
+    return Cell.badge(line.state(), tone);
+  }
+
+  private Table<NostroAccounts.Item> items(List<NostroAccounts.Item> items) {
+    return new Table<>(
+            "items",
+            "Open items",
+            items.stream().sorted(Comparator.comparing(one -> one.item().day())).toList())
+        .text("Item", one -> Cell.text(one.item().name()).over(one.item().day().toString()))
+        .text("Account", one -> link(one.nostro()))
+        .text("Cause", one -> Cell.text(one.item().what()).over(party(one.item())))
+        .text("Ends with", one -> Cell.text("bank " + one.item().kind().commands()))
+        .number("Age in days", one -> Cell.count(one.ageDays(clock)))
+        .number("Amount", one -> accounts.money(one.item().amount(), one.nostro().currency()))
+        .state(
+            "Kind",
+            one ->
+                Cell.badge(one.item().kind().name(), one.item().isAlarm() ? Tone.BAD : Tone.WARN));
+  }
+
+  private static String party(OpenItem item) {
+    return Stream.of(item.party().name(), item.party().account(), item.text())
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  private Table<OrderLine> orders(List<OrderLine> orders) {
+    return new Table<>("orders", "Payment orders", orders)
+        .text("Reference", line -> Cell.text(line.order().reference()).over(line.remark()))
+        .text("Payee", line -> payee(line.order()))
+        .text("Account", line -> link(line.order().nostro()))
+        .text("Ordered", line -> clock.at(Instant.ofEpochSecond(0, line.timeNs())))
+        .number(
+            "Amount",
+            line ->
+                Cell.money(
+                    line.order().amount(), line.order().payee().currency(), line.order().scale()))
+        .state("State", TreasuryPages::state)
+        .rowsPerPage(10)
+        .orElse("No payment was ordered.");
+  }
+
+  private Cell payee(PaymentOrder order) {
+    String member = order.payee().member();
+    return order.isToPayer()
+        ? Cell.text(order.payee().account())
+        : Cell.text(member).to(Address.of(memberPage, member));
+  }
+}
