@@ -52,13 +52,14 @@ export function content(page, above, source) {
   ];
 }
 
-/** Several commands are folded away, so that the figures stay in view. */
+/** Commands are folded away, so that the figures stay in view, except on the page of the task itself. */
 function task({ tone, what, why, see, commands }) {
   const lines = commands.map(({ label, line }) => h('div', { class: 'step' }, h('p', { class: 'note' }, label), command(line)));
+  const isHere = !see.link || location.hash.split('?')[0] === href(see.link);
   return h('div', { class: 'task', 'data-key': what },
     badge(URGENCY[tone], tone),
     h('div', { class: 'cause' }, h('h2', null, what), h('p', { class: 'quiet' }, why)),
-    see.link && h('a', { class: 'button small', href: href(see.link) }, see.text, ' ›'),
-    lines.length > 0 && h('details', { class: 'steps', open: tone === 'bad' && lines.length === 1 },
+    !isHere && h('a', { class: 'button small', href: href(see.link) }, see.text, ' ›'),
+    lines.length > 0 && h('details', { class: 'steps', open: isHere || (tone === 'bad' && lines.length === 1) },
       h('summary', null, lines.length === 1 ? 'Command' : `${lines.length} commands`), lines));
 }

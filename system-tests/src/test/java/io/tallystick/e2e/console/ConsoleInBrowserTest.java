@@ -221,7 +221,8 @@ class ConsoleInBrowserTest {
       String before = browser.text();
       node.create("/v1/transfers", transfer("late", "card:1", "shop:7"));
       Awaitility.await()
-          .untilAsserted(() -> assertThat(browser.text()).isNotEqualTo(before).contains("verified"));
+          .untilAsserted(
+              () -> assertThat(browser.text()).isNotEqualTo(before).contains("verified"));
       browser.open(node.url() + "/console/#/overview");
       browser.await("Transfers a second");
     }
@@ -406,6 +407,8 @@ class ConsoleInBrowserTest {
    * something that need not exist, such as a reversal.
    */
   private List<String> complaints() {
-    return browser.complaints().stream().filter(text -> !text.matches(".*/v1/.* status of 40[14].*")).toList();
+    return browser.complaints().stream()
+        .filter(text -> !text.matches(".*/v1/.* status of 40[14].*"))
+        .toList();
   }
 }

@@ -1,14 +1,20 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.system.Browser;
 import io.tallystick.system.TestNode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -18,25 +24,39 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * {@code demo --serve} of both programs on one ledger, in a real browser. Writes screenshots of all
- * pages to {@code target/console}.
+ * {@code demo --serve} of both programs on one ledger, in a real browser. Writes screenshots to
+ * {@code target/console}. The tests share the demonstrations, which the last one ends.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProgramPagesTest {
   private static final Path PICTURES = Path.of("target", "console");
   private static final Pattern ADDRESS = Pattern.compile("(http://127.0.0.1:[0-9]+/)  \\w");
   private static final Duration DEMO_MAX = Duration.ofMinutes(2);
   private static final int NARROW = 360;
 
-  @TempDir Path folder;
-  private String url;
+  private static final int WIDE = 1_360;
+
+  private Path folder;
+  private TestNode node;
+  private Served cards;
+  private Served fx;
 
   /** A demonstration that serves its pages until it is closed. */
   private final class Served implements AutoCloseable {
@@ -44,16 +64,7 @@ class ProgramPagesTest {
     private final Thread thread;
 
     Served(String program, String... arguments) {
-      PrintWriter out = new PrintWriter(written, true);
-      Map<String, String> environment = Map.of("USER", "anna");
-      ProgramContext cards =
-          new ProgramContext(
-              out, out, at -> at.ledger(1, Code::isOurs), Clock.systemUTC(), environment);
-      CommandLine line =
-          program.equals("cards")
-              ? CardsCommandLine.create(cards, arguments)
-              : FxMain.create(out, out, environment);
-      thread = new Thread(() -> line.execute(arguments), program);
+      thread = new Thread(() -> run(written, program, arguments), program);
       thread.start();
     }
 
@@ -74,88 +85,167 @@ class ProgramPagesTest {
     }
   }
 
-  private Served cards() {
-    String data = folder.resolve("cards").toString();
-    return new Served(
-        "cards", "demo", "--serve", "--presentments", "400", "--data", data, "--url", url);
+  private static int run(StringWriter written, String program, String... arguments) {
+    PrintWriter out = new PrintWriter(written, true);
+    Map<String, String> environment = Map.of("USER", "anna");
+    ProgramContext context =
+        new ProgramContext(
+            out, out, at -> at.ledger(1, Code::isOurs), Clock.systemUTC(), environment);
+    CommandLine line =
+        program.equals("cards")
+            ? CardsCommandLine.create(context, arguments)
+            : FxMain.create(out, out, environment);
+    return line.execute(arguments);
   }
 
-  private Served fx() {
-    String data = folder.resolve("fx").toString();
-    return new Served("fx", "demo", "--serve", "--trades", "100", "--data", data, "--url", url);
-  }
-
-  private TestNode node() throws Exception {
-    TestNode node = TestNode.in(folder.resolve("ledger")).embed();
-    url = node.url().toString();
-    return node;
-  }
-
-  @Test
-  void aDemonstrationServesItsResultUntilItIsEnded() throws Exception {
-    try (TestNode node = node()) {
-      String address;
-      try (Served cards = cards()) {
-        address = cards.address();
-        assertThat(get(address + "data/windows")).contains("SETTLED");
-        assertThat(cards.written.toString()).contains(node.url() + "/console/");
-      }
-      HttpClient http = HttpClient.newHttpClient();
-      HttpRequest again = HttpRequest.newBuilder(URI.create(address)).build();
-      assertThat(http.sendAsync(again, HttpResponse.BodyHandlers.discarding()))
-          .failsWithin(Duration.ofSeconds(10));
+  @BeforeAll
+  void start(@TempDir Path temporary) {
+    folder = temporary;
+    node =
+        TestNode.in(folder.resolve("ledger")).set(Map.of("console.title", "Non-prod test")).embed();
+    String url = node.url().toString();
+    try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
+      // A new node's first response can take longer than a demonstration waits for it.
+      client.ledgers();
     }
+    String data = folder.resolve("data").toString();
+    cards =
+        new Served(
+            "cards", "demo", "--serve", "--presentments", "400", "--data", data, "--url", url);
+    fx = new Served("fx", "demo", "--serve", "--trades", "100", "--data", data, "--url", url);
   }
 
-  private static String get(String address) throws Exception {
-    return HttpClient.newHttpClient()
-        .send(
-            HttpRequest.newBuilder(URI.create(address)).build(),
-            HttpResponse.BodyHandlers.ofString())
-        .body();
+  @AfterAll
+  void stop() throws InterruptedException {
+    cards.close();
+    fx.close();
+    node.close();
   }
 
   @Test
-  void everyPageShowsTheResultOfItsDemonstration() throws Exception {
+  @Order(1)
+  void eachPersonFindsTheCauseOfTheirProblemInThreeClicks() throws Exception {
     assumeTrue(
         Browser.isInstalled(),
         "no chromium and chromedriver on the PATH: the pages are not tested in a browser");
-    try (TestNode node = node();
-        Served cards = cards();
-        Served fx = fx();
-        Browser browser = Browser.start(folder.resolve("profile"))) {
-      String clearing = cards.address();
-      page(browser, clearing, "now", "Nothing needs attention");
-      page(browser, clearing, "windows", "SETTLED");
-      page(browser, clearing, "files", "ALPHA/1");
-      page(browser, clearing, "members", "DELTA");
-      String desk = fx.address();
-      page(browser, desk, "now", "Nothing needs attention");
-      page(browser, desk, "trades", "SETTLED");
-      page(browser, desk, "positions", "Nets and dues");
-      page(browser, desk, "queue", "Queued payments");
+    try (Browser browser = Browser.start(folder.resolve("profile"))) {
+      clearingFindsTheMemberThatHoldsTheWindow(browser);
+      theDeskFindsTheTestThatHoldsATrade(browser);
+      treasuryFindsTheCharge(browser);
+      aListKeepsItsStateInTheAddress(browser);
       assertThat(browser.complaints()).isEmpty();
     }
   }
 
-  /**
-   * Opens a page, waits for a text, and takes two screenshots: wide, and narrow with the dark
-   * theme.
-   */
-  private static void page(Browser browser, String address, String name, String text)
-      throws Exception {
-    browser.resize(1_100, 800, false);
-    browser.open(address + "#/" + name);
-    browser.await(text);
-    assertThat(browser.run("return document.querySelector('h1').textContent").asText())
-        .isEqualToIgnoringCase(name);
-    String program = browser.run("return document.querySelector('.brand').textContent").asText();
-    String picture = program.toLowerCase(java.util.Locale.ROOT).replace(' ', '-') + '-' + name;
-    browser.screenshot(PICTURES.resolve(picture + ".png"));
+  private void clearingFindsTheMemberThatHoldsTheWindow(Browser browser) throws IOException {
+    browser.open(cards.address());
+    look(browser, "clearing", "is short by 4,250.00 EUR");
+    browser.await("Non-prod test");
+    browser.click(".task a[href^='#/windows/']");
+    look(browser, "window", "Nets and funding in EUR");
+    assertThat(browser.text()).containsPattern("4,250.00 EUR\\s+Short");
+  }
+
+  private void theDeskFindsTheTestThatHoldsATrade(Browser browser) throws IOException {
+    browser.open(fx.address());
+    look(browser, "desk", "FJORD is late");
+    browser.click(".task a[href='#/banks/FJORD']");
+    look(browser, "bank", "Holds trades");
+    browser.click("[data-key='list waiting'] td a");
+    look(browser, "trade", "FJORD would fail the test");
+  }
+
+  private void treasuryFindsTheCharge(Browser browser) throws IOException {
+    browser.open(fx.address() + "#/now");
+    browser.await("FJORD is late");
+    browser.click("[data-page=treasury]");
+    look(browser, "treasury", "Open items by age");
+    browser.click("[data-key='list nostros'] a[href='#/treasury/EUR-1']");
+    look(browser, "nostro", "Why the balances differ");
+    assertThat(browser.text()).containsPattern("-35.00 EUR\\s+Only at the bank");
+  }
+
+  private void aListKeepsItsStateInTheAddress(Browser browser) {
+    browser.click("[data-page=trades]");
+    browser.await("1–25 of");
+    browser.click("[data-key='state Settled']");
+    await()
+        .until(
+            () ->
+                browser
+                    .run("return document.querySelector('[aria-pressed=true]').dataset.key")
+                    .asText()
+                    .equals("state Settled"));
+    browser.click("[data-key=Next]");
+    browser.await("26–50 of");
+    assertThat(browser.run("return location.hash").asText())
+        .isEqualTo("#/trades?trades.state=Settled&trades.page=2");
+    assertThat(browser.run("return document.activeElement.textContent").asText()).isEqualTo("Next");
+
+    browser.type("#search input", "fjörd\uE007");
+    browser.await("Fjord Bank");
+  }
+
+  /** Waits for a text, and takes two screenshots: narrow with the dark theme, and wide. */
+  private static void look(Browser browser, String picture, String text) throws IOException {
     browser.resize(NARROW, 800, true);
-    assertThat(browser.run("return document.documentElement.scrollWidth").asInt())
-        .as(picture + " on a narrow screen")
-        .isLessThanOrEqualTo(NARROW);
+    browser.await(text);
+    await()
+        .alias(picture + " fits a narrow screen")
+        .until(() -> browser.run("return document.documentElement.scrollWidth").asInt() <= NARROW);
     browser.screenshot(PICTURES.resolve(picture + "-narrow.png"));
+    browser.resize(WIDE, 900, false);
+    browser.screenshot(PICTURES.resolve(picture + ".png"));
+  }
+
+  @Test
+  @Order(2)
+  void eachTaskEndsByItsCommands() throws Exception {
+    for (Served demo : List.of(cards, fx)) {
+      List<JsonNode> tasks = tasks(demo);
+      assertThat(tasks).hasSizeGreaterThanOrEqualTo(3);
+      for (JsonNode task : tasks) {
+        List<List<String>> commands = ShownPage.commands(task);
+        // A dispute has one command for each party.
+        boolean isChoice = task.path("what").asText().contains("dispute");
+        for (List<String> words : isChoice ? commands.subList(0, 1) : commands) {
+          StringWriter written = new StringWriter();
+          int exitCode = run(written, words.get(0), words.stream().skip(1).toArray(String[]::new));
+          assertThat(exitCode).as(words + ": " + written).isZero();
+        }
+      }
+      await().atMost(DEMO_MAX).untilAsserted(() -> assertThat(tasks(demo)).isEmpty());
+    }
+  }
+
+  /** Without those of a window that the real clock may close meanwhile. */
+  private static List<JsonNode> tasks(Served demo) throws Exception {
+    JsonNode page =
+        await()
+            .atMost(DEMO_MAX)
+            .until(() -> get(demo.address() + "data/now"), one -> one.has("tasks"));
+    List<JsonNode> tasks = new ArrayList<>();
+    page.path("tasks").forEach(tasks::add);
+    tasks.removeIf(task -> task.at("/see/link").asText().equals("windows/5"));
+    return tasks;
+  }
+
+  private static JsonNode get(String address) throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(address)).build();
+    return new ObjectMapper()
+        .readTree(
+            HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body());
+  }
+
+  @Test
+  @Order(3)
+  void aDemonstrationIsServedUntilItIsEnded() throws Exception {
+    String address = cards.address();
+    assertThat(cards.written.toString()).contains(node.url() + "/console/");
+    cards.close();
+
+    HttpRequest again = HttpRequest.newBuilder(URI.create(address)).build();
+    assertThat(HttpClient.newHttpClient().sendAsync(again, HttpResponse.BodyHandlers.discarding()))
+        .failsWithin(Duration.ofSeconds(10));
   }
 }

@@ -47,6 +47,12 @@ class SignedPagesTest {
         browser.await("Nothing needs attention");
         browser.click("[data-page=positions]");
         browser.await("Nets and dues");
+        browser.click("[data-page=now]");
+        browser.await("Nothing needs attention");
+
+        desk.close();
+        browser.await("The ledger does not respond.");
+        assertThat(browser.text()).contains("Unknown").doesNotContain("Nothing needs attention");
       } finally {
         serving.interrupt();
         serving.join();

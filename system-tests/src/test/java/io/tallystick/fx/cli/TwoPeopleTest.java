@@ -13,6 +13,7 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
@@ -87,6 +88,11 @@ class TwoPeopleTest {
       String[] payIn = {"pay-in", "B", "SGD", "900.00", "--reference", "bank-18"};
       assertThat(run(payIn)).as(text).isZero();
       assertThat(text).contains("waits for a second person");
+      try (LedgerClient client = desk.client(desk.anna)) {
+        assertThat(new RemoteLedger(client, Code::isOurs).awaitingApproval())
+            .as("pages do not offer it again")
+            .contains(new WaitingRow(Code.PAY_IN, "fx:B:SGD", 90_000, "pay-in bank-18 by anna"));
+      }
       try (LedgerClient approver = desk.client(desk.anna)) {
         assertThatThrownBy(() -> approve(approver.api(), desk.anna))
             .hasMessageContaining("cannot approve their own requests");

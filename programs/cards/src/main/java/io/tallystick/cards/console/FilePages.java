@@ -147,7 +147,7 @@ record FilePages(ClearingDay day) {
         .text("File", one -> Links.file(one.file().name()))
         .number("Line", one -> Cell.count(one.rejection().line()))
         .text("Field", one -> Cell.text(one.rejection().field()))
-        .text("Cause", one -> Cell.text(one.rejection().text()))
+        .text("Rule", one -> Cell.text(one.rejection().text()))
         .state("Reason", one -> Cell.badge(one.rejection().code(), Tone.WARN));
   }
 

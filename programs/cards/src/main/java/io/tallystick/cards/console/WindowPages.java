@@ -1,5 +1,6 @@
 package io.tallystick.cards.console;
 
+import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.program.console.Address;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -97,9 +97,18 @@ record WindowPages(ClearingDay day) {
       line.period("Funding", window.closed(), window.latest().time(), state.tone())
           .deadline(state.text(), window.latest().time(), state.tone());
     } else {
-      Instant end = window.deadline().filter(now::isBefore).orElse(now);
-      line.period(state.text(), window.closed(), end, state.tone());
-      window.deadline().ifPresent(at -> line.deadline("Funding deadline", at, state.tone()));
+      line.period(state.text(), window.closed(), now, state.tone());
+      window
+          .deadline()
+          .filter(now::isBefore)
+          .ifPresent(
+              at ->
+                  line.period(
+                      state.text() + "; " + day.clock().left(at) + " to fund it",
+                      now,
+                      at,
+                      state.tone()));
+      window.deadline().ifPresent(at -> line.deadline("Deadline", at, state.tone()));
     }
   }
 
@@ -182,25 +191,7 @@ record WindowPages(ClearingDay day) {
       tiles.add("Missing", Cell.money(missing, currency).in(Tone.BAD));
     }
     page.row(tiles)
-        .row(
-            new Table<>(
-                    "nets-" + key,
-                    "Nets and funding in " + currency,
-                    window.nets().byMember().keySet())
-                .text("Member", Links::member)
-                .number("Net", member -> Cell.money(window.nets().of(member), currency))
-                .number(
-                    "Has", member -> ofShortfall(shortfalls.get(member), Shortfall::has, currency))
-                .number(
-                    "Collateral",
-                    member -> ofShortfall(shortfalls.get(member), Shortfall::collateral, currency))
-                .number(
-                    "Missing",
-                    member ->
-                        ofShortfall(shortfalls.get(member), Shortfall::missing, currency)
-                            .in(Tone.BAD))
-                .state(
-                    "Funding", member -> funding(window, member, shortfalls.containsKey(member))))
+        .row(members(window, shortfalls))
         .row(
             nets(window),
             new Table<>("states-" + key, "History", window.steps())
@@ -209,13 +200,34 @@ record WindowPages(ClearingDay day) {
                 .state("State", step -> badge(step.change().state())));
   }
 
-  private static Cell ofShortfall(
-      Shortfall one, ToLongFunction<Shortfall> amount, String currency) {
-    return one == null ? Cell.EMPTY : Cell.money(amount.applyAsLong(one), currency);
+  private Table<String> members(WindowLog.Window window, Map<String, Shortfall> shortfalls) {
+    String currency = window.currency();
+    Table<String> table =
+        new Table<>(
+                "nets-" + currency.toLowerCase(Locale.ROOT),
+                "Nets and funding in " + currency,
+                window.nets().byMember().keySet())
+            .text("Member", Links::member)
+            .number("Net", member -> Cell.money(window.nets().of(member), currency));
+    if (!window.state().isLast()) {
+      Map<String, Funds> funds = day.windows().reads().funds(window.nets(), currency);
+      table
+          .number("Available", member -> Cell.money(funds.get(member).available(), currency))
+          .number(
+              "Collateral",
+              member -> Cell.money(funds.get(member).collateral().available(), currency))
+          .number(
+              "Missing",
+              member ->
+                  shortfalls.containsKey(member)
+                      ? Cell.money(shortfalls.get(member).missing(), currency).in(Tone.BAD)
+                      : Cell.EMPTY);
+    }
+    return table.state(
+        "Funding", member -> funding(window, member, shortfalls.containsKey(member)));
   }
 
-  /** A member's part in a window. */
-  static Cell funding(WindowLog.Window window, String member, boolean isShort) {
+  private static Cell funding(WindowLog.Window window, String member, boolean isShort) {
     if (isShort) {
       return Cell.badge("short", Tone.BAD);
     }

@@ -291,6 +291,6 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
 
   @Override
   public void refused(Payment payment, TallystickException reason) {
-    throw reason;
+    screen.accept("  pay-out " + payment.reference() + " is refused: " + reason.getMessage());
   }
 }

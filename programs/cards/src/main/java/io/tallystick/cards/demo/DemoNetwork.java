@@ -82,7 +82,7 @@ final class DemoNetwork {
   private DemoNetwork() {}
 
   /**
-   * Writes the tables of the settlement bank.
+   * Writes the tables of the settlement bank. The opening balance pays the bank's charges.
    *
    * @param from the first day of the account
    */
@@ -106,7 +106,7 @@ final class DemoNetwork {
         folder.resolve(TableName.NOSTROS.fileName()),
         """
         nostro,currency,use,bic,account,own_bic,from,opening_balance
-        EUR-1,EUR,settlement,SETTDEFF,DEMO-1,NETWATWW,%s,0.00
+        EUR-1,EUR,settlement,SETTDEFF,DEMO-1,NETWATWW,%s,100000.00
         """
             .formatted(from));
   }

@@ -4,10 +4,14 @@ import io.tallystick.cards.acceptor.Acceptor;
 import io.tallystick.cards.acceptor.CardDirectory;
 import io.tallystick.cards.drive.Driver;
 import io.tallystick.cards.drive.Schedule;
+import io.tallystick.cards.drive.TestCard;
 import io.tallystick.cards.drive.Traffic;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.ledger.Ledger;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -30,9 +34,11 @@ public final class LivingPurchases implements AutoCloseable {
     DemoCards cards = new DemoCards(ledger, keys, clock, line -> {});
     this.clock = clock;
     this.random = random;
+    List<TestCard> used = new ArrayList<>(cards.open(CARDS));
+    // The first card has no money, so that some requests are declined.
+    used.addAll(Collections.nCopies(CARDS / 10, used.get(0)));
     this.traffic =
-        new Traffic(
-            cards.open(CARDS), DemoCards.ACQUIRER.bin(), random, clock.instant(), purchase -> {});
+        new Traffic(used, DemoCards.ACQUIRER.bin(), random, clock.instant(), purchase -> {});
     this.directory = new CardDirectory(ledger, clock);
     this.acceptor =
         new Acceptor(ledger, directory, keys, Acceptor.Settings.onLoopback(), clock, cards);

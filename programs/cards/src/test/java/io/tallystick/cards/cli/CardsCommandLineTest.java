@@ -119,13 +119,20 @@ class CardsCommandLineTest {
         .contains("B is short by 750.00: owes 750.00, has 0.00 and 0.00 of collateral");
     assertThat(page("now"))
         .contains("B is short by 750.00 EUR")
-        .contains("./tallystick cards pay-in B EUR 750.00 --reference REFERENCE");
-    assertThat(page("windows")).contains("[\"1\",\"EUR\",\"HELD\",");
-    assertThat(page("files")).contains("\"A/1\"");
-    assertThat(page("members")).contains("[\"EUR\",\"B\",");
-    assertThat(run("pay-in", "B", "EUR", "750", "--reference", "4711")).isZero();
+        .contains("./tallystick cards pay-in B EUR 750.00 --reference window-1");
+    assertThat(page("windows")).containsPattern("Window 1.EUR.*750.00 EUR.Held");
+    assertThat(page("files")).contains("A/1|A|");
+    assertThat(page("members")).contains("B|-750.00 EUR|");
+    assertThat(run("pay-in", "B", "EUR", "700", "--reference", "window-1")).isZero();
     assertThat(text.toString()).startsWith("waits for a second person");
+    assertThat(page("now"))
+        .as("only the rest is offered, under a new reference")
+        .contains(
+            "A pay-in of 700.00 EUR awaits approval", "pay-in B EUR 50.00 --reference window-1-2");
+    assertThat(run("pay-in", "B", "EUR", "50", "--reference", "4711")).isZero();
+    assertThat(page("now")).contains("750.00 EUR awaits approval").doesNotContain("cards pay-in");
     ledger.approveAll();
+    assertThat(page("now")).contains("./tallystick cards window settle 1 --currency EUR");
     assertThat(run("window", "settle", "1", "--currency", "EUR")).isZero();
     assertThat(text.toString()).startsWith("window 1 EUR SETTLED: settled by anna");
     assertThat(run("pay-in", "X", "EUR", "750", "--reference", "4712")).isEqualTo(1);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -65,6 +66,25 @@ class DemoRunTest {
     run.settle();
     assertThat(String.join("\n", screen))
         .containsSubsequence("window 3 HELD", "pays in the rest", "window 3 SETTLED");
+  }
+
+  @Test
+  void aRunSettlesTheWindowThatALivingDayLeftHeld(@TempDir Path folder) throws IOException {
+    DemoRun.Place place = new DemoRun.Place(folder, CardKeys.create(new Random(1)), 1);
+    InstantSource clock = () -> Instant.ofEpochSecond(0, plain.newestNs());
+    new DemoRun(ledger, place, clock, line -> {}).open();
+    new LivingDay(ledger, place, clock, new Random(1)).begin();
+    plain.pass(Duration.ofMinutes(1));
+
+    List<String> screen = new ArrayList<>();
+    DemoRun run = new DemoRun(synchronised(), place, clock, screen::add);
+    run.open();
+    run.write(16, new Random(2));
+    run.clear();
+    run.settle();
+
+    assertThat(String.join("\n", screen))
+        .containsSubsequence("window 1 SETTLED", "window 4 HELD", "window 4 SETTLED");
   }
 
   @Test

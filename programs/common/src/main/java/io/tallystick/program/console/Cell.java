@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * A finished value in a table, a tile or a list of facts. The browser shows it as text.
@@ -21,6 +22,7 @@ public record Cell(
   public static final Cell EMPTY = text("");
 
   private static final int PERCENT = 100;
+  private static final Pattern ACRONYMS = Pattern.compile("\\b(arn|bin|mcc|rrn)\\b");
 
   /** How a cell is drawn. */
   public enum Form {
@@ -82,7 +84,10 @@ public record Cell(
 
   /** A code or constant as words with a capital. */
   public static String words(String code) {
-    String words = code.replace('_', ' ').toLowerCase(Locale.ROOT);
+    String words =
+        ACRONYMS
+            .matcher(code.replace('_', ' ').toLowerCase(Locale.ROOT))
+            .replaceAll(found -> found.group().toUpperCase(Locale.ROOT));
     return words.isEmpty() ? "" : Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }
 

@@ -59,7 +59,9 @@ public record PageClock(Instant now, ZoneId zone) {
 
   private static String span(Duration span) {
     if (span.toDays() > 0) {
-      return span.toDays() + " d " + span.toHoursPart() + " h";
+      return span.toDays()
+          + " d"
+          + (span.toHoursPart() == 0 ? "" : " " + span.toHoursPart() + " h");
     }
     if (span.toHours() > 0) {
       return span.toHours() + " h " + span.toMinutesPart() + " min";

@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
-import io.tallystick.options.TextTable;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.signature.RequestSigner;
@@ -21,6 +20,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,11 +38,12 @@ class ConsoleServerTest {
       new ConsolePage(
           "windows",
           "Windows",
-          () -> {
+          address -> {
             reads.incrementAndGet();
-            TextTable table = new TextTable("member", "net");
-            table.row("<b>A</b>", "-12.50");
-            return new PageContent().task("Held", "A is short", "").table("Nets", table);
+            return new PageContent("Windows", new PageClock(Instant.EPOCH, ZoneOffset.UTC))
+                .row(
+                    new Table<>("nets", "Nets", List.of("<b>A</b>" + address.id()))
+                        .text("Member", member -> Cell.text(member)));
           });
 
   private static HttpResponse<String> get(ConsoleServer server, String path, String... headers)
@@ -63,12 +65,12 @@ class ConsoleServerTest {
       long beganNanos = System.nanoTime();
       for (int reader = 0; reader < 50; reader++) {
         JsonNode page = JSON.readTree(get(server, "/data/windows").body());
-        assertThat(page.at("/tables/0/rows/0/0").asText()).isEqualTo("<b>A</b>");
-        assertThat(page.at("/tables/0/columns/1/number").asBoolean()).isTrue();
+        assertThat(page.at("/rows/0/0/rows/0/0/text").asText()).isEqualTo("<b>A</b>");
       }
       // One read every two seconds, however slow the machine is.
       long seconds = Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds();
       assertThat(reads.get()).isLessThanOrEqualTo(2 + (int) seconds / 2);
+      assertThat(get(server, "/data/windows/B%2F1+%C3%A9").body()).contains("</b>B/1+é");
       HttpResponse<String> index = get(server, "/");
       assertThat(index.body()).contains("program.js");
       assertThat(index.headers().firstValue("Content-Security-Policy").orElseThrow())
@@ -95,7 +97,7 @@ class ConsoleServerTest {
         new ConsolePage(
             "now",
             "Now",
-            () -> {
+            address -> {
               throw TallystickException.of(ErrorKind.UNAVAILABLE, "not_leader", "no leader");
             });
     try (ConsoleServer server = ConsoleServer.start(0, "Cards", List.of(away), UNSIGNED)) {

@@ -32,6 +32,9 @@ record DeskTasks(DeskDay day) {
   /** With more unmatched trades, their pages have the commands. */
   private static final int CANCELLATIONS_MAX = 2;
 
+  /** Named in the title of a task. */
+  private static final int AMOUNTS_MAX = 2;
+
   List<Task> all() {
     List<Task> tasks = new ArrayList<>(funding(day.banks().stream().map(Member::id).toList()));
     tasks.addAll(closes());
@@ -76,8 +79,10 @@ record DeskTasks(DeskDay day) {
         lines.stream().flatMap(line -> line.deadline().stream()).min(Comparator.naturalOrder());
     boolean isLate = deadline.filter(clock.now()::isAfter).isPresent();
     String amount =
-        lines.size() == 1
-            ? money(lines.get(0), lines.get(0).open()).phrase()
+        lines.size() <= AMOUNTS_MAX
+            ? lines.stream()
+                .map(line -> money(line, line.open()).phrase())
+                .collect(Collectors.joining(" and "))
             : Cell.counted(lines.size(), "amount");
     String when =
         deadline

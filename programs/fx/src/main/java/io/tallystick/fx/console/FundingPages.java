@@ -12,8 +12,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Dues and payments by bank and currency, their deadlines, and gross against net. */
 record FundingPages(DeskDay day) {
@@ -91,7 +89,7 @@ record FundingPages(DeskDay day) {
     return line.due() > 0 ? Cell.badge("paid", Tone.GOOD) : Cell.badge("nothing due", Tone.PLAIN);
   }
 
-  /** The desk's hours, and the instalments of each currency. */
+  /** The desk's hours, and the times of instalments. */
   Timeline timeline(LocalDate date) {
     Timeline line = new Timeline("Deadlines", "Value date " + date, day.clock());
     day.rules()
@@ -101,23 +99,16 @@ record FundingPages(DeskDay day) {
                 line.lane(Cell.text("Desk"))
                     .period("Settlement", hours.opening(date), hours.closing(date), Tone.INFO)
                     .deadline("Closes", hours.closing(date), Tone.INFO));
-    Map<Instant, List<String>> currencies = new TreeMap<>();
-    new TreeMap<>(day.rules().tables().instalments())
-        .forEach(
-            (currency, parts) ->
-                parts
-                    .times()
-                    .forEach(
-                        time ->
-                            currencies
-                                .computeIfAbsent(time.on(date), at -> new ArrayList<>())
-                                .add(currency)));
-    currencies.forEach((at, some) -> addInstalment(line, date, at, some));
+    day.rules().tables().instalments().values().stream()
+        .flatMap(parts -> parts.times().stream())
+        .map(time -> time.on(date))
+        .distinct()
+        .sorted()
+        .forEach(at -> addInstalment(line, date, at));
     return line;
   }
 
-  private void addInstalment(
-      Timeline timeline, LocalDate date, Instant at, List<String> currencies) {
+  private void addInstalment(Timeline timeline, LocalDate date, Instant at) {
     Instant now = day.clock().now();
     List<String> unpaid =
         day.funding().on(date).stream()
@@ -127,16 +118,13 @@ record FundingPages(DeskDay day) {
             .toList();
     timeline.lane(Cell.text("Pay-in " + day.clock().text(at)));
     Tone tone = unpaid.isEmpty() ? Tone.GOOD : now.isAfter(at) ? Tone.BAD : Tone.WARN;
+    String who = unpaid.size() == 1 ? unpaid.get(0) : Cell.counted(unpaid.size(), "bank");
     if (!unpaid.isEmpty()) {
-      String who = unpaid.size() == 1 ? unpaid.get(0) : Cell.counted(unpaid.size(), "bank");
-      timeline.period(
-          who + ", " + day.clock().left(at),
-          now.isAfter(at) ? at : now,
-          now.isAfter(at) ? now : at,
-          tone);
+      boolean isLate = now.isAfter(at);
+      timeline.period(day.clock().left(at), isLate ? at : now, isLate ? now : at, tone);
     }
     timeline.deadline(
-        String.join(" ", currencies) + (unpaid.isEmpty() ? " paid, due" : " due"), at, tone);
+        unpaid.isEmpty() ? "Nothing is open for" : "Open from " + who + ", due", at, tone);
   }
 
   Bars netAgainstGross(LocalDate date) {

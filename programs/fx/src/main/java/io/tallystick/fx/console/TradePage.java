@@ -3,7 +3,6 @@ package io.tallystick.fx.console;
 import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.report.ChangeText;
-import io.tallystick.fx.report.NearMissList;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
@@ -88,12 +87,18 @@ record TradePage(DeskDay day) {
   private void addUnmatched(PageContent page, TradeView view) {
     TradeBook book = day.desk().book();
     Trade trade = view.trade();
-    NearMissList texts = new NearMissList(book, day.rules().scales());
+    TradeTables texts = new TradeTables(day);
     List<NearMiss> misses =
         book.nearMisses(trade.party()).stream()
             .filter(miss -> miss.ours().equals(view.id()))
             .toList();
-    String why = misses.isEmpty() ? TradeTables.cause(view) : texts.text(misses.get(0));
+    String why =
+        misses.isEmpty()
+            ? TradeTables.cause(view)
+            : "It nearly matches "
+                + misses.get(0).theirs()
+                + ". "
+                + texts.differences(misses.get(0));
     Task task = new Task(Tone.WARN, "It has no match", why + '.');
     for (TradeId other : view.ambiguous()) {
       task.command(
@@ -133,7 +138,7 @@ record TradePage(DeskDay day) {
             leg ->
                 leg.transfer()
                     .map(one -> Cell.text(one.id().toReference()).to(Address.of(one.id())))
-                    .orElse(Cell.EMPTY))
+                    .orElse(Cell.text(isSettled ? "" : "None")))
         .number("Amount", Leg::amount)
         .state("State", leg -> state);
   }

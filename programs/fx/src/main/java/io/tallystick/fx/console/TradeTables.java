@@ -221,16 +221,18 @@ record TradeTables(DeskDay day) {
     Terms terms = trade.terms();
     return (trade.side() == Side.BUY ? "Buys " : "Sells ")
         + day.money(terms.baseAmount(), terms.pair().base()).phrase()
-        + " for "
-        + day.money(terms.quoteAmount(), terms.pair().quote()).phrase();
+        + " at "
+        + terms.rate().toPlainString();
+  }
+
+  String differences(NearMiss miss) {
+    String text = new NearMissList(day.desk().book(), day.rules().scales()).differences(miss);
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1).replace('_', ' ');
   }
 
   private Cell difference(Unmatched one) {
     return one.likely()
-        .map(
-            miss ->
-                Cell.text(
-                    new NearMissList(day.desk().book(), day.rules().scales()).differences(miss)))
+        .map(miss -> Cell.text(differences(miss)))
         .orElse(Cell.text(cause(one.view())));
   }
 

@@ -108,18 +108,20 @@ public final class DemoMarket {
   }
 
   /**
-   * Writes the tables of settlement banks.
+   * Writes the tables of settlement banks. The opening balances pay the banks' charges.
    *
    * @param now the accounts' first day is today in each currency's zone
    */
   public static void writeBankTables(Path folder, Instant now) throws IOException {
-    StringBuilder nostros = new StringBuilder("nostro,currency,use,bic,account,own_bic,from\n");
+    StringBuilder nostros =
+        new StringBuilder("nostro,currency,use,bic,account,own_bic,from,opening_balance\n");
     StringBuilder instructions = new StringBuilder("member,currency,bic,account\n");
     SETTLEMENT_BANKS.forEach(
         (currency, bic) -> {
           LocalDate today = LocalDate.ofInstant(now, SettlementZones.of(currency));
           nostros.append(
-              "%1$s-1,%1$s,fx,%2$s,DEMO-%1$s,DESKCHZZ,%3$s%n".formatted(currency, bic, today));
+              "%1$s-1,%1$s,fx,%2$s,DEMO-%1$s,DESKCHZZ,%3$s,100000%n"
+                  .formatted(currency, bic, today));
           for (String bank : BANKS) {
             instructions.append(
                 "%1$s,%2$s,%3$sCHZZ,%1$s-%2$s%n"

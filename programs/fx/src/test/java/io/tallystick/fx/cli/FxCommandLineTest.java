@@ -268,13 +268,15 @@ class FxCommandLineTest {
     assertThat(run("schedule")).isZero();
     assertThat(words()).contains("EUR 19,000,000.00 4,000,000.00 78.9");
     assertThat(page("now"))
-        .contains("A has to pay in USD 1,070,000.00")
-        .contains("./tallystick fx pay-in A USD 1070000.00 --reference REFERENCE");
+        .contains("A has to pay in 1,070,000.00 USD")
+        .contains("./tallystick fx pay-in A USD 1070000.00 --reference due-2026-11-12 --folder ");
     assertThat(page("positions"))
-        .contains("[\"EUR\",\"19,000,000.00\",\"4,000,000.00\",\"78.9\"]")
-        .contains("[\"A\",\"account_value\",");
-    assertThat(page("trades")).contains("\"A/1\"", "MATCHED");
-    assertThat(page("queue")).contains("\"rows\":[]");
+        .contains("EUR|2026-11-12|19,000,000.00 EUR|4,000,000.00 EUR|78.9 %");
+    assertThat(page("trades"))
+        .contains("A/1|B|EUR/USD|2026-11-12|10,000,000.00 EUR|11,000,000.00 USD|Matched");
+    assertThat(page("search?q=ALPHÁ")).contains("Banks").doesNotContain("Nothing was found");
+    assertThat(page("search?q=c/3")).contains("C/3|A|");
+    assertThat(page("queue")).contains("Queued payments");
     assertThat(run("schedule", "--json")).isZero();
     assertThat(text.toString().replaceAll("\\s", ""))
         .startsWith(
@@ -299,11 +301,25 @@ class FxCommandLineTest {
         .contains("\"waits\" : [ { \"bank\" : \"B\", \"waits_for\" : \"A\", \"trades\" : 2 }")
         .contains("\"gross\" : \"1900000000\", \"to_fund\" : \"400000000\"");
 
-    payIn("A", "USD", "1070000.00");
+    assertThat(page("banks/A"))
+        .as("a test that passes now, and that the next trade would break")
+        .contains("Account value|0.00 USD|3|165,000.00 USD|Holds trades");
+    assertThat(page("trades/B%2F1"))
+        .contains("[Waiting]", "A would fail the test \"account value\": 550,000.00 USD is missing")
+        .contains("B|A|None|10,000,000.00 EUR|Not paid");
+    assertThat(run("pay-in", "A", "USD", "1070000.00", "--reference", "due-2026-11-12")).isZero();
+    assertThat(page("now")).contains("1,070,000.00 USD awaits approval").doesNotContain("pay-in A");
+    ledger.approveAll();
     payIn("B", "EUR", "4000000");
     payIn("C", "USD", "3300000");
     assertThat(run("settle", "--json")).as(text.toString()).isZero();
     assertThat(words()).contains("\"settled\" : 3");
+    assertThat(page("trades/B%2F1"))
+        .contains("[Settled]")
+        .containsPattern("A.B.0x[0-9a-f]{32}.11,000,000.00 USD.Paid");
+    assertThat(page("now"))
+        .as("a due does not shrink as its trades settle")
+        .contains("A|USD|1,070,000.00 USD|1,070,000.00 USD|||Paid");
     assertThat(run("cancel", "A/1")).isEqualTo(1);
     assertThat(words()).contains("SETTLED B/1");
     assertThat(run("risk", "A", "--json")).isZero();
