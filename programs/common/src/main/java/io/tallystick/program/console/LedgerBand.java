@@ -16,7 +16,7 @@ final class LedgerBand {
   static final String PATH = "/console/title.json";
 
   private static final int OK = 200;
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private final HttpClient http;
   private final HttpRequest request;

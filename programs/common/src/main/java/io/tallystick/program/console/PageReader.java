@@ -23,7 +23,9 @@ final class PageReader {
   /** A read that takes longer is a reason to check whether the ledger responds. */
   private static final long PROMPT_MS = 1_000;
 
-  private static final long WAIT_MS = 10_000;
+  /** With that check, the wait stays below the 15 s after which a browser gives up. */
+  private static final long WAIT_MS = 9_000;
+
   private static final int ADDRESSES_MAX = 64;
 
   private final List<String> options;
