@@ -42,12 +42,12 @@ public final class DemoMarket {
 
   private static final String CURRENCIES =
       """
-      currency,cut_off,zone,instalments
-      USD,23:59,America/New_York,34/33/33
-      EUR,23:59,Europe/Berlin,34/33/33
-      GBP,23:59,Europe/London,34/33/33
-      JPY,23:59,Asia/Tokyo,50/50
-      CHF,23:59,Europe/Zurich,34/33/33
+      currency,cut_off,zone,instalments,due_at
+      USD,23:59,America/New_York,34/33/33,02:00/03:00/05:00
+      EUR,23:59,Europe/Berlin,34/33/33,08:00/09:00/11:00
+      GBP,23:59,Europe/London,34/33/33,07:00/08:00/10:00
+      JPY,23:59,Asia/Tokyo,50/50,16:00/17:00
+      CHF,23:59,Europe/Zurich,34/33/33,08:00/09:00/11:00
       """;
 
   private static final String LIMITS =
@@ -108,18 +108,20 @@ public final class DemoMarket {
   }
 
   /**
-   * Writes the tables of settlement banks.
+   * Writes the tables of settlement banks. The opening balances pay the banks' charges.
    *
    * @param now the accounts' first day is today in each currency's zone
    */
   public static void writeBankTables(Path folder, Instant now) throws IOException {
-    StringBuilder nostros = new StringBuilder("nostro,currency,use,bic,account,own_bic,from\n");
+    StringBuilder nostros =
+        new StringBuilder("nostro,currency,use,bic,account,own_bic,from,opening_balance\n");
     StringBuilder instructions = new StringBuilder("member,currency,bic,account\n");
     SETTLEMENT_BANKS.forEach(
         (currency, bic) -> {
           LocalDate today = LocalDate.ofInstant(now, SettlementZones.of(currency));
           nostros.append(
-              "%1$s-1,%1$s,fx,%2$s,DEMO-%1$s,DESKCHZZ,%3$s%n".formatted(currency, bic, today));
+              "%1$s-1,%1$s,fx,%2$s,DEMO-%1$s,DESKCHZZ,%3$s,100000%n"
+                  .formatted(currency, bic, today));
           for (String bank : BANKS) {
             instructions.append(
                 "%1$s,%2$s,%3$sCHZZ,%1$s-%2$s%n"
