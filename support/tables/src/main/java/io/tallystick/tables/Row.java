@@ -52,6 +52,11 @@ public final class Row {
     return text;
   }
 
+  /** Whether the cell begins like the label of a line of totals, in one of many languages. */
+  public boolean readsLikeTotals(String column) {
+    return Totals.isWord(text(column));
+  }
+
   /** An amount; null if the cell is empty. */
   public BigDecimal amount(String column) {
     String text = text(column);

@@ -109,7 +109,7 @@ final class Totals {
     return false;
   }
 
-  private static boolean isWord(String cell) {
+  static boolean isWord(String cell) {
     StringBuilder letters = new StringBuilder();
     cell.codePoints().filter(Character::isLetter).forEach(letters::appendCodePoint);
     String word = letters.toString().toLowerCase(Locale.ROOT);

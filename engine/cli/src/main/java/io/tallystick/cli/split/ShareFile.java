@@ -1,5 +1,9 @@
 package io.tallystick.cli.split;
 
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.bulk.FileNotes;
@@ -49,16 +53,43 @@ public final class ShareFile {
       }
       new FileNotes(file.toString(), table.summary()).sentences().forEach(notes);
       List<Share> shares = new ArrayList<>();
+      Map<Integer, String> labelled = new LinkedHashMap<>();
       for (Row row = table.next(); row != null; row = table.next()) {
         String place = file + ", line " + row.line();
+        if (row.readsLikeTotals(ACCOUNT)) {
+ labelled.put(shares.size(), place);
+}
         shares.add(
             Share.of(
                 place,
                 payTo == null ? row.required(ACCOUNT) : payee(place, payTo, row, notes),
                 row.required(weight)));
       }
+      refuseTotals(shares, labelled);
       return shares;
     }
+  }
+
+  /**
+   * "Total" is a valid name, and such a row would halve all other shares.
+   *
+   * @param labelled the places of rows whose account reads like a label of totals, by index
+   */
+  private static void refuseTotals(List<Share> shares, Map<Integer, String> labelled) {
+    BigDecimal all = shares.stream().map(Share::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
+    BigDecimal above = BigDecimal.ZERO;
+    for (int at = 0; at < shares.size(); at++) {
+      BigDecimal weight = shares.get(at).weight();
+      if (labelled.containsKey(at) && (isAbout(weight, above) || isAbout(weight, all.subtract(weight)))) {
+        throw Share.malformed(labelled.get(at) + ": \"" + shares.get(at).account() + "\" seems to be a line of totals. Remove it; if it is a payee, write the account's internal id.");
+      }
+      above = above.add(weight);
+    }
+  }
+
+  /** Within 1 %, since a spreadsheet adds up weights before it rounds them. */
+  private static boolean isAbout(BigDecimal weight, BigDecimal sum) {
+    return weight.subtract(sum).abs().compareTo(sum.movePointLeft(2)) < 0;
   }
 
   private static String payee(String place, String payTo, Row row, Consumer<String> notes) {

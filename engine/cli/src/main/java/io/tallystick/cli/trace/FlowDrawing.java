@@ -103,7 +103,7 @@ final class FlowDrawing {
             "<text x=\"%d\" y=\"%d\" class=\"mid\" style=\"fill:var(--ink)\">%s</text>",
             middle, place.y() - 3, Html.text(name))
         + format(
-            "<text x=\"%d\" y=\"%d\" class=\"mid\">has %s</text></g>%n",
+            "<text x=\"%d\" y=\"%d\" class=\"mid\">%s traced</text></g>%n",
             middle, place.y() + 12, view.amount(held));
   }
 

@@ -61,6 +61,9 @@ class SplitPlanTest {
           account,weight~a,600.000~b,500                  |               | amount_ambiguous
           account,weight~a,-1~b,2                         |               | share_malformed
           account,weight~a,~b,2                           |               | value_missing
+          account,weight~a,33.33~b,66.66~Total,100        |               | share_malformed
+          account,weight~Summe,4~a,3~b,1                  |               | share_malformed
+          account,weight~a,3~totalenergies,1              |               | a=75 totalenergies=25
           account,weight~a,0                              |               | share_malformed
           account,weight                                  |               | share_malformed
           owner,account,balance~x,s1,1.2500~y,s2,3.7500   | @{owner}/cash | @x/cash=25 @y/cash=75
