@@ -1,9 +1,5 @@
 package io.tallystick.cli.split;
 
-import java.math.BigDecimal;
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.bulk.FileNotes;
@@ -13,9 +9,12 @@ import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Reads the shares of a split from a table of weights, or from a register of holders. */
@@ -57,8 +56,8 @@ public final class ShareFile {
       for (Row row = table.next(); row != null; row = table.next()) {
         String place = file + ", line " + row.line();
         if (row.readsLikeTotals(ACCOUNT)) {
- labelled.put(shares.size(), place);
-}
+          labelled.put(shares.size(), place);
+        }
         shares.add(
             Share.of(
                 place,
@@ -80,8 +79,13 @@ public final class ShareFile {
     BigDecimal above = BigDecimal.ZERO;
     for (int at = 0; at < shares.size(); at++) {
       BigDecimal weight = shares.get(at).weight();
-      if (labelled.containsKey(at) && (isAbout(weight, above) || isAbout(weight, all.subtract(weight)))) {
-        throw Share.malformed(labelled.get(at) + ": \"" + shares.get(at).account() + "\" seems to be a line of totals. Remove it; if it is a payee, write the account's internal id.");
+      if (labelled.containsKey(at)
+          && (isAbout(weight, above) || isAbout(weight, all.subtract(weight)))) {
+        throw Share.malformed(
+            labelled.get(at)
+                + ": \""
+                + shares.get(at).account()
+                + "\" seems to be a line of totals. Remove it; if it is a payee, write the account's internal id.");
       }
       above = above.add(weight);
     }
