@@ -9,9 +9,12 @@ import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Reads the shares of a split from a table of weights, or from a register of holders. */
@@ -49,16 +52,48 @@ public final class ShareFile {
       }
       new FileNotes(file.toString(), table.summary()).sentences().forEach(notes);
       List<Share> shares = new ArrayList<>();
+      Map<Integer, String> labelled = new LinkedHashMap<>();
       for (Row row = table.next(); row != null; row = table.next()) {
         String place = file + ", line " + row.line();
+        if (row.readsLikeTotals(ACCOUNT)) {
+          labelled.put(shares.size(), place);
+        }
         shares.add(
             Share.of(
                 place,
                 payTo == null ? row.required(ACCOUNT) : payee(place, payTo, row, notes),
                 row.required(weight)));
       }
+      refuseTotals(shares, labelled);
       return shares;
     }
+  }
+
+  /**
+   * "Total" is a valid name, and such a row would halve all other shares.
+   *
+   * @param labelled the places of rows whose account reads like a label of totals, by index
+   */
+  private static void refuseTotals(List<Share> shares, Map<Integer, String> labelled) {
+    BigDecimal all = shares.stream().map(Share::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
+    BigDecimal above = BigDecimal.ZERO;
+    for (int at = 0; at < shares.size(); at++) {
+      BigDecimal weight = shares.get(at).weight();
+      if (labelled.containsKey(at)
+          && (isAbout(weight, above) || isAbout(weight, all.subtract(weight)))) {
+        throw Share.malformed(
+            labelled.get(at)
+                + ": \""
+                + shares.get(at).account()
+                + "\" seems to be a line of totals. Remove it; if it is a payee, write the account's internal id.");
+      }
+      above = above.add(weight);
+    }
+  }
+
+  /** Within 1 %, since a spreadsheet adds up weights before it rounds them. */
+  private static boolean isAbout(BigDecimal weight, BigDecimal sum) {
+    return weight.subtract(sum).abs().compareTo(sum.movePointLeft(2)) < 0;
   }
 
   private static String payee(String place, String payTo, Row row, Consumer<String> notes) {
