@@ -105,9 +105,9 @@ function card(request, state, actions) {
   const key = request.requester_key ?? request.proposed_by;
   const what = signed.policy ? 'Change of the policy' : rows.length > 1 ? `${rows.length} linked transfers` : rows[0].shown;
   return todo({ key: statement, title: [what, ' at ', accountLink(request.account), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
-    facts(['Requested by', key ? [request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
-      ['Requested', time(request.opened_at)], ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`],
-      ...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : [])),
+    facts(...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : []),
+      ['Requested by', key ? [request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
+      ['Requested', time(request.opened_at)], ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`]),
     rows?.length > 1 && chainTable(signed.id, rows),
     h('details', null, h('summary', null, 'The signed bytes'), h('code', null, statement)),
     buttons(request, state, actions));
@@ -148,7 +148,7 @@ async function submit({ account, signed, bytes }, verb) {
 /** The effect of a signed row, with the terms of an escrow. */
 function effect(row) {
   if (row.resolves) {
-    return [row.flags.includes('void_pending_transfer') ? 'Nothing is paid: release of ' : 'Payment out of ', 'the hold ',
+    return [row.flags.includes('void_pending_transfer') ? 'Nothing is paid: void of ' : 'Payment out of ', 'the hold ',
       link('transfer', row.pending, shortId(row.hold?.name ?? row.pending)), row.hold && ` of ${money(row.hold.amount, row.hold)}`];
   }
   const others = row.flags.filter((flag) => flag !== 'linked' && flag !== 'pending').map((flag) => `, ${flag}`);

@@ -71,7 +71,7 @@ function content(found, chain, receipt) {
 function state(transfer) {
   if (transfer.pending_state && transfer.isReversed) return ['Captured and reversed', 'warn'];
   const ofHold = {
-    open: [isEscrow(transfer) ? 'In escrow' : 'Held', 'info'], voided: ['Released', 'quiet'], expired: ['Expired', 'quiet'],
+    open: [isEscrow(transfer) ? 'In escrow' : 'Held', 'info'], voided: [isEscrow(transfer) ? 'Refunded' : 'Released', 'quiet'], expired: ['Expired', 'quiet'],
     posted: [`Captured: ${money(transfer.resolved_by?.amount ?? 0, transfer)}`, 'good'],
   }[transfer.pending_state];
   const [text, tone] = ofHold ?? kind(transfer);
@@ -105,7 +105,7 @@ function events({ transfer, hold, original, reversal }) {
   };
   const ends = transfer.pending_state === 'open' && expiry(transfer);
   return life(step(original), step(hold), step(transfer), step(transfer.resolved_by), step(reversal && { ...reversal, reverses: true }),
-    ends && { tone: 'quiet', at: ends, text: `Expires ${fromNow(ends)}, unless it is captured or released` });
+    ends && { tone: 'quiet', at: ends, text: `Expires ${fromNow(ends)}, unless it is ${isEscrow(transfer) ? 'paid or refunded' : 'captured or released'} before` });
 }
 
 const expiry = (hold) => hold.timeout > 0 && new Date(Date.parse(hold.time) + hold.timeout * 1000).toISOString();
@@ -115,7 +115,7 @@ function terms(escrow, transfer) {
   return panel('Escrow terms',
     h('p', null, escrow.agent ? 'The owner of the agent account decides whether the payee is paid, and how much.'
       : 'The payee is paid in full if it shows the secret whose SHA-256 is the condition.',
-    ' The payer cannot end the escrow. The payee may refund it, and expiry does.'),
+    ' The payer cannot end the escrow. The payee or an operator may refund it; at the deadline it is refunded.'),
     facts(['Agent', escrow.agent && [accountLink(escrow.agent), `, owned by ${escrow.agent_owner ?? 'the operator'}`]], ['Condition', escrow.condition && h('code', null, escrow.condition)],
       ['Fulfilment', fulfilment && h('code', null, fulfilment)], ['Deadline', expiry(escrow) && time(expiry(escrow))]));
 }
