@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.console.CardsPages;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
@@ -11,6 +12,7 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
@@ -46,12 +48,7 @@ class CardsCommandLineTest {
 
   /** A page as the browser receives it. */
   private String page(String name) {
-    return new CardsPages(ledger, () -> Instant.EPOCH)
-        .all().stream()
-            .filter(page -> page.name().equals(name))
-            .map(page -> page.read().get().toJson().toString())
-            .findFirst()
-            .orElseThrow();
+    return ShownPage.text(new CardsPages(ledger, folder, () -> Instant.EPOCH).all(), name);
   }
 
   @Test
@@ -122,13 +119,20 @@ class CardsCommandLineTest {
         .contains("B is short by 750.00: owes 750.00, has 0.00 and 0.00 of collateral");
     assertThat(page("now"))
         .contains("B is short by 750.00 EUR")
-        .contains("./tallystick cards pay-in B EUR 750.00 --reference REFERENCE");
-    assertThat(page("windows")).contains("[\"1\",\"EUR\",\"HELD\",");
-    assertThat(page("files")).contains("\"A/1\"");
-    assertThat(page("members")).contains("[\"EUR\",\"B\",");
-    assertThat(run("pay-in", "B", "EUR", "750", "--reference", "4711")).isZero();
+        .contains("./tallystick cards pay-in B EUR 750.00 --reference window-1");
+    assertThat(page("windows")).containsPattern("Window 1.EUR.*750.00 EUR.Held");
+    assertThat(page("files")).contains("A/1|A|");
+    assertThat(page("members")).contains("B|-750.00 EUR|");
+    assertThat(run("pay-in", "B", "EUR", "700", "--reference", "window-1")).isZero();
     assertThat(text.toString()).startsWith("waits for a second person");
+    assertThat(page("now"))
+        .as("only the rest is offered, under a new reference")
+        .contains(
+            "A pay-in of 700.00 EUR awaits approval", "pay-in B EUR 50.00 --reference window-1-2");
+    assertThat(run("pay-in", "B", "EUR", "50", "--reference", "4711")).isZero();
+    assertThat(page("now")).contains("750.00 EUR awaits approval").doesNotContain("cards pay-in");
     ledger.approveAll();
+    assertThat(page("now")).contains("./tallystick cards window settle 1 --currency EUR");
     assertThat(run("window", "settle", "1", "--currency", "EUR")).isZero();
     assertThat(text.toString()).startsWith("window 1 EUR SETTLED: settled by anna");
     assertThat(run("pay-in", "X", "EUR", "750", "--reference", "4712")).isEqualTo(1);
