@@ -39,9 +39,9 @@ export function value(cell) {
   if (!cell.text) return null;
   if (cell.form === 'badge') return badge(cell.text, cell.tone);
   const meter = cell.form === 'meter' && h('span', { class: 'track share meter' },
-    cell.percent > 0 && h('i', { class: `fill ${cell.tone ?? 'first'}`, style: { width: `${cell.percent}%` } }));
+    cell.percent > 0 && h('i', { class: `fill ${cell.tone ?? 'first'}`, style: { left: '0', width: `${cell.percent}%` } }));
   return h('span', { class: ['value', cell.form, cell.tone].filter(Boolean).join(' '), title: cell.exact },
-    meter, cell.text, cell.unit && h('span', { class: 'unit' }, ` ${cell.unit}`));
+    meter, meter ? h('span', { class: 'share-text' }, cell.text) : cell.text, cell.unit && h('span', { class: 'unit' }, ` ${cell.unit}`));
 }
 
 /** @param {Cell} cell */

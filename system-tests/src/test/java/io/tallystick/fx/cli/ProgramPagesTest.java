@@ -238,8 +238,24 @@ class ProgramPagesTest {
             HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body());
   }
 
+  /** The ledger has such a decline only as a refused transfer, which no search returns. */
   @Test
   @Order(3)
+  void declinesForLackOfFundsAreCounted() {
+    await()
+        .atMost(DEMO_MAX)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> {
+              List<JsonNode> lines = get(cards.address() + "data/now").findValues("values");
+              assertThat(lines)
+                  .hasSize(2)
+                  .allSatisfy(line -> assertThat(line).anyMatch(count -> count.asInt() > 0));
+            });
+  }
+
+  @Test
+  @Order(4)
   void aDemonstrationIsServedUntilItIsEnded() throws Exception {
     String address = cards.address();
     assertThat(cards.written.toString()).contains(node.url() + "/console/");

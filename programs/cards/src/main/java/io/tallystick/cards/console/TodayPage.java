@@ -18,13 +18,18 @@ record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
     Instant midnight = day.clock().today().atStartOfDay(day.clock().zone()).toInstant();
     List<FileLog.File> files = day.files().since(midnight);
     WindowPages windows = new WindowPages(day);
-    return new PageContent("Now", day.clock())
-        .allTasks(new ClearingTasks(day).all())
-        .row(tiles(files))
-        .row(windows.timeline(midnight))
-        .row(windows.latestNets(), new MemberPages(day).caps())
-        .row(new FilePages(day).reasons(files, "Today's files"), new DisputePages(day).deadlines())
-        .row(authorisations.chart(day.clock(), day.newestNs()));
+    PageContent page =
+        new PageContent("Now", day.clock())
+            .allTasks(new ClearingTasks(day).all())
+            .row(tiles(files))
+            .row(windows.timeline(midnight))
+            .row(windows.latestNets(), new MemberPages(day).caps())
+            .row(
+                new FilePages(day).reasons(files, "Today's files"),
+                new DisputePages(day).deadlines());
+    return day.tables().links().isEmpty()
+        ? page
+        : page.row(authorisations.chart(day.clock(), day.newestNs()));
   }
 
   private Facts tiles(List<FileLog.File> files) {

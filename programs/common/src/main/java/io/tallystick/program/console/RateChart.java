@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Events in each second of a recent period, as lines. */
 public final class RateChart implements Block {
@@ -24,10 +25,11 @@ public final class RateChart implements Block {
   /**
    * Adds a line.
    *
-   * @param counts one for each second
+   * @param counts one for each second; empty if it is unknown
    */
-  public RateChart line(String label, List<Integer> counts) {
-    counts.forEach(lines.addObject().put("label", label).putArray("values")::add);
+  public RateChart line(String label, List<Optional<Integer>> counts) {
+    ArrayNode values = lines.addObject().put("label", label).putArray("values");
+    counts.forEach(count -> values.add(count.orElse(null)));
     return this;
   }
 

@@ -107,6 +107,13 @@ public interface Ledger {
   /** The rows of all chains that wait for approval at {@link Ops#CONTROL}, oldest first. */
   List<WaitingRow> awaitingApproval();
 
+  /**
+   * Refused transfers of a code, as far back as a bounded effort reaches. For charts only.
+   *
+   * @param fromNs in nanoseconds since 1970; some earlier ones may be included
+   */
+  RefusedTransfers refusedSince(int code, long fromNs);
+
   /** Whether a refusal has used up an id, so that it can never settle. */
   boolean isRefused(Id id);
 

@@ -29,6 +29,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.RefusedTransfers;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.protocol.Id;
@@ -226,6 +227,11 @@ public final class RemoteLedger implements Ledger {
   @Override
   public List<WaitingRow> awaitingApproval() {
     return WaitingRows.read(client);
+  }
+
+  @Override
+  public RefusedTransfers refusedSince(int code, long fromNs) {
+    return RecentRefusals.read(client, code, fromNs);
   }
 
   @Override

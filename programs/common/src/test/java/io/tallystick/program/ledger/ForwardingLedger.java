@@ -120,4 +120,9 @@ public class ForwardingLedger implements Ledger {
   public List<WaitingRow> awaitingApproval() {
     return ledger.awaitingApproval();
   }
+
+  @Override
+  public RefusedTransfers refusedSince(int code, long fromNs) {
+    return ledger.refusedSince(code, fromNs);
+  }
 }

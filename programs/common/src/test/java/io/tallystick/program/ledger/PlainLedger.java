@@ -211,6 +211,12 @@ public final class PlainLedger implements Ledger {
         .toList();
   }
 
+  /** It keeps only the ids of refusals, so no period is complete. */
+  @Override
+  public RefusedTransfers refusedSince(int code, long fromNs) {
+    return new RefusedTransfers(List.of(), Long.MAX_VALUE);
+  }
+
   /** A second person approves all waiting requests. Returns the results of the first rows. */
   public synchronized List<String> approveAll() {
     List<List<Posting>> chains = new ArrayList<>(waiting.values());

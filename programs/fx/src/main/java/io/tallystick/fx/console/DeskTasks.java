@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 /** The desk's tasks. Each follows from the ledger, so it survives a restart. */
 record DeskTasks(DeskDay day) {
   /** With more unmatched trades, their pages have the commands. */
-  private static final int CANCELLATIONS_MAX = 2;
+  private static final int CANCELLATIONS_MAX = 6;
 
   /** Named in the title of a task. */
   private static final int AMOUNTS_MAX = 2;

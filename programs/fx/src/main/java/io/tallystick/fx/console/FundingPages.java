@@ -124,7 +124,7 @@ record FundingPages(DeskDay day) {
       timeline.period(day.clock().left(at), isLate ? at : now, isLate ? now : at, tone);
     }
     timeline.deadline(
-        unpaid.isEmpty() ? "Nothing is open for" : "Open from " + who + ", due", at, tone);
+        unpaid.isEmpty() ? "Nothing unpaid, due" : "Unpaid by " + who + ", due", at, tone);
   }
 
   Bars netAgainstGross(LocalDate date) {
