@@ -21,6 +21,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -182,6 +183,14 @@ class ProgramPagesTest {
     assertThat(browser.run("return location.hash").asText())
         .isEqualTo("#/trades?trades.state=Settled&trades.page=2");
     assertThat(browser.run("return document.activeElement.textContent").asText()).isEqualTo("Next");
+
+    browser.saveInto(folder);
+    browser.press("Save as CSV");
+    // The first value date alone settled 100 trades.
+    await()
+        .atMost(DEMO_MAX)
+        .ignoreExceptions()
+        .until(() -> Files.readAllLines(folder.resolve("trades.csv")).size() > 100);
 
     browser.type("#search input", "fjörd\uE007");
     browser.await("Fjord Bank");

@@ -77,36 +77,44 @@ record FilePages(ClearingDay day) {
         day.files().find(name).orElseThrow(() -> ConsolePage.notFound("accepted file " + name));
     List<FileLog.File> alone = List.of(file);
     Cell unknown = Cell.text("Unknown");
-    return new PageContent("File " + name, day.clock())
-        .state(state(file))
-        .row(
-            Facts.tiles()
-                .add("Records", Cell.count(file.records()))
-                .add(
-                    "Cleared", file.result().map(one -> Cell.count(one.accepted())).orElse(unknown))
-                .add(
-                    "Rejected", file.result().map(one -> rejected(one.rejected())).orElse(unknown)))
-        .row(
-            Facts.list("Details")
-                .add("Member", Links.member(file.member()))
-                .add("Accepted", day.clock().at(file.taken().time()))
-                .add(
-                    "Accepted in",
-                    Links.window(
-                        new WindowClock(day.ledger()).windowOf(file.taken().timestampNs())))
-                .add("Ended", file.end().map(end -> day.clock().at(end.time())).orElse(Cell.EMPTY))
-                .add("On the ledger", Links.transfer(file.taken())),
-            reasons(alone, ""))
-        .rowIfAny(
-            new Table<>(
-                    "cleared",
-                    "Cleared amounts",
-                    file.result().map(FinishedFile::cleared).orElse(List.of()))
-                .text("Currency", total -> Cell.text(total.currency()))
-                .number("Records", total -> Cell.count(total.count()))
-                .number("Debits", total -> Cell.money(total.debits(), total.currency()))
-                .number("Credits", total -> Cell.money(total.credits(), total.currency())))
-        .row(rejects(alone));
+    boolean isFinished = file.result().isPresent();
+    PageContent page =
+        new PageContent("File " + name, day.clock())
+            .state(state(file))
+            .row(
+                Facts.tiles()
+                    .add("Records", Cell.count(file.records()))
+                    .add(
+                        "Cleared",
+                        file.result().map(one -> Cell.count(one.accepted())).orElse(unknown))
+                    .add(
+                        "Rejected",
+                        file.result().map(one -> rejected(one.rejected())).orElse(unknown)))
+            .row(
+                Facts.list("Details")
+                    .add("Member", Links.member(file.member()))
+                    .add("Accepted", day.clock().at(file.taken().time()))
+                    .add(
+                        "Accepted in",
+                        Links.window(
+                            new WindowClock(day.ledger()).windowOf(file.taken().timestampNs())))
+                    .add(
+                        "Ended",
+                        file.end().map(end -> day.clock().at(end.time())).orElse(Cell.EMPTY))
+                    .add("On the ledger", Links.transfer(file.taken())),
+                isFinished
+                    ? reasons(alone, "")
+                    : new Bars("Rejects by reason", "", "Unknown: the file has no result."))
+            .rowIfAny(
+                new Table<>(
+                        "cleared",
+                        "Cleared amounts",
+                        file.result().map(FinishedFile::cleared).orElse(List.of()))
+                    .text("Currency", total -> Cell.text(total.currency()))
+                    .number("Records", total -> Cell.count(total.count()))
+                    .number("Debits", total -> Cell.money(total.debits(), total.currency()))
+                    .number("Credits", total -> Cell.money(total.credits(), total.currency())));
+    return isFinished ? page.row(rejects(alone)) : page;
   }
 
   /** The files whose rejects are listed and searched. */
