@@ -34,6 +34,13 @@ public record EscrowAgent(String account, String contra, String ledger, int code
     return chain;
   }
 
+  /** The same chain without the last row: the minor unit stays in {@code contra}. */
+  public List<Transfer> decidesWithoutReturn(String name, List<Transfer> ends) {
+    List<Transfer> chain = new ArrayList<>(decides(name, ends).subList(0, ends.size()));
+    chain.add(ends.get(ends.size() - 1));
+    return chain;
+  }
+
   private Transfer.Builder unit(String id, String debit, String credit) {
     return Transfer.withId(id).debit(debit).credit(credit).amount(1).ledger(ledger).code(code);
   }

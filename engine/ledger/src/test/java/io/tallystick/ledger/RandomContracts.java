@@ -103,7 +103,7 @@ final class RandomContracts {
       TransferRequest.flags(
           b,
           0,
-          (rare(10) ? 0 : TransferFlags.LINKED) | (rare(10) ? 2 << 3 * random.nextInt(2) : 0));
+          (rare(10) ? 0 : TransferFlags.LINKED) | (rare(10) ? 2 << (3 * random.nextInt(2)) : 0));
       grants.put(0, Harness.PRESENT);
       if (random.nextBoolean()) {
         values.add(new ValuesBeside.Value(0, SideKind.DECISION, new byte[] {1}));

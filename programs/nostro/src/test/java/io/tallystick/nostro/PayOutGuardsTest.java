@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.desk.OrderLine;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.ledger.Debts;
@@ -55,6 +56,22 @@ final class PayOutGuardsTest {
 
   private OrderRequests requests() {
     return new OrderRequests(bank.ledger, bank.money, program.orders());
+  }
+
+  @Test
+  void anOrderThatNoApproverSeesIsNotListedAsAwaitingApproval() throws IOException {
+    program.pay(PAY_OUT);
+    assertThat(listedStates()).containsExactly("awaiting_approval");
+
+    bank.ledger.expireAll();
+
+    assertThat(listedStates()).containsExactly("not_approved");
+  }
+
+  private List<String> listedStates() {
+    return OrderLine.all(bank.ledger, bank.money, program.orders(), List.of()).stream()
+        .map(OrderLine::state)
+        .toList();
   }
 
   @Test

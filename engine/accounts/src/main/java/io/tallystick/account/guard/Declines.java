@@ -49,7 +49,9 @@ final class Declines {
         "The approver with the key "
             + KeyIds.text(declined.key())
             + " declined this request. A new request requires "
-            + (declined.isOfPolicy() ? "a different policy." : "new ids."));
+            + (declined.isOfPolicy()
+                ? "a different policy."
+                : "new ids: in a command, a new --id or --reference."));
   }
 
   void decline(AccountCommand.Decline decline) {

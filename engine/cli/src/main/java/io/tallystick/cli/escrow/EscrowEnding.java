@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Account;
 import io.tallystick.client.AccountFlag;
+import io.tallystick.client.Balances;
 import io.tallystick.client.EscrowAgent;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
@@ -115,7 +116,17 @@ public final class EscrowEnding {
     EscrowAgent deciding =
         new EscrowAgent(
             account.id(), contra(account), account.ledger(), holds.get(0).terms().code());
-    return submit(base, holds, ends, attempt -> deciding.decides(attempt.name(), attempt.ends()));
+    Balances balances = agent.get().balances();
+    // Anybody can fill the credits of an account that is not restricted.
+    boolean isFull = balances.creditsPending() + balances.creditsPosted() == Long.MAX_VALUE;
+    return submit(
+        base,
+        holds,
+        ends,
+        attempt ->
+            isFull
+                ? deciding.decidesWithoutReturn(attempt.name(), attempt.ends())
+                : deciding.decides(attempt.name(), attempt.ends()));
   }
 
   /** The posts or voids under the ids of one attempt. */
@@ -185,7 +196,7 @@ public final class EscrowEnding {
         : Optional.empty();
   }
 
-  /** The flags are those that an issued ledger requires. */
+  /** It has the flags that an issued ledger requires, and is restricted so that nobody fills it. */
   private String contra(NewAccount agent) {
     if (contra != null) {
       return contra;
@@ -193,7 +204,8 @@ public final class EscrowEnding {
     String name = "agent-contra:" + agent.ledger();
     NewAccount account =
         NewAccount.of(name, agent.ledger(), agent.code())
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY);
+            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
+            .asRestricted();
     if (ledger.account(name).isEmpty()) {
       RowResult opened = ledger.createAccounts(List.of(account)).get(0);
       if (!opened.isSettled()) {

@@ -1,5 +1,6 @@
 package io.tallystick.ordering.members;
 
+import static io.tallystick.ordering.members.GroupFormat.NEWEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.ordering.raft.Membership;
@@ -31,13 +32,14 @@ class GroupFormatTest {
       textBlock =
           """
           node 1 alone is upgraded                 |         | 0 | 1 | 2 3
-          node 3 runs the first release or is down | 2=3     | 0 | 1 | 3
-          node 3 reads format 2                    | 2=3 3=2 | 2 | 2 | 3
-          all have reported                        | 2=3 3=3 | 0 | 3 |
-          node 3 runs a later release              | 2=3 3=4 | 0 | 3 |
-          stored batches have it                   |         | 3 | 3 |
+          node 3 runs the first release or is down | 2=4     | 0 | 1 | 3
+          node 3 reads format 2                    | 2=4 3=2 | 2 | 2 | 3
+          node 3 reads format 3                    | 2=4 3=3 | 2 | 3 | 3
+          all have reported                        | 2=4 3=4 | 0 | 4 |
+          node 3 runs a later release              | 2=4 3=5 | 0 | 4 |
+          stored batches have it                   |         | 4 | 4 |
           stored batches have format 2             |         | 2 | 2 | 2 3
-          stored batches are of the first release  | 2=3     | 1 | 1 | 3
+          stored batches are of the first release  | 2=4     | 1 | 1 | 3
           """)
   void aNewerFormatIsWrittenOnceAllReadIt(
       String when, String reported, int stored, int written, String waitsFor) {
@@ -58,32 +60,32 @@ class GroupFormatTest {
 
   @Test
   void aLearnerHasToReadItToo() {
-    format.reported(2, 3, 0);
-    format.reported(3, 3, 0);
+    format.reported(2, NEWEST, 0);
+    format.reported(3, NEWEST, 0);
     members = members.withLearner(FOUR);
     assertThat(format.current()).isEqualTo(1);
     assertThat(format.waitsFor()).containsExactly(4);
-    format.reported(4, 3, 0);
-    assertThat(format.current()).isEqualTo(3);
+    format.reported(4, NEWEST, 0);
+    assertThat(format.current()).isEqualTo(NEWEST);
   }
 
   @Test
   void aMemberThatIsDownCountsUntilItIsRemoved() {
-    format.reported(2, 3, 0);
+    format.reported(2, NEWEST, 0);
     assertThat(format.waitsFor()).containsExactly(3);
     members = members.without(new ReplicaId(3, 10));
-    assertThat(format.current()).isEqualTo(3);
+    assertThat(format.current()).isEqualTo(NEWEST);
     assertThat(format.waitsFor()).isEmpty();
   }
 
   /** A node that reported its release before it stopped still runs that release when it returns. */
   @Test
   void aMemberThatReportedMayBeDownForLong() {
-    format.reported(3, 3, 0);
-    format.reported(2, 3, s(3_600));
+    format.reported(3, NEWEST, 0);
+    format.reported(2, NEWEST, s(3_600));
     format.announced(2, s(3_600));
-    assertThat(format.current()).isEqualTo(3);
-    assertThat(format.reports()).isEqualTo(Map.of(2, 3, 3, 3));
+    assertThat(format.current()).isEqualTo(NEWEST);
+    assertThat(format.reports()).isEqualTo(Map.of(2, NEWEST, 3, NEWEST));
   }
 
   /**
@@ -91,10 +93,10 @@ class GroupFormatTest {
    */
   @Test
   void aMemberThatWentBackToAnEarlierReleaseCountsAsSuch() {
-    format.reported(2, 3, 0);
-    format.reported(3, 3, 0);
+    format.reported(2, NEWEST, 0);
+    format.reported(3, NEWEST, 0);
     format.announced(3, s(3));
-    assertThat(format.current()).isEqualTo(3);
+    assertThat(format.current()).isEqualTo(NEWEST);
     format.announced(3, s(3) + 1);
     assertThat(format.current()).isEqualTo(1);
     assertThat(format.waitsFor()).containsExactly(3);
@@ -102,7 +104,7 @@ class GroupFormatTest {
 
   @Test
   void aNodeAloneWritesTheNewest() {
-    assertThat(GroupFormat.alone().current()).isEqualTo(GroupFormat.NEWEST);
+    assertThat(GroupFormat.alone().current()).isEqualTo(NEWEST);
     assertThat(GroupFormat.alone().waitsFor()).isEmpty();
   }
 }

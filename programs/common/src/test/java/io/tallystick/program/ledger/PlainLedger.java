@@ -224,6 +224,11 @@ public final class PlainLedger implements Ledger {
     return chains.stream().map(rows -> apply(rows).get(0).result()).toList();
   }
 
+  /** All waiting requests end without approval. */
+  public synchronized void expireAll() {
+    waiting.clear();
+  }
+
   private List<RowResult> apply(List<Posting> rows) {
     Map<String, Balances> before = new HashMap<>();
     Deque<Runnable> undo = new ArrayDeque<>();

@@ -7,11 +7,13 @@ import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.ledger.OrderRequests.Stage;
 import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
 import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.WaitingRow;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A payment order as lists show it.
@@ -38,7 +42,7 @@ public record OrderLine(
   public static List<OrderLine> all(
       Ledger ledger, MemberMoney money, OrderBook book, List<Nostro> nostros) {
     List<OrderLine> lines = new ArrayList<>();
-    new OrderRequests(ledger, money, book).unpaid().forEach(order -> lines.add(line(order)));
+    lines.addAll(unpaid(ledger, new OrderRequests(ledger, money, book)));
     for (Nostro nostro : nostros) {
       book.placed(nostro, 0, Long.MAX_VALUE).forEach(order -> lines.add(line(order)));
     }
@@ -54,6 +58,37 @@ public record OrderLine(
 
   public String time() {
     return Instant.ofEpochSecond(0, timeNs).truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  private static List<OrderLine> unpaid(Ledger ledger, OrderRequests requests) {
+    List<Unpaid> before = requests.unpaid();
+    if (before.stream().noneMatch(one -> one.stage() == Stage.AWAITING_APPROVAL)) {
+      return before.stream().map(OrderLine::line).toList();
+    }
+    Set<String> waiting =
+        ledger.awaitingApproval().stream().map(WaitingRow::note).collect(Collectors.toSet());
+    // Read again, so that an order which was approved or requested meanwhile does not look ended.
+    Set<Unpaid> earlier = Set.copyOf(before);
+    return requests.unpaid().stream()
+        .map(
+            one ->
+                one.stage() == Stage.AWAITING_APPROVAL
+                        && earlier.contains(one)
+                        && !waiting.contains(OrderNote.write(one.order()))
+                    ? notApproved(one)
+                    : line(one))
+        .toList();
+  }
+
+  private static OrderLine notApproved(Unpaid unpaid) {
+    return new OrderLine(
+        unpaid.order(),
+        unpaid.name(),
+        "not_approved",
+        unpaid.requestedNs(),
+        /* isOpen= */ true,
+        0,
+        "declined or expired: bank withdraw ends it");
   }
 
   private static OrderLine line(Unpaid unpaid) {
