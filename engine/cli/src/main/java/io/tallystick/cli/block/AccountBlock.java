@@ -130,7 +130,8 @@ public final class AccountBlock {
   private void openBlockAccount() {
     NewAccount account =
         NewAccount.of(blockAccount(), ledger, CODE)
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY);
+            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
+            .asRestricted();
     RowResult opened = client.createAccounts(List.of(account)).get(0);
     if (!opened.isSettled()) {
       throw refused(

@@ -81,7 +81,8 @@ public final class SupplyFetch {
     String code = ledger.info().code();
     NewAccount empty =
         NewAccount.of("supply:" + code, code, CODE)
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY);
+            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
+            .asRestricted();
     settled("The account " + empty.id(), client.createAccounts(List.of(empty)).get(0));
     Transfer zero =
         Transfer.withId(id)

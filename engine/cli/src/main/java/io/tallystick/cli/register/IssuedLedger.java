@@ -50,7 +50,7 @@ public record IssuedLedger(LedgerInfo info, String issueAccount) {
           "account_not_found",
           "The issue account "
               + issueAccount
-              + " has not been opened, or this key may not read it. Use a key of the issuer, the registrar or an auditor.");
+              + " has not been opened, or this key may not read it. Use a key of the registrar or an auditor; for the supply, the issuer's will do.");
     }
     return sheet;
   }

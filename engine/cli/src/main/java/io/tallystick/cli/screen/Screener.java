@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.split.SplitPlan;
 import io.tallystick.cli.trace.PaymentReader;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ApprovalStatement;
@@ -158,16 +159,22 @@ public final class Screener {
     if (!statement.isOfTransfers() || !statement.isOf(statement.id())) {
       return new Decision(request.account(), request.id(), null, "");
     }
-    Parties parties = Parties.of(statement, client);
-    Verdict verdict =
-        parties.unknown().isEmpty()
-            ? screening.judge(parties.accounts(), payments(nowNs))
-            : new Verdict(Verdict.Finding.UNKNOWN, parties.unknown());
+    Verdict verdict = judge(Parties.of(statement, client), screening, nowNs);
     return new Decision(
         request.account(),
         request.id(),
         verdict,
         verdict.finding() == Verdict.Finding.CLEAR ? approve(request) : "");
+  }
+
+  private Verdict judge(Parties parties, Screening screening, long nowNs) {
+    if (!parties.unknown().isEmpty()) {
+      return new Verdict(Verdict.Finding.UNKNOWN, parties.unknown());
+    }
+    List<String> staging = parties.accounts().stream().filter(SplitPlan::isStaging).toList();
+    return staging.isEmpty()
+        ? screening.judge(parties.accounts(), payments(nowNs))
+        : new Verdict(Verdict.Finding.STAGED, staging);
   }
 
   /** Returns the code of the server's refusal, or nothing. */

@@ -67,6 +67,9 @@ public final class WatchList {
               + missing.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
               + ". Write a participant's account as @CODE/NAME, and the operator's as @/NAME.");
     }
+    if (found.isEmpty()) {
+      throw invalid("None of the accounts in " + file + " exists, so nothing would be screened.");
+    }
     version = now;
     return found;
   }

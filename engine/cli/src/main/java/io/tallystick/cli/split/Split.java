@@ -182,7 +182,8 @@ public final class Split {
     NewAccount staging =
         NewAccount.of(
                 plan.stagingAccount(), Long.toString(plan.ledger().unsignedNumber()), plan.code())
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY);
+            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
+            .asRestricted();
     RowResult opened = ledger.open(staging);
     // An earlier run with another code may have opened it and then moved nothing.
     if (!opened.isSettled() && !opened.result().equals("exists_with_different_code")) {

@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
  */
 public record SplitPlan(
     String id, String debit, LedgerInfo ledger, int code, List<Part> parts, Id digest) {
+  private static final String STAGING_PREFIX = "split:";
+
   /** Leaves room in a name of 64 bytes for the numbers of row and attempt. */
   private static final int ID_BYTES_MAX = 48;
 
@@ -73,7 +75,13 @@ public record SplitPlan(
 
   /** The account through which a staged split pays. */
   public String stagingAccount() {
-    return "split:" + id;
+    return STAGING_PREFIX + id;
+  }
+
+  /** Whether an account, of any participant, has the name of a staging account. */
+  public static boolean isStaging(String account) {
+    int name = account.startsWith("@") ? account.indexOf('/') + 1 : 0;
+    return account.startsWith(STAGING_PREFIX, name);
   }
 
   /**
