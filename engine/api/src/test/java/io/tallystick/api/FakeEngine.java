@@ -1,13 +1,13 @@
 package io.tallystick.api;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.EscrowFilter;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Consistency;
-import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;

@@ -6,7 +6,6 @@ import io.tallystick.ledger.state.PendingTable;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
-import io.tallystick.settlement.EscrowFilter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;

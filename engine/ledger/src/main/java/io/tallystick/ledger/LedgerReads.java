@@ -20,7 +20,6 @@ import io.tallystick.ledger.state.ParticipantTable;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
-import io.tallystick.settlement.EscrowFilter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.tallystick.settlement;
 
+import io.tallystick.ledger.EscrowFilter;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.protocol.Id;

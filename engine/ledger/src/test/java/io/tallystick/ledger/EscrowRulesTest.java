@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.Names;
-import io.tallystick.settlement.EscrowFilter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

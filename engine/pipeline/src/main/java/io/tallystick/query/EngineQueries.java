@@ -1,5 +1,6 @@
 package io.tallystick.query;
 
+import io.tallystick.ledger.EscrowFilter;
 import io.tallystick.ledger.LedgerReads;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.MemberDirectory;
@@ -10,7 +11,6 @@ import io.tallystick.pipeline.Pipelines;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Consistency;
-import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.ReadPoint;

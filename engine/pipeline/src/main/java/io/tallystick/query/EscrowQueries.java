@@ -1,8 +1,8 @@
 package io.tallystick.query;
 
+import io.tallystick.ledger.EscrowFilter;
 import io.tallystick.ledger.EscrowScan;
 import io.tallystick.ledger.LedgerReads;
-import io.tallystick.settlement.EscrowFilter;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.List;

@@ -7,8 +7,6 @@ import static io.tallystick.base.LittleEndian.putInt;
 import static io.tallystick.base.LittleEndian.putLong;
 import static io.tallystick.base.LittleEndian.putShort;
 
-import io.tallystick.protocol.member.ParticipantCode;
-
 /**
  * A request to create an account: 128 bytes, little-endian, laid out as TigerBeetle's {@code
  * Account}. The low half of a u128 comes first.

@@ -7,7 +7,6 @@ import static io.tallystick.base.LittleEndian.putLong;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.protocol.member.ParticipantCode;
 import java.nio.charset.StandardCharsets;
 
 /**

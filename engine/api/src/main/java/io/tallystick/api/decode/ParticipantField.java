@@ -1,6 +1,6 @@
 package io.tallystick.api.decode;
 
-import io.tallystick.protocol.member.ParticipantCode;
+import io.tallystick.protocol.ParticipantCode;
 import java.io.IOException;
 
 /** Reads a field that names a participant. The ledger checks that it exists. */

@@ -1,7 +1,7 @@
 package io.tallystick.api.decode;
 
 import io.tallystick.ledger.member.ParticipantRules;
-import io.tallystick.protocol.member.ParticipantCode;
+import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.member.ValueKind;

@@ -3,8 +3,8 @@ package io.tallystick.api.endpoint;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
+import io.tallystick.ledger.EscrowFilter;
 import io.tallystick.protocol.Id;
-import io.tallystick.settlement.EscrowFilter;
 import java.util.concurrent.CompletionStage;
 
 /** {@code GET /v1/escrows}: the open escrows of which the sender is payer, payee or agent. */

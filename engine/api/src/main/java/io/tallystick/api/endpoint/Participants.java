@@ -12,7 +12,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.pipeline.WallClock;
-import io.tallystick.protocol.member.ParticipantCode;
+import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.MemberRow;

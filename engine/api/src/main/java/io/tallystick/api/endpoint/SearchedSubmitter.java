@@ -8,8 +8,8 @@ import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.MemberDirectory.Holder;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.protocol.member.KeyIds;
-import io.tallystick.protocol.member.ParticipantCode;
 import java.util.Optional;
 
 /**

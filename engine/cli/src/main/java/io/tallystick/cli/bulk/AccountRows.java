@@ -20,7 +20,7 @@ import io.tallystick.client.UserData;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
-import io.tallystick.protocol.member.ParticipantCode;
+import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick ledger create EUR",
       "  ./tallystick ledger create EUR --scale 2",
       "  ./tallystick ledger create GOLD-G --id 100001 --scale 4",
-      "  ./tallystick ledger create ACME --id 30001 --scale 0 --issue-account @acme/issued"
+      "  ./tallystick ledger create ACME --id 30001 --scale 0 \\",
+      "      --issue-account @acme/issued"
     })
 final class LedgerCreateCommand extends ClientCommand {
   @Parameters(

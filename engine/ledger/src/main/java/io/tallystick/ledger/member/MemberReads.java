@@ -5,7 +5,7 @@ import io.tallystick.ledger.state.KeyTable;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.ParticipantTable;
 import io.tallystick.protocol.Id;
-import io.tallystick.protocol.member.ParticipantCode;
+import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.protocol.member.ParticipantRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

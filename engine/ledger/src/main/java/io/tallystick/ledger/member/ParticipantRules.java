@@ -5,7 +5,7 @@ import io.tallystick.ledger.state.NameStore;
 import io.tallystick.ledger.state.ParticipantTable;
 import io.tallystick.protocol.Names;
 import io.tallystick.protocol.Notes;
-import io.tallystick.protocol.member.ParticipantCode;
+import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.protocol.member.ParticipantResult;
 import io.tallystick.protocol.member.Roles;

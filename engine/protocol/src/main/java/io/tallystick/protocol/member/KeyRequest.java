@@ -8,6 +8,7 @@ import static io.tallystick.base.LittleEndian.putLong;
 import static io.tallystick.base.LittleEndian.putShort;
 
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.ParticipantCode;
 
 /**
  * A request to change a key: 128 bytes, little-endian. The public key of a new key ({@link

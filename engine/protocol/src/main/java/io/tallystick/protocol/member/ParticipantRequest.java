@@ -5,6 +5,8 @@ import static io.tallystick.base.LittleEndian.getLong;
 import static io.tallystick.base.LittleEndian.putInt;
 import static io.tallystick.base.LittleEndian.putLong;
 
+import io.tallystick.protocol.ParticipantCode;
+
 /**
  * A request to create or change a participant, with all its values: 128 bytes, little-endian. The
  * display name ({@link ValueKind#DISPLAY_NAME}) accompanies the row.

@@ -1,4 +1,4 @@
-package io.tallystick.settlement;
+package io.tallystick.ledger;
 
 import io.tallystick.protocol.Id;
 

@@ -1,10 +1,9 @@
-package io.tallystick.protocol.member;
+package io.tallystick.protocol;
 
 import static io.tallystick.base.LittleEndian.getLong;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.protocol.Id;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
