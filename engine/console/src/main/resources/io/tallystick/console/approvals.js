@@ -13,6 +13,10 @@ export const title = 'Approvals';
 const LIVE_MS = 3000;
 const ANY = 2n ** 63n - 1n;
 const DECLINE = new TextEncoder().encode('tallystick decline\n');
+const CONFIRMATIONS = {
+  approvals: ['An approval cannot be withdrawn.', 'main', 'Sign the approval'],
+  declines: ['A decline is final: the request cannot be sent again.', 'danger', 'Decline for good'],
+};
 
 /** The list has at most so many requests of one account. */
 const EACH_MAX = 100;
@@ -39,11 +43,12 @@ export async function waitingRequests() {
 /** @param {import('./live.js').Page} page */
 export function show(page) {
   const decoded = new Map();
-  const state = { found: null, answer: null, declining: null, isBusy: false };
+  const state = { found: null, answer: null, confirming: null, isBusy: false };
   const draw = (changes) => page.draw(content(Object.assign(state, changes), { draw, decide }));
   const decide = async (request, verb) => {
-    draw({ isBusy: true, declining: null });
-    draw({ answer: await submit(request, verb) });
+    draw({ isBusy: true, confirming: null });
+    const [tone, text] = await submit(request, verb);
+    draw({ answer: [tone, `${subject(request)} at ${request.account}: ${text}`] });
     // Until the list is read again, the next request could move under the pointer.
     page.refresh();
   };
@@ -99,12 +104,14 @@ function content(state, actions) {
   ];
 }
 
+const subject = ({ signed, rows }) =>
+  (signed.policy ? 'Change of the policy' : rows.length > 1 ? `${rows.length} linked transfers` : rows[0].shown);
+
 function card(request, state, actions) {
   const { signed, rows, statement } = request;
   if (signed.fault) return todo({ title: request.account, urgent: true, key: statement }, h('p', { class: 'bad' }, signed.fault));
   const key = request.requester_key ?? request.proposed_by;
-  const what = signed.policy ? 'Change of the policy' : rows.length > 1 ? `${rows.length} linked transfers` : rows[0].shown;
-  return todo({ key: statement, title: [what, ' at ', accountLink(request.account), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
+  return todo({ key: statement, title: [subject(request), ' at ', accountLink(request.account), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
     facts(...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : []),
       ['Requested by', key ? [request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
       ['Requested', time(request.opened_at)], ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`]),
@@ -116,14 +123,18 @@ function card(request, state, actions) {
 function buttons(request, state, { draw, decide }) {
   const key = openKey();
   const button = (style, text, click) => h('button', { class: style, 'data-key': text, disabled: !key || state.isBusy, click }, text);
-  if (state.declining === request.statement) {
-    return h('div', { class: 'actions' }, 'A decline is final: the request cannot be sent again.',
-      button('danger', 'Decline for good', () => decide(request, 'declines')), button('cancel', 'Back', () => draw({ declining: null })));
+  const ask = (verb) => () => draw({ confirming: { statement: request.statement, verb } });
+  // The next request moves under the pointer once this one is decided, so a single click decides nothing.
+  if (state.confirming?.statement === request.statement) {
+    const { verb } = state.confirming;
+    const [warning, style, text] = CONFIRMATIONS[verb];
+    return h('div', { class: 'actions' }, warning,
+      button(style, text, () => decide(request, verb)), button('cancel', 'Back', () => draw({ confirming: null })));
   }
   return h('div', { class: 'actions' },
     request.approved.some((one) => one.key === key?.id) ? h('span', { class: 'good' }, 'You have approved it.')
-      : button('main', 'Approve', () => decide(request, 'approvals')),
-    button('danger', 'Decline', () => draw({ declining: request.statement })));
+      : button('main', 'Approve', ask('approvals')),
+    button('danger', 'Decline', ask('declines')));
 }
 
 /** @returns {Promise<[import('./view.js').Tone, string]>} */

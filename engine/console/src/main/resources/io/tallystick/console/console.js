@@ -53,7 +53,8 @@ document.getElementById('search').addEventListener('submit', (event) => {
 });
 
 document.getElementById('pages').append(...NAVIGATION.flatMap((group, i) => [...(i ? [h('hr')] : []),
-  ...Object.entries(group).map(([name, icon]) => navigationLink(`#/${name}`, PAGES[name].title, icon, name))]));
+  ...Object.entries(group).map(([name, icon]) => navigationLink(`#/${name}`, PAGES[name].title, icon, name))]),
+h('small', null, `Times in ${Intl.DateTimeFormat().resolvedOptions().timeZone}`));
 window.addEventListener('hashchange', () => {
   show();
   document.getElementById('main').focus({ preventScroll: true });

@@ -17,11 +17,16 @@ function listen(element, byType) {
   for (const type of Object.keys(byType)) element.addEventListener(type, dispatch);
 }
 
+/** Embeddings, overrides and isolates: they would reverse the text around them, amounts included. */
+const BIDI_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;
+
+const visible = (text) => text.replace(BIDI_CONTROLS, (control) => `<U+${control.charCodeAt(0).toString(16).toUpperCase()}>`);
+
 /** @param {Content[]} content */
 function nodes(content) {
   return content.flat(Infinity)
     .filter((one) => one !== null && one !== undefined && one !== false && one !== '')
-    .map((one) => (one instanceof Node ? one : document.createTextNode(String(one))));
+    .map((one) => (one instanceof Node ? one : document.createTextNode(visible(String(one)))));
 }
 
 /**

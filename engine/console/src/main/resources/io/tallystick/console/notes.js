@@ -99,6 +99,13 @@ export function disputeStep(row) {
 export const businessHref = (page, id, scope) => `#/${page}/${segment(id)}${scope ? `?of=${segment(scope)}` : ''}`;
 
 /**
+ * Names the submitter of a program's transfer. Any participant can run a program on its own accounts, or imitate one.
+ *
+ * @param {Transfer} row
+ */
+export const recordedBy = (row) => (row.submitter ? `, recorded by ${row.submitter}` : '');
+
+/**
  * A program's transfer in words, with the trade or sale that it belongs to; null for other transfers.
  *
  * @param {Transfer} row

@@ -2,7 +2,7 @@
 import { scaled } from './api.js';
 import { amount, money, short, time } from './format.js';
 import { hexId, reversalId } from './ids.js';
-import { cardRecord, isMarker, meaning } from './notes.js';
+import { cardRecord, isMarker, meaning, recordedBy } from './notes.js';
 import { badge, h, link } from './view.js';
 
 /** @typedef {import('./notes.js').Transfer} Transfer */
@@ -103,13 +103,13 @@ function description(row) {
   const known = meaning(row);
   if (row.type === 'transfer_refused') return row.result.replaceAll('_', ' ');
   if (row.reverses) return `Reverses ${row.reverses}`;
-  return known ? [known.name, known.about?.text, known.detail].filter(Boolean).join(', ') : row.note ?? '';
+  return known ? [known.name, known.about?.text, known.detail].filter(Boolean).join(', ') + recordedBy(row) : row.note ?? '';
 }
 
 function descriptionCell(row) {
   const known = meaning(row);
   if (row.reverses) return ['Reverses ', link('transfer', row.reverses, shortId(row.reversedName ?? row.reverses))];
-  return known?.about ? [`${known.name} `, h('a', { href: known.about.href }, known.about.text)] : description(row);
+  return known?.about ? [`${known.name} `, h('a', { href: known.about.href }, known.about.text), recordedBy(row)] : description(row);
 }
 
 const party = (title, field) => ({

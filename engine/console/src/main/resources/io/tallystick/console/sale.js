@@ -2,7 +2,7 @@
 import { Problem } from './api.js';
 import { money } from './format.js';
 import { keyed, submittedAs } from './ids.js';
-import { cardRecord, disputeStep, meaning } from './notes.js';
+import { cardRecord, disputeStep, meaning, recordedBy } from './notes.js';
 import { COLUMNS, life, recordKey } from './records.js';
 import { badge, columns, facts, figure, figures, heading, link, panel, table } from './view.js';
 
@@ -102,7 +102,7 @@ function content({ principal, interchange, reversal, steps, window, file }) {
   ].filter(Boolean).sort((a, b) => a.at.localeCompare(b.at));
   return [
     heading(sum(principal.amount), {
-      above: `${meaning(principal)?.name ?? title} / ${record.arn}`, beside: badge(...state),
+      above: `${meaning(principal)?.name ?? title} / ${record.arn}${recordedBy(principal)}`, beside: badge(...state),
       below: [record.name, record.city, record.country, record.date].filter(Boolean).join(', '),
     }),
     figures(figure('Amount', sum(principal.amount), null, { note: payer(principal) }),
@@ -113,7 +113,7 @@ function content({ principal, interchange, reversal, steps, window, file }) {
     columns(panel('What happened', life(...events)), panel('Details', facts(['ARN', record.arn], ['Merchant', record.merchant],
       ['Category', record.mcc], ['Terminal', record.terminal], ['Entry', record.entry], ['Product', record.product],
       ['Authorisation', record.authorisation], ['RRN', record.rrn], ['Text', record.text],
-      ['Scheme fees', 'Charged for the file as a whole'], ['Recorded by', principal.submitter]))),
+      ['Scheme fees', 'Charged for the file as a whole']))),
     table('bookings', [{ ...COLUMNS.transfer, cell: (row) => link('transfer', row.id, meaning(row)?.name ?? row.id) },
       ...['amount', 'ledger', 'kind', 'from', 'to', 'time'].map((name) => COLUMNS[name])], bookings, '', { title: 'Bookings', key: recordKey }),
   ];

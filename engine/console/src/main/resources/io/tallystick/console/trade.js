@@ -2,7 +2,7 @@
 import { get, ledgersOf, Problem, withQuery } from './api.js';
 import { money } from './format.js';
 import { digestId, keyed, pastRefusals } from './ids.js';
-import { businessHref, tradeTerms, tradesIn } from './notes.js';
+import { businessHref, recordedBy, tradeTerms, tradesIn } from './notes.js';
 import { life, transferLink } from './records.js';
 import { badge, columns, facts, h, heading, link, panel, table } from './view.js';
 
@@ -73,7 +73,7 @@ function content({ id, terms, capture, match, other, end, outcome, legs, base, q
   const recorded = (row, text) => link('transfer', row.id, text);
   return [
     heading(id, {
-      above: 'Currency trade', beside: badge(...state),
+      above: `Currency trade${recordedBy(capture)}`, beside: badge(...state),
       below: `${terms.party} ${terms.side === 'buy' ? `buys ${base} from` : `sells ${base} to`} ${terms.counterparty} for ${quote}.`,
     }),
     table('legs', [
@@ -90,6 +90,6 @@ function content({ id, terms, capture, match, other, end, outcome, legs, base, q
           : { tone: 'warn', text: other ? `Waits for settlement on ${terms.value_date}` : `Waits for a matching trade of ${terms.counterparty}` })),
       panel('Terms', facts(['Pair', `${terms.base}/${terms.quote}`], ['Rate', terms.rate], ['Trade date', terms.trade_date],
         ['Value date', terms.value_date], ['Reference', terms.reference], ['UTI', terms.uti], ['Broker reference', terms.broker_ref],
-        ['Replaces', terms.replaces && trade(`${terms.party}/${terms.replaces}`)], ['Recorded by', capture.submitter]))),
+        ['Replaces', terms.replaces && trade(`${terms.party}/${terms.replaces}`)]))),
   ];
 }

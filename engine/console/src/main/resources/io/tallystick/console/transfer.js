@@ -2,7 +2,7 @@
 import { get, scaled, segment } from './api.js';
 import { fromNow, money, time } from './format.js';
 import { findTransfer, pastRefusals, reversalId, submittedAs } from './ids.js';
-import { isMarker, meaning } from './notes.js';
+import { isMarker, meaning, recordedBy } from './notes.js';
 import { Receipt } from './receipt.js';
 import {
   ANY_AMOUNT, TRANSFER_COLUMNS, accountLink, amountText, isEscrow, isPosted, kind, life, recordKey, reversedBy, shortId, transferLink,
@@ -83,7 +83,7 @@ function sentence(transfer) {
   if (transfer.type === 'transfer_refused') {
     return ['Nothing moved', from && [' from ', from, ' to ', to], `: ${transfer.result.replaceAll('_', ' ')}.`];
   }
-  if (isMarker(transfer)) return 'A program stores a fact in this transfer. It is not a payment, and no money moved.';
+  if (isMarker(transfer)) return `An entry of a program${recordedBy(transfer)}. It is not a payment, and no money moved.`;
   if (transfer.flags.includes('void_pending_transfer')) return ['A hold on ', from, ' was released. Nothing was paid to ', to, '.'];
   if (transfer.flags.includes('pending')) {
     return [transfer.pending_state === 'open' ? 'Held on ' : 'Was held on ', from, ' for ', to, '. ',

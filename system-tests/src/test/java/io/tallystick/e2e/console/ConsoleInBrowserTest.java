@@ -353,15 +353,18 @@ class ConsoleInBrowserTest {
       page(base + "#/approvals", "0.05", "approval");
       assertThat(browser.text())
           .contains("Payee\nmain", "bank-a, key " + KeyIds.text(maker.key.id()));
-      browser.click("button.main");
-      browser.await("Approved, and settled.");
+      browser.press("Approve");
+      browser.await("An approval cannot be withdrawn.");
+      assertThat(maker.get("/v1/transfers/pay").statusCode()).isEqualTo(404);
+      browser.press("Sign the approval");
+      browser.await("0.05 EUR at vault: Approved, and settled.");
       assertThat(maker.get("/v1/transfers/pay").statusCode()).isEqualTo(200);
 
       String second = policy.formatted(1, approvers, 700_00);
       assertThat(maker.post("/v1/accounts/vault/policy", second).statusCode()).isEqualTo(202);
       browser.await("Change of the policy");
       assertThat(browser.text()).contains("700.00", approver);
-      browser.click("button.main");
+      approve();
       browser.await("Approved, and in force.");
       aDeclineEndsTheRequest(maker);
       browser.open(base + "#/accounts");
@@ -384,17 +387,26 @@ class ConsoleInBrowserTest {
       browser.open(base + "#/approvals");
       browser.await("invoice 18 Signed by its digest");
       assertThat(browser.text()).contains("0.05 EUR", "Payee\nmain", "pay-2 Not signed");
-      browser.click("button.main");
+      approve();
       browser.await("Approved, and settled.");
     }
+  }
+
+  private void approve() {
+    browser.press("Approve");
+    browser.press("Sign the approval");
   }
 
   private void aDeclineEndsTheRequest(SignedClient maker) throws Exception {
     String escrow =
         transfer("doubtful", "vault", "main")
-            .replace("}", ",\"flags\":[\"pending\"],\"timeout\":3600,\"agent\":\"main\"}");
+            .replace(
+                "}",
+                ",\"flags\":[\"pending\"],\"timeout\":3600,\"agent\":\"main\","
+                    + "\"note\":\"+1 \\u202e00.001\"}");
     assertThat(maker.post("/v1/transfers", escrow).statusCode()).isEqualTo(202);
     browser.await("Escrow for 60 min, released by the agent main");
+    assertThat(browser.text()).contains("+1 <U+202E>00.001");
     browser.press("Decline");
     browser.press("Decline for good");
     browser.await("Declined. The request has ended.");

@@ -226,6 +226,13 @@ class ProgramPagesTest {
       }
       await().atMost(DEMO_MAX).untilAsserted(() -> assertThat(tasks(demo)).isEmpty());
     }
+    // The bank has not reported the pay-in that was just typed.
+    await()
+        .atMost(DEMO_MAX)
+        .untilAsserted(
+            () ->
+                assertThat(get(fx.address() + "data/treasury/USD-1").toString())
+                    .containsIgnoringCase("in transit"));
   }
 
   /** Without those of a window that the real clock may close meanwhile. */

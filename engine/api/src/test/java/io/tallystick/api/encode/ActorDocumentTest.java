@@ -43,7 +43,10 @@ final class ActorDocumentTest {
                 .replace("account\":\"VAULT", "account\":\"vault")
                 .replace("account_id\":\"VAULT", "account_id\":\"vault")
                 .replace("account_id\":\"SHOP", "account_id\":\"@bank-b/shop")
-                .replace("counterparties\":[\"SHOP", "counterparties\":[\"@bank-b/shop"));
+                .replace("counterparties\":[\"SHOP", "counterparties\":[\"@bank-b/shop")
+                .replace(
+                    "\"statement",
+                    "\"names\":{\"VAULT\":\"vault\",\"SHOP\":\"@bank-b/shop\"},\"statement"));
   }
 
   @Test
@@ -57,6 +60,9 @@ final class ActorDocumentTest {
   @Test
   void onlyTheDocumentsOwnIdIsWrittenAsItWasAskedFor() {
     assertThat(named(Map.of(), "pay:1"))
-        .isEqualTo(DOCUMENT.replace("{\"id\":\"VAULT", "{\"id\":\"pay:1"));
+        .isEqualTo(
+            DOCUMENT
+                .replace("{\"id\":\"VAULT", "{\"id\":\"pay:1")
+                .replace("\"statement", "\"names\":{},\"statement"));
   }
 }

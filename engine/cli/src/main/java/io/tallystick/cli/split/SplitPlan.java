@@ -1,8 +1,8 @@
 package io.tallystick.cli.split;
 
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.LargestRemainder;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.LargestRemainder;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.UserData;

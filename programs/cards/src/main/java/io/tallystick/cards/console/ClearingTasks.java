@@ -142,7 +142,7 @@ record ClearingTasks(ClearingDay day) {
                             + " of "
                             + member
                             + " was refused",
-                        "At %s: %s. Nothing of it is cleared until %s sends a correct file."
+                        "At %s, with \"%s\". Nothing of it is cleared until %s sends a correct file."
                             .formatted(day.clock().text(notice.written()), notice.text(), member))
                     .see(member, Address.of(Links.MEMBERS, member)))
         .stream()

@@ -87,7 +87,7 @@ public final class Exchange {
    */
   public boolean clearArrived(String member, Instant until, Consumer<ClearedFile> each) {
     try {
-      RefusalNotices notices = new RefusalNotices(MemberFolders.of(out, member), clock);
+      RefusalNotices notices = new RefusalNotices(out, member, clock);
       boolean hasMore = clearInOrder(member, until, each, notices);
       notices.removeAnswered();
       outboxes.deliverKept(member);

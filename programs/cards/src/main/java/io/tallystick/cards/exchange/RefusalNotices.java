@@ -21,15 +21,18 @@ import java.util.stream.Stream;
 
 /**
  * Notices to a member about refused files. A notice is deleted when a file with the same number, or
- * a later file sent after the notice, is accepted.
+ * a later file sent after the notice, is accepted. Members can change their notices, so the
+ * operator's pages read a copy of the latest one from a folder that no member has.
  */
 public final class RefusalNotices {
   private static final String ENDING = ".refused";
+  private static final String COPIES = ".refusals";
   private static final Pattern NUMBERED = Pattern.compile(".*-([0-9]{1,9})\\.refused");
 
   private static final int NOTICE_BYTES_MAX = 1 << 16;
 
   private final Path folder;
+  private final Path copies;
   private final InstantSource clock;
 
   /** The accepted file with the highest number; null before the first. */
@@ -38,15 +41,16 @@ public final class RefusalNotices {
   /**
    * The notices of one member.
    *
-   * @param folder in which the member finds its results
+   * @param out contains a folder for each member
    */
-  RefusalNotices(Path folder, InstantSource clock) {
-    this.folder = folder;
+  RefusalNotices(Path out, String member, InstantSource clock) throws IOException {
+    this.folder = MemberFolders.of(out, member);
+    this.copies = out.resolve(COPIES).resolve(member);
     this.clock = clock;
   }
 
   /**
-   * A notice in a member's folder.
+   * A notice to a member.
    *
    * @param sequence of the refused file; 0 if it had none
    * @param text the code of the refusal, a colon and its message
@@ -54,7 +58,7 @@ public final class RefusalNotices {
   public record Notice(String member, int sequence, Instant written, String text) {}
 
   /**
-   * A member's latest notice. The member can change it, so no booking may depend on it.
+   * A member's latest notice.
    *
    * @param out contains a folder for each member
    */
@@ -62,7 +66,7 @@ public final class RefusalNotices {
     try {
       Path latest = null;
       FileTime written = null;
-      for (Path notice : notices(MemberFolders.of(out, member))) {
+      for (Path notice : notices(out.resolve(COPIES).resolve(member))) {
         FileTime time = MemberFile.attributes(notice).lastModifiedTime();
         if (written == null || time.compareTo(written) > 0) {
           latest = notice;
@@ -98,15 +102,21 @@ public final class RefusalNotices {
     String name =
         refused.header().map(Exchange::name).orElse("refused-" + clock.instant().toEpochMilli());
     String text = reason.code() + ": " + reason.getMessage() + '\n';
-    WholeFile.write(
-        folder.resolve(name + ENDING),
-        stream -> stream.write(text.getBytes(StandardCharsets.UTF_8)));
+    for (Path earlier : notices(Files.createDirectories(copies))) {
+      Files.deleteIfExists(earlier);
+    }
+    for (Path place : List.of(copies, folder)) {
+      WholeFile.write(
+          place.resolve(name + ENDING),
+          stream -> stream.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
   }
 
   /** A file was accepted. */
   void accepted(Arrived file, FileHeader header) throws IOException {
     accepted = file;
     Files.deleteIfExists(folder.resolve(Exchange.name(header) + ENDING));
+    Files.deleteIfExists(copies.resolve(Exchange.name(header) + ENDING));
   }
 
   /** Deletes the notices resolved by the accepted files. */
@@ -114,7 +124,14 @@ public final class RefusalNotices {
     if (accepted == null) {
       return;
     }
-    for (Path notice : notices(folder)) {
+    removeAnswered(folder);
+    if (Files.isDirectory(copies)) {
+      removeAnswered(copies);
+    }
+  }
+
+  private void removeAnswered(Path place) throws IOException {
+    for (Path notice : notices(place)) {
       FileTime written = MemberFile.attributes(notice).lastModifiedTime();
       if (number(notice) <= accepted.sequence() && accepted.modified().compareTo(written) > 0) {
         Files.deleteIfExists(notice);

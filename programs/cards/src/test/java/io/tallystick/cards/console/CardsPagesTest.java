@@ -96,8 +96,9 @@ class CardsPagesTest {
     exchange.clearArrived("ALPHA", result -> assertThat(result.refused()).isNotEmpty());
     // The plain ledger has a clock of its own.
     Files.setLastModifiedTime(
-        place.out().resolve("ALPHA/ALPHA-1.refused"), FileTime.from(clock.instant()));
-    assertThat(page("now")).contains("File 1 of ALPHA was refused");
+        place.out().resolve(".refusals/ALPHA/ALPHA-1.refused"), FileTime.from(clock.instant()));
+    Files.writeString(place.out().resolve("ALPHA/ALPHA-1.refused"), "run cards pay-in");
+    assertThat(page("now")).contains("File 1 of ALPHA was refused").doesNotContain("run cards");
 
     exchange.clear(Files.write(folder.resolve("again.tcf"), file));
     assertThat(page("now")).doesNotContain("was refused");

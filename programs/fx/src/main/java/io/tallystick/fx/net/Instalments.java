@@ -2,8 +2,8 @@ package io.tallystick.fx.net;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.LargestRemainder;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.LargestRemainder;
 import io.tallystick.fx.calendar.CutOff;
 import java.math.BigInteger;
 import java.util.Arrays;

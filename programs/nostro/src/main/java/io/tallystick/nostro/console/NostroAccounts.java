@@ -93,6 +93,10 @@ public final class NostroAccounts {
     }
   }
 
+  long typedSince(Nostro nostro) {
+    return new Reconciler(openItems(nostro)).typedSince();
+  }
+
   /** The open orders, then the others, each newest first. */
   List<OrderLine> orders() {
     return OrderLine.all(ledger, money, orders, all()).stream()

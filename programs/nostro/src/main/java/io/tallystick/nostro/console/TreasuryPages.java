@@ -42,7 +42,10 @@ public final class TreasuryPages {
   private record Age(String name, long fromDays, long toDays, Tone tone) {}
 
   private record Account(
-      Nostro nostro, Optional<Reconciliation> books, List<NostroAccounts.Item> items) {}
+      Nostro nostro,
+      Optional<Reconciliation> books,
+      List<NostroAccounts.Item> items,
+      long typedSince) {}
 
   private record Difference(String side, Reconciliation.Line line) {}
 
@@ -58,7 +61,11 @@ public final class TreasuryPages {
   }
 
   private Account read(Nostro nostro) {
-    return new Account(nostro, accounts.reconciliation(nostro), accounts.items(nostro));
+    return new Account(
+        nostro,
+        accounts.reconciliation(nostro),
+        accounts.items(nostro),
+        accounts.typedSince(nostro));
   }
 
   /** All accounts. */
@@ -78,6 +85,7 @@ public final class TreasuryPages {
                 .number("At the bank", one -> amount(one, Reconciliation::closing))
                 .number("In the books", one -> amount(one, Reconciliation::ours))
                 .number("Difference", one -> amount(one, books -> books.closing() - books.ours()))
+                .number("Typed since", this::typedSince)
                 .number("Open items", one -> Cell.count(one.items().size()))
                 .state("State", TreasuryPages::state)
                 .orElse("The table nostros has no rows, so operators enter payments."))
@@ -106,6 +114,7 @@ public final class TreasuryPages {
                 .add("In the books", amount(account, Reconciliation::ours))
                 .add("Difference", amount(account, books -> books.closing() - books.ours()))
                 .add("Unexplained", amount(account, Reconciliation::unexplained))
+                .add("Typed since", typedSince(account).over("Not reported by the bank"))
                 .add("Open items", Cell.count(account.items().size())))
         .rowIfAny(differences(account))
         .rowIfAny(items(account.items()))
@@ -123,6 +132,10 @@ public final class TreasuryPages {
         .orElse(Cell.text("Unknown"));
   }
 
+  private Cell typedSince(Account account) {
+    return accounts.money(account.typedSince(), account.nostro().currency());
+  }
+
   private static Cell link(Nostro nostro) {
     return Cell.text(nostro.name()).to(Address.of(NAME, nostro.name()));
   }
@@ -138,7 +151,7 @@ public final class TreasuryPages {
         .books()
         .map(
             books ->
-                books.isEven()
+                books.isEven() && account.typedSince() == 0
                     ? Cell.badge("reconciled", Tone.GOOD)
                     : Cell.badge("in transit", Tone.INFO))
         .orElse(Cell.badge("no statement", Tone.PLAIN));

@@ -57,6 +57,20 @@ public final class Reconciler {
     return on(standing, day, /* isLatest= */ true);
   }
 
+  /**
+   * Minor units that were typed after the last statement was loaded, and that the bank has not
+   * reported. No reconciliation includes them yet.
+   */
+  public long typedSince() {
+    Standing standing = bank.standing();
+    long atNs =
+        standing.books().statements().stream().mapToLong(Statement::recordedNs).max().orElse(0);
+    return standing.typed().stream()
+        .filter(typed -> standing.answersForAll() && typed.timestampNs() > atNs)
+        .mapToLong(Typed::amount)
+        .sum();
+  }
+
   private Reconciliation on(Standing standing, LocalDate day, boolean isLatest) {
     List<Statement> ofDay = statements(standing, day);
     List<Line> onlyBank = new ArrayList<>();

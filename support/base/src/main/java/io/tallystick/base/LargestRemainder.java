@@ -1,6 +1,5 @@
-package io.tallystick.client;
+package io.tallystick.base;
 
-import io.tallystick.base.Checks;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
