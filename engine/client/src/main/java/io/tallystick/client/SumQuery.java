@@ -11,7 +11,7 @@ import java.util.Locale;
  * }</pre>
  */
 public final class SumQuery {
-  /** What the transfers of one sum have in common, besides their ledger. */
+  /** The attribute that the transfers of one sum share, besides their ledger. */
   public enum Group {
     CODE,
     DAY,

@@ -77,7 +77,8 @@ class GeneratedClientTest {
     assertThat(shop.getCreditsPosted()).isEqualTo("1250");
     assertThat(shop.getAdditionalProperties()).containsKey(LaterNode.FIELD);
     assertThat(reading.getTransfer("t-1", null, null, null).getAmount()).isEqualTo("1250");
-    assertThat(new BatchesApi(client).getTransferProof("t-1", null, null, null, null).getPath())
+    assertThat(
+            new BatchesApi(client).getTransferProof("t-1", null, null, null, null, null).getPath())
         .isNotNull();
     assertThat(new NodeApi(client).getStatus().getReady()).isTrue();
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each role may learn and do through sums, registers, receipts, blocks and screening. */
+/** The rights of each role in sums, registers, receipts, blocks and screening. */
 class SignedQuestionsTest {
   private static final String LIMITED = " --code 1 --flags debits_must_not_exceed_credits,history";
 

@@ -35,7 +35,7 @@ public final class Screener {
   private static final Duration PERIOD = Duration.ofDays(30);
 
   /**
-   * What to search.
+   * The scope of the search.
    *
    * @param transfersMax transfers to read around the listed accounts, and again around a request's
    *     parties
@@ -43,7 +43,7 @@ public final class Screener {
   public record Search(WatchList list, int hops, long transfersMax) {}
 
   /**
-   * What happened to a waiting request.
+   * The outcome for a waiting request.
    *
    * @param verdict null for a change of the policy
    * @param refusal the server's code if it refused the approval; otherwise empty

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * What banks have to pay and have paid for the value dates that are open or to come. Unlike the
- * {@link Schedule} it includes settled trades, so that a due does not shrink as the day goes on.
+ * Dues and pay-ins of the banks for the value dates that are open or to come. Unlike the {@link
+ * Schedule} it includes settled trades, so that a due does not shrink as the day goes on.
  *
  * @param lines by value date, bank and currency
  * @param savings gross and net by value date
