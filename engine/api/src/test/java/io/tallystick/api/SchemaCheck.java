@@ -68,6 +68,9 @@ public final class SchemaCheck {
     while (names.hasNext()) {
       String name = names.next();
       JsonNode property = schema.path("properties").get(name);
+      if (property == null && schema.path("additionalProperties").isObject()) {
+        property = schema.get("additionalProperties");
+      }
       if (property == null) {
         return at + " has an undocumented " + name;
       }

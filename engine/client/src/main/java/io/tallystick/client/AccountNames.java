@@ -44,8 +44,7 @@ public final class AccountNames {
     waiting
         .path("names")
         .properties()
-        .forEach(
-            one -> names.putIfAbsent(Id.parse(one.getKey(), Id.OPERATOR), one.getValue().asText()));
+        .forEach(one -> names.put(Id.parse(one.getKey(), Id.OPERATOR), one.getValue().asText()));
     for (String field : List.of("debit_account_id", "credit_account_id", "agent")) {
       waiting.findValuesAsText(field).stream()
           .filter(text -> Id.form(text) == Id.Form.REFERENCE)

@@ -48,7 +48,7 @@ export function show(page) {
   const decide = async (request, verb) => {
     draw({ isBusy: true, confirming: null });
     const [tone, text] = await submit(request, verb);
-    draw({ answer: [tone, `${subject(request)} at ${request.account}: ${text}`] });
+    draw({ answer: [tone, `${subject(request)} at ${accountName(request)}: ${text}`] });
     // Until the list is read again, the next request could move under the pointer.
     page.refresh();
   };
@@ -104,6 +104,7 @@ function content(state, actions) {
   ];
 }
 
+const accountName = ({ account, names }) => names?.[account] ?? account;
 const subject = ({ signed, rows }) =>
   (signed.policy ? 'Change of the policy' : rows.length > 1 ? `${rows.length} linked transfers` : rows[0].shown);
 
@@ -111,7 +112,7 @@ function card(request, state, actions) {
   const { signed, rows, statement } = request;
   if (signed.fault) return todo({ title: request.account, urgent: true, key: statement }, h('p', { class: 'bad' }, signed.fault));
   const key = request.requester_key ?? request.proposed_by;
-  return todo({ key: statement, title: [subject(request), ' at ', accountLink(request.account), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
+  return todo({ key: statement, title: [subject(request), ' at ', accountLink(accountName(request)), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
     facts(...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : []),
       ['Requested by', key ? [request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
       ['Requested', time(request.opened_at)], ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`]),

@@ -62,7 +62,7 @@ class SignedApprovalTest {
   }
 
   @Test
-  void anApproverSeesNamesAndDecimalsIfHisKeyMayRead() throws Exception {
+  void anApproverSeesPayeeAndDecimalsWithoutTheRoleRead() throws Exception {
     SigningKey root = SigningKey.generate();
     try (TestNode node = TestNode.in(data).signed(root).embed()) {
       SignedBanks banks = new SignedBanks(new SignedClient(node.url(), root));
@@ -94,8 +94,7 @@ class SignedApprovalTest {
           .startsWith("0x")
           .containsPattern("(?m)^counterparties +2 +same$")
           .containsPattern("(?m)^approvals +1 above 0 minor units +same$")
-          .contains(" 5 minor units of ledger 978 ")
-          .doesNotContain("main", "EUR");
+          .containsPattern("(?m)^vault +@bank-b/main +0.05 +EUR ");
     }
   }
 

@@ -47,6 +47,18 @@ public final class ActorDocument {
    * @param scope the reader's scope, for ids without a name
    */
   public static byte[] named(byte[] document, Map<Id, String> names, String id, String scope) {
+    return write(document, names, names, id, scope);
+  }
+
+  /**
+   * The same for a reader that cannot look names up: they stand only in the field {@code names}.
+   */
+  public static byte[] withNames(byte[] document, Map<Id, String> names, String id, String scope) {
+    return write(document, names, Map.of(), id, scope);
+  }
+
+  private static byte[] write(
+      byte[] document, Map<Id, String> names, Map<Id, String> inPlace, String id, String scope) {
     return Json.bytes(
         out -> {
           try (JsonParser json = Json.factory().createParser(document)) {
@@ -62,7 +74,7 @@ public final class ActorDocument {
               } else if (isAccount(json)) {
                 Id account = Id.parse(json.getText(), Id.OPERATOR);
                 mentioned.add(account);
-                out.writeString(names.getOrDefault(account, text(account, scope)));
+                out.writeString(inPlace.getOrDefault(account, text(account, scope)));
               } else if (isIn(TRANSFERS, json)) {
                 out.writeString(text(Id.parse(json.getText(), Id.OPERATOR), scope));
               } else {

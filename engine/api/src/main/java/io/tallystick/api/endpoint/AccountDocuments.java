@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Builds responses from documents written by account actors. Senders with the role {@code read} or
- * {@code approve} get account names instead of ids.
+ * Builds responses from documents written by account actors. Senders with the role {@code read} get
+ * account names instead of ids. With only {@code approve} they get them beside the ids.
  */
 final class AccountDocuments {
   private static final int OK = 200;
@@ -59,8 +59,14 @@ final class AccountDocuments {
 
   private static Answer named(
       AccountAnswer answer, Map<Id, String> names, String id, Submitter sender) {
-    byte[] named = ActorDocument.named(answer.document(), names, id, sender.scope());
+    byte[] named = named(answer.document(), names, id, sender);
     return asWritten(AccountAnswer.document(answer.waits(), named));
+  }
+
+  static byte[] named(byte[] document, Map<Id, String> names, String id, Submitter sender) {
+    return sender.may(Roles.READ | Roles.AUDITOR)
+        ? ActorDocument.named(document, names, id, sender.scope())
+        : ActorDocument.withNames(document, names, id, sender.scope());
   }
 
   /**

@@ -232,7 +232,7 @@ public final class ApprovalList {
       json.writeStartObject();
       json.writeArrayFieldStart("accounts");
       for (byte[] document : found) {
-        byte[] named = ActorDocument.named(document, names, null, viewer.submitter.scope());
+        byte[] named = AccountDocuments.named(document, names, null, viewer.submitter);
         json.writeRawValue(new String(named, StandardCharsets.UTF_8));
       }
       json.writeEndArray();
