@@ -7,6 +7,8 @@
   <properties>
     <!-- One more than two cores: much of a test is waiting for elections, timeouts and disks. -->
     <test.jvms>3</test.jvms>
+    <!-- An embedded node takes over 100 MiB, and one test can start a dozen. -->
+    <test.heap>4g</test.heap>
     <!-- JUnit's expression for the tests to run. -->
     <system.tags>short</system.tags>
   </properties>

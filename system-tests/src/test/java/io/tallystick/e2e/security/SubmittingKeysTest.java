@@ -119,8 +119,8 @@ class SubmittingKeysTest {
     Path file = folder.resolve("transfers.csv");
     run(node, signed, "export", "--transfers", file.toString());
     assertThat(Files.readAllLines(file))
-        .anySatisfy(line -> assertThat(line).endsWith(",submitter,key"))
-        .anySatisfy(line -> assertThat(line).endsWith(",x-1,bank-a," + id));
+        .anySatisfy(line -> assertThat(line).contains(",submitter,key,"))
+        .anySatisfy(line -> assertThat(line).contains(",x-1,bank-a," + id + ","));
   }
 
   private static String run(TestNode node, String[] signed, String... arguments) {
