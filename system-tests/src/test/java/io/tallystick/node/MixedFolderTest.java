@@ -130,7 +130,8 @@ class MixedFolderTest {
     try (TestNode node = NodeFixture.start(folder, SETTINGS)) {
       code = node.awaitStop();
     } catch (TallystickException refused) {
-      assertThat(refused.code()).isEqualTo("replay_differs");
+      // If one history has a batch more, the log also ends early, and either check can be first.
+      assertThat(refused.code()).isIn("replay_differs", "log_ends_early");
       code = NodeExit.of(refused);
     }
     assertThat(code).isEqualTo(NodeExit.DAMAGED);
