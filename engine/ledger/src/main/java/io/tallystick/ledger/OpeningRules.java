@@ -72,7 +72,7 @@ final class OpeningRules {
         : Authority.ownerOf(state.participants(), named);
   }
 
-  /** Who opens an account for this owner, see {@link AccountTable#openedBy}. */
+  /** The opener of an account for this owner, see {@link AccountTable#openedBy}. */
   static int openedBy(int owner, Authority submitter) {
     if (owner == submitter.owner()) {
       return AccountTable.BY_OWNER;

@@ -2,6 +2,7 @@ package io.tallystick.cli.block;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.account.TechnicalAccount;
 import io.tallystick.cli.format.Refusals;
 import io.tallystick.client.Account;
 import io.tallystick.client.AccountFlag;
@@ -128,10 +129,7 @@ public final class AccountBlock {
   }
 
   private void openBlockAccount() {
-    NewAccount account =
-        NewAccount.of(blockAccount(), ledger, CODE)
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
-            .asRestricted();
+    NewAccount account = TechnicalAccount.of(blockAccount(), ledger, CODE);
     RowResult opened = client.createAccounts(List.of(account)).get(0);
     if (!opened.isSettled()) {
       throw refused(

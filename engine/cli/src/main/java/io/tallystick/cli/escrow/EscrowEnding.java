@@ -2,8 +2,8 @@ package io.tallystick.cli.escrow;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.account.TechnicalAccount;
 import io.tallystick.client.Account;
-import io.tallystick.client.AccountFlag;
 import io.tallystick.client.Balances;
 import io.tallystick.client.EscrowAgent;
 import io.tallystick.client.LedgerClient;
@@ -196,16 +196,12 @@ public final class EscrowEnding {
         : Optional.empty();
   }
 
-  /** It has the flags that an issued ledger requires, and is restricted so that nobody fills it. */
   private String contra(NewAccount agent) {
     if (contra != null) {
       return contra;
     }
     String name = "agent-contra:" + agent.ledger();
-    NewAccount account =
-        NewAccount.of(name, agent.ledger(), agent.code())
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
-            .asRestricted();
+    NewAccount account = TechnicalAccount.of(name, agent.ledger(), agent.code());
     if (ledger.account(name).isEmpty()) {
       RowResult opened = ledger.createAccounts(List.of(account)).get(0);
       if (!opened.isSettled()) {

@@ -3,11 +3,11 @@ package io.tallystick.cli.receipt;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.account.TechnicalAccount;
 import io.tallystick.cli.format.Quantities;
 import io.tallystick.cli.format.Refusals;
 import io.tallystick.cli.receipt.ReceiptExtra.Proved;
 import io.tallystick.cli.register.IssuedLedger;
-import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
@@ -79,10 +79,7 @@ public final class SupplyFetch {
    */
   private long fixTime(String id) {
     String code = ledger.info().code();
-    NewAccount empty =
-        NewAccount.of("supply:" + code, code, CODE)
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
-            .asRestricted();
+    NewAccount empty = TechnicalAccount.of("supply:" + code, code, CODE);
     settled("The account " + empty.id(), client.createAccounts(List.of(empty)).get(0));
     Transfer zero =
         Transfer.withId(id)

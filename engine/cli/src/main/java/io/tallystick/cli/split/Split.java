@@ -2,8 +2,8 @@ package io.tallystick.cli.split;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.account.TechnicalAccount;
 import io.tallystick.cli.format.Refusals;
-import io.tallystick.client.AccountFlag;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
 import io.tallystick.client.RowResult;
@@ -180,10 +180,8 @@ public final class Split {
    */
   private Transfer funding() {
     NewAccount staging =
-        NewAccount.of(
-                plan.stagingAccount(), Long.toString(plan.ledger().unsignedNumber()), plan.code())
-            .with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS, AccountFlag.HISTORY)
-            .asRestricted();
+        TechnicalAccount.of(
+            plan.stagingAccount(), Long.toString(plan.ledger().unsignedNumber()), plan.code());
     RowResult opened = ledger.open(staging);
     // An earlier run with another code may have opened it and then moved nothing.
     if (!opened.isSettled() && !opened.result().equals("exists_with_different_code")) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is near a listed account. */
+/** The distance of accounts from listed ones. */
 class ScreeningTest {
   private static final List<Payment> PAYMENTS =
       Stream.of("M>N", "N>P", "P>Q", "Q>R", "S>M", "A>B")

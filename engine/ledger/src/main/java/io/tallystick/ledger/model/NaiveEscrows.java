@@ -17,7 +17,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 
-/** Who may end an escrow. Null means that no rule is violated. */
+/** The rules for ending an escrow. Null means that no rule is violated. */
 final class NaiveEscrows {
   /**
    * A row in its body.

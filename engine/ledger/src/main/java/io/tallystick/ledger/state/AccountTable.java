@@ -163,7 +163,7 @@ public final class AccountTable {
     return (int) (word(slot, CODE_AND_FLAGS) >>> OWNER_SHIFT) & SHORT_MASK;
   }
 
-  /** Who opened the account. Its name is in the scope of that party, not always the owner's. */
+  /** The account's opener. Its name is in the scope of that party, not always the owner's. */
   public int openedBy(int slot) {
     return (int) (word(slot, CODE_AND_FLAGS) >>> OPENED_BY_SHIFT);
   }

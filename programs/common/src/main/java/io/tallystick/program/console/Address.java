@@ -21,7 +21,7 @@ public record Address(String page, String id, Map<String, String> parameters) {
     parameters = Map.copyOf(parameters);
   }
 
-  /** Parses an address as it stands in a link. */
+  /** Parses an address from a link. */
   public static Address parse(String encoded) {
     String[] parts = encoded.split("\\?", 2);
     String[] path = parts[0].split("/", 2);
