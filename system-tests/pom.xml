@@ -49,6 +49,20 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A class data archive only works with the jars that it was built from. -->
+            <id>forget-old-class-path</id>
+            <phase>process-test-classes</phase>
+            <configuration>
+              <filesets><fileset><directory>${project.build.directory}/class-archives</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <groups>${system.tags}</groups>

@@ -10,6 +10,7 @@ import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.Patience;
 import io.tallystick.system.Ran;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.SignedBanks;
@@ -288,7 +289,8 @@ class RestoreDrillTest {
   }
 
   private Ran run(String arguments) {
-    return group.node(2).client((arguments + " --key " + operatorKey).split(" "));
+    String[] words = (arguments + " --key " + operatorKey).split(" ");
+    return Patience.command(() -> group.node(2).client(words));
   }
 
   private Ran pay(String id, String debit, String credit, String amount) {

@@ -1,6 +1,5 @@
 package io.tallystick.campaign;
 
-import static io.tallystick.system.Launcher.JAVA_OPTIONS;
 import static io.tallystick.system.Launcher.PACKAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,10 +57,14 @@ final class DownedNodeTest {
   static void startGroup(@TempDir Path folder) throws IOException {
     GroupPlan plan =
         GroupPlan.of(3, FreePorts.range(ClusterPorts.COUNT), folder)
-            .with(List.of(JAVA_OPTIONS.split(" ", -1)))
             .with(GroupPlan.PATIENT_ELECTIONS);
     links = LinkMesh.start(plan, 1);
-    group = NodeGroup.start(plan, Launcher.in(PACKAGE.resolve("bin")), links, false);
+    Launcher launcher =
+        new Launcher(
+            List.of(PACKAGE.resolve("bin/tallystick").toString()),
+            io.tallystick.system.Launcher.in(folder).environment(),
+            folder);
+    group = NodeGroup.start(plan, launcher, links, false);
   }
 
   @AfterAll

@@ -34,7 +34,9 @@ final class GroupCampaignTest {
                 "--rows-per-second=600",
                 "--fault=kill-leader",
                 "--without-cassandra",
-                "--java-options=-XX:TieredStopAtLevel=1,"
+                "--java-options="
+                    + Launcher.JAVA_OPTIONS.replace(' ', ',')
+                    + ","
                     + String.join(",", GroupPlan.PATIENT_ELECTIONS))) {
       assertThat(campaign.awaitEnd().ok().out())
           .containsPattern("acknowledged rows checked \\| [1-9]")

@@ -69,7 +69,7 @@ final class ReplayTest {
   private List<String> replay(String lines) throws IOException {
     List<CodeBlock> blocks = CodeBlock.parse("p.md", PAGE.lines().toList());
     Transcript transcript = Transcript.parse("t", List.of(lines.split("~", -1)), blocks);
-    try (Shell shell = new Shell(folder, folder)) {
+    try (Shell shell = new Shell(folder)) {
       return Replay.differences(transcript, shell, Writer.nullWriter());
     }
   }

@@ -43,12 +43,7 @@ final class Shell implements AutoCloseable {
 
   private record Job(long pid, Path output) {}
 
-  /**
-   * Starts the shell.
-   *
-   * @param archives folder for class data archives, which several shells may share
-   */
-  Shell(Path folder, Path archives) throws IOException {
+  Shell(Path folder) throws IOException {
     files = Files.createDirectories(folder.resolve("shell"));
     work = Files.createDirectories(folder.resolve("work")).toRealPath();
     Path support = Transcript.FOLDER.toAbsolutePath();
@@ -60,8 +55,6 @@ final class Shell implements AutoCloseable {
             .with("TALLYSTICK_URL", "http://127.0.0.1:" + firstPort)
             .with("TALLYSTICK_CONFIG", Files.createFile(files.resolve("no.properties")).toString())
             .with("ROOT", Launcher.ROOT.toString())
-            .with("PACKAGE", Launcher.PACKAGE.toString())
-            .with("ARCHIVES", archives.toString())
             .with("FREE_PORT", Integer.toString(firstPort))
             .startProgram("bash");
     bash.type("source " + quoted(support.resolve("functions.sh")) + "\n");

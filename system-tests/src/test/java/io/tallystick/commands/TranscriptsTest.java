@@ -33,8 +33,6 @@ class TranscriptsTest {
   /** Examples settle on today's date, with a cut-off at 23:59 UTC. */
   private static final LocalTime LAST_START = LocalTime.of(23, 55);
 
-  @TempDir static Path archives;
-
   boolean runs(String transcript) {
     return !OF_PROGRAMS.contains(transcript);
   }
@@ -54,7 +52,7 @@ class TranscriptsTest {
         .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LAST_START));
     Path file = Files.createDirectories(LOGS).resolve(transcript.name() + ".log");
     try (Writer log = Files.newBufferedWriter(file);
-        Shell shell = new Shell(folder, archives)) {
+        Shell shell = new Shell(folder)) {
       List<String> differences = Replay.differences(transcript, shell, log);
       assertThat(differences)
           .withFailMessage("%s%nThe whole session: %s", String.join("\n", differences), file)

@@ -28,9 +28,14 @@ public final class Launcher {
   /** The unpacked package. */
   public static final Path PACKAGE = ROOT.resolve("dist/target/package");
 
-  /** Processes of tests are short: the optimizing compiler and verifying classes do not pay off. */
+  /**
+   * Processes of tests are short: the optimizing compiler and verifying classes do not pay off, and
+   * the quick compiler waits five times as long as usual.
+   */
   public static final String JAVA_OPTIONS =
-      "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings"
+      "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings -XX:C1MaxInlineSize=10"
+          + " -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500"
+          + " -XX:Tier3CompileThreshold=10000"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private final Path script;
@@ -43,14 +48,27 @@ public final class Launcher {
     this.environment = Map.copyOf(environment);
   }
 
-  /** Runs commands in this working folder, which must exist. */
+  /**
+   * Runs commands in this working folder, which must exist. The script in {@code
+   * src/test/java-home} adds class data archives to their JVMs.
+   */
   public static Launcher in(Path folder) {
     Path script = PACKAGE.resolve("bin/tallystick");
     assertThat(script).as("the package; ./mvnw package builds it").isExecutable();
     return new Launcher(
         script,
         folder,
-        Map.of("JAVA_HOME", System.getProperty("java.home"), "TALLYSTICK_JAVA_OPTS", JAVA_OPTIONS));
+        Map.of(
+            "JAVA_HOME", ROOT.resolve("system-tests/src/test/java-home").toString(),
+            "REAL_JAVA_HOME", System.getProperty("java.home"),
+            "PACKAGE", PACKAGE.toString(),
+            "CLASS_ARCHIVES", ROOT.resolve("system-tests/target/class-archives").toString(),
+            "TALLYSTICK_JAVA_OPTS", JAVA_OPTIONS));
+  }
+
+  /** The variables that it sets, for other ways to start the package. */
+  public Map<String, String> environment() {
+    return environment;
   }
 
   /** The same with the launcher of another installation. */

@@ -1,9 +1,11 @@
 package io.tallystick.system;
 
+import io.tallystick.options.Failure;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
@@ -41,6 +43,17 @@ public final class Patience {
   public static HttpResponse<String> fate(Request request)
       throws IOException, InterruptedException {
     return until(request, answer -> !isMomentary(answer) && answer.statusCode() != OUTCOME_UNKNOWN);
+  }
+
+  /** The first run of a command that does not end with exit code 3, "safe to run again". */
+  public static Ran command(Supplier<Ran> command) {
+    Ran first = command.get();
+    return first.exitCode() != Failure.UNREACHABLE
+        ? first
+        : Awaitility.await()
+            .atMost(LONGEST)
+            .pollInterval(PAUSE)
+            .until(command::get, ran -> ran.exitCode() != Failure.UNREACHABLE);
   }
 
   private static HttpResponse<String> until(Request request, Predicate<HttpResponse<String>> counts)

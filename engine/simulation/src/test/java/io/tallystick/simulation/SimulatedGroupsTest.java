@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulatedGroupsTest {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedGroupsTest.class);
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 200 : 60;
+  private static final int FIRST_SEED = Boolean.getBoolean("thorough") ? 61 : 1;
+  private static final int SEEDS = Boolean.getBoolean("thorough") ? 140 : 60;
   private static final int THREADS = 2;
 
   private long count;
@@ -28,7 +29,7 @@ class SimulatedGroupsTest {
 
   @BeforeAll
   void run() {
-    long first = Long.getLong("tallystick.simulate.seed", 1);
+    long first = Long.getLong("tallystick.simulate.seed", FIRST_SEED);
     count = Long.getLong("tallystick.simulate.seeds", SEEDS);
     totals = SimulationRuns.run(first, count, THREADS, SimulationPlan.standard(), result -> {});
     LOG.info(

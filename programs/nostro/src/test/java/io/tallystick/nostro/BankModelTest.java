@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 @Tag("thorough")
 final class BankModelTest {
   private static final String SEEDS =
-      System.getProperty("bank.seeds", Boolean.getBoolean("thorough") ? "1-1000" : "1-100");
+      System.getProperty("bank.seeds", Boolean.getBoolean("thorough") ? "101-1000" : "1-100");
 
   @TempDir(factory = InMemory.class)
   Path folder;

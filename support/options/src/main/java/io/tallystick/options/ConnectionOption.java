@@ -3,7 +3,9 @@ package io.tallystick.options;
 import io.tallystick.client.ClientConfig;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.config.tls.ClientTls;
+import io.tallystick.protocol.member.KeyIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -81,6 +83,16 @@ public class ConnectionOption {
    */
   public final ClientOptions client() throws IOException {
     return clientAt(url);
+  }
+
+  /**
+   * Refuses a key of another participant than the one on the command line. A default is not
+   * checked, since {@code --key} alone overrides it.
+   */
+  public final void checkKeyOwner(LedgerClient connected, ClientOptions options) {
+    if (participant != null && options.signer().isPresent()) {
+      KeyOwner.check(connected.api(), KeyIds.text(options.signer().get().key().id()), participant);
+    }
   }
 
   /** The same credentials for another server. */

@@ -6,6 +6,7 @@ import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.format.Times;
+import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.protocol.Id;
@@ -39,7 +40,9 @@ abstract class ClientCommand implements Callable<Integer> {
   @Override
   public final Integer call() throws Exception {
     int exitCode;
-    try (LedgerClient client = LedgerClient.connect(server.options())) {
+    ClientOptions options = server.options();
+    try (LedgerClient client = LedgerClient.connect(options)) {
+      server.checkKeyOwner(client, options);
       exitCode = run(client);
     }
     if (!console.out().checkError()) {

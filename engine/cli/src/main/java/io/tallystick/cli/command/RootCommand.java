@@ -20,6 +20,9 @@ import picocli.CommandLine.Spec;
       "2:usage error; nothing was sent",
       "3:no result (unreachable, unavailable or outcome unknown); running the command again is"
           + " safe",
+      "4:a second person must approve",
+      "10:the command's own files could not be written or read",
+      "12:internal error",
       "141:done, but the reader of the output, such as head, stopped early"
     },
     footer = {

@@ -2,6 +2,7 @@ package io.tallystick.cards.cli;
 
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.options.InternalErrors;
+import io.tallystick.options.ProcessExit;
 import io.tallystick.program.cli.ConnectionOptions;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
@@ -23,7 +24,7 @@ public final class CardsMain {
     int exitCode = CardsCommandLine.create(context, arguments).execute(arguments);
     out.flush();
     err.flush();
-    System.exit(exitCode);
+    ProcessExit.with(exitCode);
   }
 
   static Ledger connect(ConnectionOptions connection) {

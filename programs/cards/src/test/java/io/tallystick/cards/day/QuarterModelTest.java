@@ -54,7 +54,7 @@ class QuarterModelTest {
   private Instant served;
 
   static IntStream seeds() {
-    return IntStream.range(0, Boolean.getBoolean("thorough") ? 4 : 1);
+    return Boolean.getBoolean("thorough") ? IntStream.range(1, 4) : IntStream.of(0);
   }
 
   @ParameterizedTest

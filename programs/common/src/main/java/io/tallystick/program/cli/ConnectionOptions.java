@@ -55,7 +55,9 @@ public final class ConnectionOptions extends ConnectionOption {
     try {
       ClientOptions options = client().inFlight(bodiesInFlight).onRetry(this::tellOutage);
       FirstAnswer.await(options);
-      RemoteLedger ledger = new RemoteLedger(LedgerClient.connect(options), isOurs, this::warn);
+      LedgerClient connected = LedgerClient.connect(options);
+      checkKeyOwner(connected, options);
+      RemoteLedger ledger = new RemoteLedger(connected, isOurs, this::warn);
       ledger.restrictOlderAccounts();
       return ledger;
     } catch (IOException e) {

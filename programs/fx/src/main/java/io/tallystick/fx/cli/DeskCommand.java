@@ -28,7 +28,7 @@ abstract class DeskCommand extends LedgerCommand {
   @Override
   protected int run(Ledger connected) throws IOException {
     ledger = connected;
-    DeskRules rules = place.rules(ledger);
+    DeskRules rules = place.rules(ledger, context.err());
     return run(Desk.open(ledger, rules, place.snapshot(), context.clock()), rules);
   }
 

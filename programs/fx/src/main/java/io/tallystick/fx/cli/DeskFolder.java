@@ -21,6 +21,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,18 @@ final class DeskFolder {
               + ": load them with ./tallystick fx load DIR");
     }
     return rules(ledger, files, versions);
+  }
+
+  /** The same, with a warning if the folder's own tables apply: a wrong key has that effect. */
+  DeskRules rules(Ledger ledger, PrintWriter err) throws IOException {
+    DeskRules rules = rules(ledger);
+    if (rules.versions().isEmpty()) {
+      err.println(
+          "warning: the ledger has no desk tables for this caller, so those in "
+              + tables()
+              + " apply. Check --key and --url, or load the tables with ./tallystick fx load DIR");
+    }
+    return rules;
   }
 
   /** The folder's tables. After {@link #rules} they are copies of those in force. */

@@ -2,6 +2,7 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.options.InternalErrors;
+import io.tallystick.options.ProcessExit;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.PrintWriter;
@@ -25,7 +26,7 @@ public final class FxMain {
     int exitCode = create(out, err, System.getenv()).execute(arguments);
     out.flush();
     err.flush();
-    System.exit(exitCode);
+    ProcessExit.with(exitCode);
   }
 
   static CommandLine create(PrintWriter out, PrintWriter err, Map<String, String> environment) {

@@ -52,7 +52,7 @@ final class PaymentCommands {
 
     @Override
     protected final int run(Ledger ledger) throws IOException {
-      DeskRules rules = place.rules(ledger);
+      DeskRules rules = place.rules(ledger, context.err());
       Desk desk = Desk.open(ledger, rules, place.snapshot(), context.clock());
       String code = currency.toUpperCase(Locale.ROOT);
       long minor = amount(amount, code, rules.scales().of(code));

@@ -87,7 +87,7 @@ final class ServeCommand extends LedgerCommand {
       ScheduledDay day) {}
 
   private Service open(Ledger ledger) throws IOException {
-    DeskRules rules = place.rules(ledger);
+    DeskRules rules = place.rules(ledger, context.err());
     Desk desk = Desk.open(ledger, rules, place.snapshot(), context.clock());
     Amounts amounts = new Amounts(rules.scales());
     DayContext day =

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -96,7 +97,9 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
   public Launcher withJavaOptions(List<String> options) {
     if (prefix.size() == 1) {
       String all = environment.getOrDefault(JAVA_OPTIONS, "") + " " + String.join(" ", options);
-      return new Launcher(prefix, Map.of(JAVA_OPTIONS, all.strip()), folder);
+      Map<String, String> more = new HashMap<>(environment);
+      more.put(JAVA_OPTIONS, all.strip());
+      return new Launcher(prefix, more, folder);
     }
     List<String> words = new ArrayList<>(prefix);
     words.addAll(1, options);
