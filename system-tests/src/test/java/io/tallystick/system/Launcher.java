@@ -28,14 +28,9 @@ public final class Launcher {
   /** The unpacked package. */
   public static final Path PACKAGE = ROOT.resolve("dist/target/package");
 
-  /**
-   * Processes of tests are short: the optimizing compiler and verifying classes do not pay off, and
-   * the quick compiler waits five times as long as usual.
-   */
+  /** Processes of tests are short: the optimizing compiler and verifying classes do not pay off. */
   public static final String JAVA_OPTIONS =
-      "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings -XX:C1MaxInlineSize=10"
-          + " -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500"
-          + " -XX:Tier3CompileThreshold=10000"
+      "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-PrintWarnings"
           + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private final Path script;
