@@ -252,6 +252,7 @@ class ModulesTest {
     knowsOnly(
         "io.tallystick.options..",
         "io.tallystick.client..",
+        "io.tallystick.protocol..",
         "io.tallystick.config.tls..",
         "io.tallystick.tables..",
         BASE);
