@@ -11,6 +11,8 @@
     <test.heap>4g</test.heap>
     <!-- JUnit's expression for the tests to run. -->
     <system.tags>short</system.tags>
+    <!-- See src/test/java-home/bin/java. The long tests keep the class lists of the short ones. -->
+    <outdated.archives>class-archives</outdated.archives>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -56,7 +58,7 @@
             <id>forget-old-class-path</id>
             <phase>process-test-classes</phase>
             <configuration>
-              <filesets><fileset><directory>${project.build.directory}/class-archives</directory></fileset></filesets>
+              <filesets><fileset><directory>${project.build.directory}/${outdated.archives}</directory></fileset></filesets>
             </configuration>
           </execution>
         </executions>
@@ -78,7 +80,10 @@
       <!-- The second step of .ci/run. -->
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>
-      <properties><system.tags>!short</system.tags></properties>
+      <properties>
+        <system.tags>!short</system.tags>
+        <outdated.archives>class-archives/built</outdated.archives>
+      </properties>
     </profile>
     <profile>
       <!-- A class named by -Dtest runs whatever its tags are. -->

@@ -93,8 +93,8 @@ final class ArteryTlsTest {
 
   @Test
   void nodesOfOneCaTalkAndOthersDoNot() throws Exception {
-    new DevCertificates().make(folder.resolve("tls"), 2, List.of());
-    new DevCertificates().make(folder.resolve("other"), 1, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 2, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("other"), 1, List.of());
     ActorSystem one = node(folder.resolve("tls/node-1"));
     ActorSystem two = node(folder.resolve("tls/node-2"));
     assertThat(answer(one, two)).isEqualTo("money");
@@ -114,8 +114,8 @@ final class ArteryTlsTest {
   void whileACaIsReplacedNodesOfTheOldAndOfTheNewOneTalk() throws Exception {
     Path before = folder.resolve("before/node-1");
     Path after = folder.resolve("after/node-1");
-    new DevCertificates().make(before.getParent(), 1, List.of());
-    new DevCertificates().make(after.getParent(), 1, List.of());
+    DevCertificates.withShortKeys().make(before.getParent(), 1, List.of());
+    DevCertificates.withShortKeys().make(after.getParent(), 1, List.of());
     String both =
         Files.readString(before.resolve("ca.crt")) + Files.readString(after.resolve("ca.crt"));
     Files.writeString(before.resolve("ca.crt"), both);

@@ -33,7 +33,7 @@ final class ConfiguredNodeTest {
   @BeforeEach
   void makeCertificates() {
     tls = folder.resolve("tls");
-    new DevCertificates().make(tls, 1, List.of());
+    DevCertificates.withShortKeys().make(tls, 1, List.of());
   }
 
   private NodeOptions options(String hocon) throws IOException {

@@ -48,7 +48,7 @@ class MonitoringFilesTest {
   @BeforeAll
   static void scrape() throws Exception {
     Path tls = folder.resolve("tls");
-    new DevCertificates().make(tls, 2, List.of());
+    DevCertificates.withShortKeys().make(tls, 2, List.of());
     TestNode.command("log", "key", "new", folder.toString(), "--origin", "example.com/main").ok();
     NoteKey witness =
         NoteKey.create(

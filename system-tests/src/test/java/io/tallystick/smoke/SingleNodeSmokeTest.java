@@ -28,6 +28,9 @@ class SingleNodeSmokeTest {
       assertThat(tallystick.line("fx demo --trades 100 --url " + node.url()).ok().text())
           .containsPattern("value date \\S+ is closed");
 
+      tallystick.line("account create till --ledger EUR --code 1").ok();
+      assertThat(tallystick.line("account till").ok().out()).contains("till", "EUR");
+
       node.awaitJournalled();
 
       Path config = journal.writeConfig(folder.resolve("journal.conf"));

@@ -58,6 +58,7 @@ public final class Launcher {
             "REAL_JAVA_HOME", System.getProperty("java.home"),
             "PACKAGE", PACKAGE.toString(),
             "CLASS_ARCHIVES", ROOT.resolve("system-tests/target/class-archives").toString(),
+            "THOROUGH", Boolean.toString(Boolean.getBoolean("thorough")),
             "TALLYSTICK_JAVA_OPTS", JAVA_OPTIONS));
   }
 

@@ -60,20 +60,32 @@ public final class DevCertificates {
   private static final Duration VALID_BEFORE = Duration.ofHours(1);
 
   private static final int KEY_BITS = 2_048;
+  private static final int SHORT_KEY_BITS = 1_024;
   private static final int SERIAL_BITS = 127;
   private static final int LINE = 64;
   private static final String OF = ",O=Tallystick development";
 
   private final SecureRandom random;
   private final Clock clock;
+  private final int keyBits;
 
   public DevCertificates() {
     this(new SecureRandom(), Clock.systemUTC());
   }
 
+  /** For tests only: its keys are too short to be safe, and take a tenth of the time to create. */
+  public static DevCertificates withShortKeys() {
+    return new DevCertificates(new SecureRandom(), Clock.systemUTC(), SHORT_KEY_BITS);
+  }
+
   DevCertificates(SecureRandom random, Clock clock) {
+    this(random, clock, KEY_BITS);
+  }
+
+  private DevCertificates(SecureRandom random, Clock clock, int keyBits) {
     this.random = random;
     this.clock = clock;
+    this.keyBits = keyBits;
   }
 
   private record Authority(X509Certificate certificate, KeyPair keys) {}
@@ -253,7 +265,7 @@ public final class DevCertificates {
 
   private KeyPair keys() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-    generator.initialize(KEY_BITS, random);
+    generator.initialize(keyBits, random);
     return generator.generateKeyPair();
   }
 

@@ -35,8 +35,8 @@ final class TlsTest {
 
   @BeforeAll
   static void makeCertificates() {
-    new DevCertificates().make(folder.resolve("tls"), 1, List.of());
-    new DevCertificates().make(folder.resolve("other"), 1, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("other"), 1, List.of());
   }
 
   private static ServerUnderTest server(boolean askClients) {

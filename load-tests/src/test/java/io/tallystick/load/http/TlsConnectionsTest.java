@@ -43,7 +43,7 @@ final class TlsConnectionsTest {
 
   @BeforeAll
   static void startServer() throws IOException {
-    new DevCertificates().make(folder, 1, List.of());
+    DevCertificates.withShortKeys().make(folder, 1, List.of());
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
     server.setHttpsConfigurator(new HttpsConfigurator(ClientTls.of(folder.resolve("node-1"))));
     server.createContext(

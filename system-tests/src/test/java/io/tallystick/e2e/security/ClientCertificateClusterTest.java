@@ -49,7 +49,7 @@ class ClientCertificateClusterTest {
 
   @Test
   void theKeyOfACertificateIsWhatOneNodeTellsTheOthersNotTheNodesOwn() throws Exception {
-    new DevCertificates().make(folder.resolve("tls"), 1, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of());
     TestCertificates certificates = new TestCertificates(folder.resolve("tls"));
     SigningKey root = SigningKey.generate();
     SigningKey key = SigningKey.generate();

@@ -53,7 +53,7 @@ class ClientCertificateNodeTest {
   @BeforeAll
   static void start() throws Exception {
     tls = folder.resolve("tls");
-    new DevCertificates().make(tls, 1, List.of());
+    DevCertificates.withShortKeys().make(tls, 1, List.of());
     certificates = new TestCertificates(tls);
     SigningKey operatorKey = SigningKey.generate();
     KeyFile.write(folder.resolve("operator.pem"), operatorKey);

@@ -46,7 +46,7 @@ final class SecureClusterTest {
   @BeforeEach
   void makeCertificates() {
     Path out = folder.resolve("tls");
-    new DevCertificates().make(out, 4, List.of());
+    DevCertificates.withShortKeys().make(out, 4, List.of());
     for (int node = 1; node <= 4; node++) {
       certificates.put(node, out.resolve("node-" + node));
     }
@@ -123,7 +123,7 @@ final class SecureClusterTest {
 
       Path own = certificates.get(third);
       Path other = folder.resolve("other");
-      new DevCertificates().make(other, 3, List.of());
+      DevCertificates.withShortKeys().make(other, 3, List.of());
       certificates.put(third, other.resolve("node-" + third));
       Future<TestNode> intruder = cluster.beginStart(third);
       Awaitility.await()
@@ -186,7 +186,7 @@ final class SecureClusterTest {
             .isInstanceOf(IOException.class);
       }
       Path other = folder.resolve("other");
-      new DevCertificates().make(other, 4, List.of());
+      DevCertificates.withShortKeys().make(other, 4, List.of());
       certificates.put(4, other.resolve("node-4"));
       HttpClient otherCaller = client(other.resolve("client"));
       try (TestNode stranger = cluster.gateway(4).with(otherCaller)) {

@@ -31,7 +31,7 @@ class RemotingTlsTest {
 
   @Test
   void aCertificateIsTakenWhenItsKeyIsThere() throws Exception {
-    new DevCertificates().make(folder.resolve("tls"), 2, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 2, List.of());
     ActorSystem system =
         ActorSystem.create(
             "tls",

@@ -76,7 +76,7 @@ final class ClientCertificateTest {
 
   @BeforeAll
   static void start() throws Exception {
-    new DevCertificates().make(folder.resolve("tls"), 1, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of());
     certificates = new TestCertificates(folder.resolve("tls"));
     caller = certificates.folder(folder.resolve("a"), KEY_A);
     MEMBERS.take(

@@ -37,7 +37,7 @@ class CertificateVerifierTest {
 
   @BeforeAll
   static void makeCa() throws Exception {
-    new DevCertificates().make(folder.resolve("tls"), 1, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of());
     certificates = new TestCertificates(folder.resolve("tls"));
   }
 

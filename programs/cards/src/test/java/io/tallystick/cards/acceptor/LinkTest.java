@@ -244,7 +244,7 @@ class LinkTest {
   @Test
   void aCertificateSpeaksOnlyForItsOwnMembers(@TempDir Path folder)
       throws IOException, GeneralSecurityException {
-    List<Path> made = new DevCertificates().make(folder, 2, List.of());
+    List<Path> made = DevCertificates.withShortKeys().make(folder, 2, List.of());
     Path own = made.get(0);
     ServerTls tls =
         new ServerTls(

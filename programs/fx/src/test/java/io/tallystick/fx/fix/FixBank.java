@@ -90,7 +90,7 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
 
   /** Folders of certificates from one CA. The first is the desk's. */
   public static List<Path> certificates(Path folder, int banks) {
-    return new DevCertificates().make(folder, banks, List.of());
+    return DevCertificates.withShortKeys().make(folder, banks, List.of());
   }
 
   private static String store(Path file, KeyStore keys)
