@@ -66,6 +66,12 @@ class AccountApproveCommand extends ClientCommand {
     return new Vote("approvals", statement);
   }
 
+  /** An approver may name the participant whose request it is. */
+  @Override
+  final boolean participantOwnsKey() {
+    return false;
+  }
+
   @Override
   int run(LedgerClient client) throws IOException {
     ApiClient api = client.api();

@@ -42,7 +42,9 @@ abstract class ClientCommand implements Callable<Integer> {
     int exitCode;
     ClientOptions options = server.options();
     try (LedgerClient client = LedgerClient.connect(options)) {
-      server.checkKeyOwner(client, options);
+      if (participantOwnsKey()) {
+        server.checkKeyOwner(client, options);
+      }
       exitCode = run(client);
     }
     if (!console.out().checkError()) {
@@ -53,6 +55,11 @@ abstract class ClientCommand implements Callable<Integer> {
     }
     throw TallystickException.of(
         ErrorKind.UNAVAILABLE, "answer_not_written", "The output is incomplete. Is the disk full?");
+  }
+
+  /** Whether {@code --participant} must name the owner of the key. */
+  boolean participantOwnsKey() {
+    return true;
   }
 
   /** Runs the command; returns the exit code. */
