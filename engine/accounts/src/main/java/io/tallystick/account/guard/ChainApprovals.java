@@ -163,6 +163,9 @@ final class ChainApprovals {
 
   void submit(Approval approval) {
     submitted.add(approval.what());
+    // If this submission fails, the next check repeats it: approvers may be waiting for its
+    // outcome.
+    quietUntil.remove(approval.what());
     boolean late = approval.expired(engine.now());
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SUBMIT_S);
     // Commands continue meanwhile, since this account is also asked for a grant.

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand.Conclude;
+import io.tallystick.account.AccountCommand.Conclusion;
 import io.tallystick.account.AccountCommand.EndWait;
+import io.tallystick.account.AccountCommand.GrantRows;
 import io.tallystick.account.Actors;
+import io.tallystick.account.FutureReply;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.TestLedger.Leg;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.settlement.Body;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -255,6 +259,45 @@ class ChainApprovalTest {
     ledger.pass(300);
     nothingWaits(node);
     debited(60, 70);
+  }
+
+  @Test
+  void anApproverGetsAResponseAfterAnotherSubmissionOfTheChainIsAbandoned() {
+    ChainNode node = twoOfThree();
+    Body trade = TestLedger.exchange(1, 60, 70);
+    assertThat(node.result(trade)).isEqualTo("waits");
+    approve(node, VAULT, people.alice);
+    assertThat(approve(node, VAULT, people.bob)).isEqualTo("waits");
+    node.policy(RESERVE, people.policy(0, 0, 100, 60), 1);
+    Id otherRound = grantedByVault(node, trade);
+    CompletableFuture<Void> collided = new CompletableFuture<>();
+    node.loses(
+        message -> {
+          if (message instanceof Conclude) {
+            collided.complete(null);
+          }
+          return false;
+        });
+
+    var third = approve(node, VAULT, waiting(node, VAULT).get(0), people.carol);
+    assertThat(collided).succeedsWithin(Duration.ofSeconds(10));
+    node.actors.get(VAULT).tell(new Conclude(otherRound, Conclusion.NOTHING, new long[0]));
+
+    assertThat(ChainNode.words(third)).isEqualTo("done");
+    debited(60, 70);
+  }
+
+  /** Starts a round as another node would, and leaves it open. */
+  private static Id grantedByVault(ChainNode node, Body chain) {
+    Id id = new Id(1, 1);
+    GrantRound round = new GrantRound(chain, ChainNode.GUARDED);
+    long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+    FutureReply reply = new FutureReply();
+    node.actors
+        .get(VAULT)
+        .tell(new GrantRows(id, round.whole(), round.shown(VAULT), deadline, reply));
+    assertThat(reply.answer().join().granted()).isNotNull();
+    return id;
   }
 
   @Test

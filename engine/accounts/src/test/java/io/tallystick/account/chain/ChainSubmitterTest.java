@@ -296,7 +296,7 @@ class ChainSubmitterTest {
                       full
                           ? List.of(
                               "policy_refused window_amount 0", "policy_refused window_amount 1")
-                          : List.of(BOTH, "exists exists"));
+                          : List.of(BOTH, "exists linked_event_failed"));
             });
   }
 }
