@@ -4,6 +4,7 @@ import io.tallystick.options.Failure;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -36,32 +37,27 @@ public final class Patience {
   /** The first response that is not a temporary refusal. */
   public static HttpResponse<String> answer(Request request)
       throws IOException, InterruptedException {
-    return until(request, answer -> !isMomentary(answer));
+    return until(request.send(), request::send, answer -> !isMomentary(answer));
   }
 
   /** The first response with a known outcome of the rows, which are repeated with the same ids. */
   public static HttpResponse<String> fate(Request request)
       throws IOException, InterruptedException {
-    return until(request, answer -> !isMomentary(answer) && answer.statusCode() != OUTCOME_UNKNOWN);
+    return until(
+        request.send(),
+        request::send,
+        answer -> !isMomentary(answer) && answer.statusCode() != OUTCOME_UNKNOWN);
   }
 
   /** The first run of a command that does not end with exit code 3, "safe to run again". */
   public static Ran command(Supplier<Ran> command) {
-    Ran first = command.get();
-    return first.exitCode() != Failure.UNREACHABLE
-        ? first
-        : Awaitility.await()
-            .atMost(LONGEST)
-            .pollInterval(PAUSE)
-            .until(command::get, ran -> ran.exitCode() != Failure.UNREACHABLE);
+    return until(command.get(), command::get, ran -> ran.exitCode() != Failure.UNREACHABLE);
   }
 
-  private static HttpResponse<String> until(Request request, Predicate<HttpResponse<String>> counts)
-      throws IOException, InterruptedException {
-    HttpResponse<String> first = request.send();
+  private static <T> T until(T first, Callable<T> again, Predicate<T> counts) {
     return counts.test(first)
         ? first
-        : Awaitility.await().atMost(LONGEST).pollInterval(PAUSE).until(request::send, counts);
+        : Awaitility.await().atMost(LONGEST).pollInterval(PAUSE).until(again, counts);
   }
 
   private static boolean isMomentary(HttpResponse<String> answer) {

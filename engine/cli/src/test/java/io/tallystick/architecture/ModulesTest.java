@@ -252,7 +252,6 @@ class ModulesTest {
     knowsOnly(
         "io.tallystick.options..",
         "io.tallystick.client..",
-        "io.tallystick.protocol..",
         "io.tallystick.config.tls..",
         "io.tallystick.tables..",
         BASE);

@@ -3,7 +3,6 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
-import io.tallystick.protocol.member.KeyIds;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,12 +12,12 @@ import java.util.Optional;
  */
 final class Scope {
   private final ApiClient api;
-  private final ClientOptions options;
+  private final KeyOwner keyOwner;
   private volatile String known;
 
   Scope(ApiClient api, ClientOptions options) {
     this.api = api;
-    this.options = options;
+    this.keyOwner = new KeyOwner(api, options);
     this.known = api.asksForParticipant() ? null : Id.OPERATOR;
   }
 
@@ -34,7 +33,7 @@ final class Scope {
    */
   Optional<String> of(List<Transfer> rows) {
     if (known == null) {
-      known = ofParticipant().or(() -> ofAccounts(rows)).orElse(null);
+      known = keyOwner.scope().or(() -> ofAccounts(rows)).orElse(null);
     }
     return Optional.ofNullable(known);
   }
@@ -50,25 +49,6 @@ final class Scope {
     // Determines the scope, so that later ids require no request.
     of(List.of(settled.transfer()));
     return Id.parse(settled.internalId(), Id.OPERATOR);
-  }
-
-  /** From the participant in the options, if it owns the key. */
-  private Optional<String> ofParticipant() {
-    if (options.participant().isEmpty() || options.signer().isEmpty()) {
-      return Optional.empty();
-    }
-    String code = options.participant();
-    String key = KeyIds.text(options.signer().get().key().id());
-    try {
-      JsonNode participant = api.get("/v1/participants/" + ApiClient.encode(code));
-      if (!participant.findValuesAsText("id").contains(key)) {
-        return Optional.empty();
-      }
-      boolean operator = Json.texts(participant, "roles").contains("operator");
-      return Optional.of(operator ? Id.OPERATOR : code);
-    } catch (TallystickException notSeen) {
-      return Optional.empty();
-    }
   }
 
   /** From an account: its internal id is the hash of its name in its owner's scope. */

@@ -1,11 +1,13 @@
 package io.tallystick.options;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientConfig;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
+import io.tallystick.client.KeyOwner;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.config.tls.ClientTls;
-import io.tallystick.protocol.member.KeyIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -90,8 +92,16 @@ public class ConnectionOption {
    * checked, since {@code --key} alone overrides it.
    */
   public final void checkKeyOwner(LedgerClient connected, ClientOptions options) {
-    if (participant != null && options.signer().isPresent()) {
-      KeyOwner.check(connected.api(), KeyIds.text(options.signer().get().key().id()), participant);
+    Optional<String> other =
+        participant == null
+            ? Optional.empty()
+            : new KeyOwner(connected.api(), options).ifNotNamed();
+    if (other.isPresent()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "participant_differs",
+          "The key belongs to %s, but --participant is %s. Correct --key or --participant."
+              .formatted(other.get(), participant));
     }
   }
 
