@@ -47,7 +47,7 @@ class EntryPropertyTest {
     return writer.finish(stampNs, flags);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void what_was_written_is_read_back(
       @ForAll long seed,
       @ForAll @IntRange(max = 20) int bodyCount,

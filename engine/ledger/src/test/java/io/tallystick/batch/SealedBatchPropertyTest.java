@@ -23,7 +23,7 @@ class SealedBatchPropertyTest {
     return Hash.of(bytes, 0);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void a_header_is_read_back_as_it_was_written(@ForAll long seed) {
     Random random = new Random(seed);
     BatchHeader header =
@@ -52,7 +52,7 @@ class SealedBatchPropertyTest {
     assertThat(header.hash()).isEqualTo(Sha256.of(bytes, 7, BatchHeader.BYTES));
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void a_sealed_batch_is_read_back_from_any_place_in_an_array(
       @ForAll long seed, @ForAll @IntRange(max = 40) int events) {
     TestBatches chain = TestBatches.random(new Random(seed), 3, events);
@@ -73,7 +73,7 @@ class SealedBatchPropertyTest {
     }
   }
 
-  @Property(tries = 50)
+  @Property(tries = 50, seed = "1")
   void a_sealer_that_goes_on_from_a_state_makes_the_same_chain(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int stop) {
     Random random = new Random(seed);
@@ -100,7 +100,7 @@ class SealedBatchPropertyTest {
     }
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void the_refusal_digest_is_the_hash_of_its_items_in_a_row(
       @ForAll long seed, @ForAll @IntRange(max = 10) int count) {
     Random random = new Random(seed);

@@ -36,7 +36,7 @@ class SideSectionPropertyTest {
     return items;
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void items_of_any_kind_are_read_back(@ForAll long seed, @ForAll @IntRange(max = 20) int count) {
     List<Item> items = items(new Random(seed), count);
     SideWriter writer = new SideWriter();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CheckpointTest {
   private static final LedgerLimits LIMITS = new LedgerLimits(5_000, 3_000, 4);
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void aCheckpointRestoresTheStateAtItsBeginningByteForByte(
       @ForAll long seed,
       @ForAll @IntRange(max = 30) int begin,

@@ -133,7 +133,7 @@ class IdTest {
     assertThat(Id.parseNew("x", "")).isEqualTo(Id.ofName("", "x"));
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void everyIdIsReadBackFromItsForms(@ForAll long high, @ForAll long low) {
     Id id = new Id(high, low);
     assertThat(Id.parse(id.toHex(), "any")).isEqualTo(id);

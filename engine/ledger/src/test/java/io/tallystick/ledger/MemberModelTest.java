@@ -48,7 +48,7 @@ class MemberModelTest {
 
   private final Set<String> seen = new HashSet<>();
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void theEngineAgreesWithTheModel(@ForAll long seed) {
     run(seed, 60);
   }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 class ModelPropertyTest {
   private static final LedgerLimits LIMITS = new LedgerLimits(40, 12, 4);
 
-  @Property(tries = 120)
+  @Property(tries = 120, seed = "1")
   void theEngineAgreesWithTheModel(
       @ForAll long seed, @ForAll @IntRange(min = 5, max = 400) int ids) {
     run(seed, ids, 25);
   }
 
-  @Property(tries = 6)
+  @Property(tries = 6, seed = "1")
   void theEngineAgreesWithTheModelOverManyBatches(@ForAll long seed) {
     run(seed, 2_000, 400);
   }

@@ -19,7 +19,7 @@ class ValuesBesideTest {
     return new byte[] {(byte) place, (byte) (place >>> 8)};
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void whatWasAddedIsFoundAndNothingElse(
       @ForAll @Size(max = 60) Set<@IntRange(min = 0, max = 99) Integer> places) {
     ValuesBeside values = new ValuesBeside();

@@ -127,7 +127,7 @@ class TransferPagesTest {
     }
   }
 
-  @Property(tries = 25)
+  @Property(tries = 25, seed = "1")
   void pagesAreThoseOfANaiveFilterOverAllRecords(
       @ForAll @LongRange(min = 0, max = 1L << 40) long seed,
       @ForAll @IntRange(min = 1, max = 900) int count) {
@@ -143,7 +143,7 @@ class TransferPagesTest {
     }
   }
 
-  @Property(tries = 12)
+  @Property(tries = 12, seed = "1")
   void pagesStayTheSameAfterARestartWithMissingDamagedAndShortColumns(
       @ForAll @LongRange(min = 0, max = 1L << 40) long seed) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);
@@ -189,7 +189,7 @@ class TransferPagesTest {
     }
   }
 
-  @Property(tries = 15)
+  @Property(tries = 15, seed = "1")
   void aWalkMissesNoneAndRepeatsNoneWhileTransfersArriveAndRangesAreSorted(
       @ForAll @LongRange(min = 0, max = 1L << 40) long seed) {
     SplittableRandom random = new SplittableRandom(seed);

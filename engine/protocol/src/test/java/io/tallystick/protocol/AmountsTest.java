@@ -63,7 +63,7 @@ class AmountsTest {
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void everyAmountIsReadBackFromItsDecimalForm(
       @ForAll @LongRange(min = 0) long minor, @ForAll @IntRange(max = 18) int scale) {
     assertThat(Amounts.parseDecimal(Amounts.formatDecimal(minor, scale), scale)).isEqualTo(minor);

@@ -123,7 +123,7 @@ class CheckpointStoreTest {
     }
   }
 
-  @Property(tries = 30)
+  @Property(tries = 30, seed = "1")
   void whatIsReadIsTheSameWhateverTheOrderOfPages(@ForAll long order) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
       write(open(folder), 5, order);
@@ -168,7 +168,7 @@ class CheckpointStoreTest {
     }
   }
 
-  @Property(tries = 80)
+  @Property(tries = 80, seed = "1")
   void aFlippedBitOrACutAnywhereFallsBackToTheOneBefore(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place, @ForAll boolean cut)
       throws IOException {
@@ -195,7 +195,7 @@ class CheckpointStoreTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void aCrashBetweenAnyTwoChangesLeavesTheOldOnesOrTheNew(
       @ForAll @IntRange(min = 0, max = 60) int changes) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

@@ -80,7 +80,7 @@ class IdIndexModelTest {
     }
   }
 
-  @Property(tries = 25)
+  @Property(tries = 25, seed = "1")
   void findsWhatAMapFindsThroughSealingMergingAndRestarts(
       @ForAll @Size(min = 1, max = 12) List<@IntRange(min = 0, max = 9) Integer> steps,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {
@@ -104,7 +104,7 @@ class IdIndexModelTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void aCrashBetweenAnyTwoChangesOfTheDiskLosesNothingThatTheRecordsHave(
       @ForAll @IntRange(min = 0, max = 90) int changes,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {
@@ -127,7 +127,7 @@ class IdIndexModelTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void aFlippedBitInAnyFileIsNoticedAndTheIndexRebuiltFromTheRecords(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {

@@ -65,7 +65,7 @@ class JournalUnitTest {
         .isInstanceOf(TallystickException.class);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void anyUnitComesBackAsItWasAndSoDoItsBatches(
       @ForAll @LongRange(min = 1) long number,
       @ForAll @LongRange(min = 1, max = Long.MAX_VALUE - 100) long height,
@@ -89,7 +89,7 @@ class JournalUnitTest {
     }
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void anyChangedBitAndAnyCutIsFound(
       @ForAll @IntRange(max = 5_000) int payloadBytes,
       @ForAll boolean compressible,

@@ -70,7 +70,7 @@ class RowColumnsTest {
     return payload;
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void anyBatchesComeBackAsTheyWere(
       @ForAll @Size(min = 1, max = 6) List<@IntRange(max = 300) Integer> rows,
       @ForAll @IntRange(max = 400) int sideBytes,
@@ -110,7 +110,7 @@ class RowColumnsTest {
     }
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void bytesThatAreNoBatchesAreKeptAsTheyAre(
       @ForAll @IntRange(max = 2_000) int bytes, @ForAll long seed) {
     byte[] payload = new byte[bytes];
@@ -123,7 +123,7 @@ class RowColumnsTest {
     assertThat(JournalUnitCodec.decode(JournalUnitCodec.encode(unit))).isEqualTo(unit);
   }
 
-  @Property(tries = 1_000)
+  @Property(tries = 1_000, seed = "1")
   void damagedColumnsAreNeverTakenForWhole(
       @ForAll @IntRange(min = 1, max = 60) int rows, @ForAll long seed) {
     Random random = new Random(seed);

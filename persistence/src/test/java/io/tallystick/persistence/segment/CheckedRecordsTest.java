@@ -55,7 +55,7 @@ class CheckedRecordsTest {
     return refused;
   }
 
-  @Property
+  @Property(seed = "1")
   void whatWasWrittenIsReadFromWhereverOpeningBeganToCheck(
       @ForAll @IntRange(min = 1, max = BATCHES) int checkFrom) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -67,7 +67,7 @@ class CheckedRecordsTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void aBitThatRottedBelowTheCheckpointIsNeverReadAndIsTold(
       @ForAll @IntRange(min = 0, max = 1 << 20) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -89,7 +89,7 @@ class CheckedRecordsTest {
     }
   }
 
-  @Property
+  @Property(seed = "1")
   void aBitThatRottedInAnExtraFamilyIsNeverReadAndIsTold(
       @ForAll @IntRange(min = 0, max = 1 << 20) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

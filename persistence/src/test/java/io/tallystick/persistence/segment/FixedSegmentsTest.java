@@ -56,7 +56,7 @@ class FixedSegmentsTest {
     }
   }
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void behavesLikeAListThroughAppendsCutsAndReopening(
       @ForAll @Size(min = 1, max = 30) List<@IntRange(min = 0, max = 399) Integer> steps,
       @ForAll boolean keepsRecent) {
@@ -105,7 +105,7 @@ class FixedSegmentsTest {
   }
 
   /** Long writes bypass the page cache and short ones use it, within the same file. */
-  @Property(tries = 25)
+  @Property(tries = 25, seed = "1")
   void longAndShortRunsInOneFileReadAsTheyWereAppended(
       @ForAll @Size(min = 1, max = 12) List<@IntRange(min = 1, max = 4_000) Integer> runs,
       @ForAll long seed) {

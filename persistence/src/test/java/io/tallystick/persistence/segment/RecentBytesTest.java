@@ -26,7 +26,7 @@ class RecentBytesTest {
     new Random(1).nextBytes(HISTORY);
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void holdsExactlyTheNewestBytesThatFit(
       @ForAll @IntRange(max = 3) int blocks,
       @ForAll @LongRange(max = 1L << 44) long first,

@@ -65,7 +65,7 @@ class SealedBatchStoreDamageTest {
     }
   }
 
-  @Property(tries = 250)
+  @Property(tries = 250, seed = "1")
   void aFlippedBitAnywhereIsRefusedOrCutAwayButNeverRead(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -77,7 +77,7 @@ class SealedBatchStoreDamageTest {
     }
   }
 
-  @Property(tries = 120)
+  @Property(tries = 120, seed = "1")
   void aFileCutAnywhereIsRefusedOrCutAwayButNeverRead(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -133,7 +133,7 @@ class SealedBatchStoreDamageTest {
     }
   }
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void damageBelowTheCheckedHeightsIsFoundWhenTheBatchIsRead(
       @ForAll @IntRange(min = 0, max = 200_000) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -298,7 +298,7 @@ class SealedBatchStoreDamageTest {
     }
   }
 
-  @Property(tries = 80)
+  @Property(tries = 80, seed = "1")
   void aCrashBetweenAnyTwoChangesOfTheDiskLeavesAStoreThatOpens(
       @ForAll @IntRange(min = 0, max = 140) int changes) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

@@ -61,7 +61,7 @@ class MethodsTest {
     assertThat(Bound.evaluate(Queues.circle(), new int[] {2, 0})).isEqualTo(18);
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void everyMethodHoldsAndNoneIsAboveTheBound(
       @ForAll long seed, @ForAll @IntRange(max = 60) int payments) {
     PaymentQueue queue = Queues.random(seed, payments, 5);
@@ -78,7 +78,7 @@ class MethodsTest {
   }
 
   /** Any multipliers give a bound, but none a better one than the multipliers found. */
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void boundIsTheLeastOfAllMultipliers(@ForAll long seed) {
     PaymentQueue queue = Queues.random(seed, 20, 4);
     long bound = Bound.of(queue);
@@ -89,7 +89,7 @@ class MethodsTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void exactIsThatOfBruteForce(@ForAll long seed, @ForAll @IntRange(max = 14) int payments) {
     PaymentQueue queue = Queues.random(seed, payments, 4);
     Selection best = Queues.best(queue, Order.FREE);
@@ -98,7 +98,7 @@ class MethodsTest {
     assertThat(measure(exact.selection())).isEqualTo(measure(best));
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void multilateralIsTheBestWithTheOrderKept(
       @ForAll long seed, @ForAll @IntRange(max = 10) int payments) {
     PaymentQueue queue = Queues.random(seed, payments, 4);
@@ -106,7 +106,7 @@ class MethodsTest {
         .isEqualTo(measure(Queues.best(queue, Order.KEPT)));
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void bilateralIsTheBestOfTwoBanks(@ForAll long seed, @ForAll @IntRange(max = 10) int payments) {
     PaymentQueue queue = Queues.random(seed, payments, 2);
     assertThat(Bilateral.settle(queue, Order.FREE).value())
@@ -114,7 +114,7 @@ class MethodsTest {
   }
 
   /** The same rule, starting again with the first payment after each one that settles. */
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void fifoSettlesTheEarliestThatCanBePaid(
       @ForAll long seed, @ForAll @IntRange(max = 40) int payments, @ForAll Order order) {
     PaymentQueue queue = Queues.random(seed, payments, 5);
@@ -133,7 +133,7 @@ class MethodsTest {
     assertThat(ids(Fifo.settle(queue, order))).isEqualTo(ids(naive));
   }
 
-  @Property(tries = 6)
+  @Property(tries = 6, seed = "1")
   void largeIsNeverWorseThanTheSimpleMethods(@ForAll @IntRange(max = 1_000) int seed) {
     PaymentQueue queue = QueueGenerator.make(new QueueGenerator.Settings(1_000, 20, 5, 2, seed));
     Solution large =

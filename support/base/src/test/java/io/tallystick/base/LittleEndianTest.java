@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LittleEndianTest {
   private static final int BYTES = 24;
 
-  @Property
+  @Property(seed = "1")
   void whatIsPutIsWhatABufferOfThatOrderHolds(
       @ForAll long value, @ForAll @IntRange(max = BYTES - Long.BYTES) int at) {
     ByteBuffer expected = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -28,7 +28,7 @@ class LittleEndianTest {
     assertThat(bytes).isEqualTo(expected.putShort(at, (short) (value >> 13)).array());
   }
 
-  @Property
+  @Property(seed = "1")
   void numbersAreReadAsABufferOfThatOrderReadsThem(
       @ForAll long value, @ForAll @IntRange(max = BYTES - Long.BYTES) int at) {
     ByteBuffer buffer = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);

@@ -75,7 +75,7 @@ class UnitBatcherTest {
     assertThat(read.subList(0, 20)).isEqualTo(written);
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void writesFollowEachOtherWithoutGapAndNeverCrossAPartition(
       @ForAll @IntRange(max = 450) int from, @ForAll @IntRange(min = 0, max = 450) int closed) {
     MadeHistory local = new MadeHistory(HISTORY, 10, Math.max(from, closed));

@@ -21,7 +21,7 @@ class WindowUseTest {
   private static final long DAY = GuardTable.NANOS_PER_DAY;
   private static final WindowLimit MINUTE = new WindowLimit(60, Policy.NO_LIMIT, Policy.NO_LIMIT);
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void whatIsSettledAndGrantedIsCountedExactly(@ForAll long seed) {
     Random random = new Random(seed);
     WindowUse use = new WindowUse();
@@ -55,7 +55,7 @@ class WindowUseTest {
   }
 
   /** For any amounts: sums that overflow stay at the maximum, and are correct again later. */
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void sumsAreThoseOfAddingUpWhateverTheAmounts(@ForAll long seed) {
     Random random = new Random(seed);
     SettledDebits debits = new SettledDebits();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Binary bodies are refused only for values that no record can contain. */
 final class BinaryTransfersTest {
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void the_first_amount_that_does_not_fit_is_named(
       @ForAll @Size(min = 1, max = 9) List<Long> lows, @ForAll long upper, @ForAll int where) {
     byte[] records = new byte[lows.size() * 128];
@@ -73,7 +73,7 @@ final class BinaryTransfersTest {
     assertThat(e.code()).isEqualTo("body_empty");
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void results_list_exactly_the_rows_that_were_not_created(
       @ForAll @Size(min = 1, max = 40) List<@IntRange(min = 0, max = 3) Integer> results) {
     int n = results.size();

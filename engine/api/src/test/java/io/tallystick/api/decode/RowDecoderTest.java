@@ -280,7 +280,7 @@ final class RowDecoderTest {
     assertThat(TransferRequest.idLow(rows.records(), 128)).isEqualTo(9);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void every_transfer_becomes_its_record(
       @ForAll long idHigh,
       @ForAll long idLow,

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Times are parsed and formatted without losing a nanosecond. */
 final class TimesTest {
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void what_is_written_is_read_back(
       @ForAll @LongRange(min = 0, max = 9_000_000_000_000_000_000L) long nanos) {
     assertThat(Times.parse(Times.format(nanos), "at")).isEqualTo(nanos);

@@ -58,7 +58,7 @@ class AgreementBookPropertyTest {
     return equal;
   }
 
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void onceAllAreAtOneHeightAndHeardExactlyTheMajorityGoesOn(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 7) int voters) {
     Random random = world(seed, voters);
@@ -104,7 +104,7 @@ class AgreementBookPropertyTest {
     }
   }
 
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void nobodyStopsUnlessAMajorityOfEqualOnesIsImpossible(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 7) int voters) {
     Random random = world(seed, voters);
@@ -128,7 +128,7 @@ class AgreementBookPropertyTest {
    * The same rule, computed from all reports ever received, for a replica that is ahead of all
    * others.
    */
-  @Property(tries = 600)
+  @Property(tries = 600, seed = "1")
   void decidesAsTheRuleReadOffAllReports(
       @ForAll long seed,
       @ForAll @IntRange(min = 1, max = 7) int voters,

@@ -30,7 +30,7 @@ class ForwardCodecPropertyTest {
   private final ForwardSerializer serializer = new ForwardSerializer();
   private final ForwardCodec codec = new ForwardCodec();
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void bodiesComeAsTheyWereSentAndFitTheirBound(
       @ForAll long seed,
       @ForAll @IntRange(min = 1, max = 60) int rows,
@@ -85,7 +85,7 @@ class ForwardCodecPropertyTest {
     return values;
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void outcomesComeAsTheyWereSentAndFitTheirBound(
       @ForAll long seed,
       @ForAll @IntRange(min = 1, max = 60) int rows,

@@ -42,7 +42,7 @@ class SeenSequencesTest {
     assertThat(seen.isNew(2, 1)).isTrue();
   }
 
-  @Property
+  @Property(seed = "1")
   void nothingIsEverNewTwiceAndInOrderEverythingIsNewOnce(
       @ForAll @Size(max = 200) List<@IntRange(min = 0, max = 59) Integer> messages) {
     SeenSequences seen = new SeenSequences(3);

@@ -15,7 +15,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
 class MerkleLogPropertyTest {
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void the_root_is_the_recursive_definition_however_the_records_arrive(
       @ForAll @Size(max = 6) List<@IntRange(max = 400) Integer> parts, @ForAll long seed) {
     int total = parts.stream().mapToInt(Integer::intValue).sum();
@@ -30,7 +30,7 @@ class MerkleLogPropertyTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void a_frontier_from_the_store_is_the_one_that_grew(
       @ForAll @IntRange(max = 3000) int total,
       @ForAll @IntRange(max = 3000) int later,
@@ -57,7 +57,7 @@ class MerkleLogPropertyTest {
     assertThat(store.count()).isEqualTo(kept).isEqualTo(SubtreePositions.count(end));
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void every_kept_root_stands_at_its_position(
       @ForAll @IntRange(min = 256, max = 5000) int total, @ForAll long seed) {
     RecordList records = new RecordList(total, seed);

@@ -42,7 +42,7 @@ class MerkleProofPropertyTest {
     }
   }
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void an_inclusion_proof_is_the_recursive_definition(
       @ForAll @IntRange(min = 1, max = 2000) int size, @ForAll @IntRange(max = 1999) int any) {
     int index = any % size;
@@ -50,7 +50,7 @@ class MerkleProofPropertyTest {
         .isEqualTo(NaiveMerkle.path(index, RECORDS.first(size)));
   }
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void a_consistency_proof_is_the_recursive_definition(
       @ForAll @IntRange(max = 2000) int a, @ForAll @IntRange(max = 2000) int b) {
     int oldSize = Math.min(a, b);
@@ -60,7 +60,7 @@ class MerkleProofPropertyTest {
     assertThat(proof.proves(PROVER.root(oldSize), PROVER.root(newSize))).isTrue();
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void any_change_of_an_inclusion_proof_fails(
       @ForAll @IntRange(min = 2, max = 2000) int size,
       @ForAll @IntRange(max = 1999) int any,
@@ -85,7 +85,7 @@ class MerkleProofPropertyTest {
     assertThat(new InclusionProof(-1, size, path).proves(leaf, root)).isFalse();
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void any_change_of_a_consistency_proof_fails(
       @ForAll @IntRange(min = 1, max = 2000) int a,
       @ForAll @IntRange(min = 1, max = 2000) int b,

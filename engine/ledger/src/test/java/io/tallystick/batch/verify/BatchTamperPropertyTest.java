@@ -39,7 +39,7 @@ class BatchTamperPropertyTest {
     throw new AssertionError("byte " + at + " is behind the chain");
   }
 
-  @Property(tries = 50)
+  @Property(tries = 50, seed = "1")
   void an_untouched_chain_is_right(@ForAll long seed, @ForAll @IntRange(min = 1, max = 20) int n) {
     TestBatches chain = TestBatches.random(new Random(seed), n, 30);
     for (SealedBatchSource source :
@@ -61,7 +61,7 @@ class BatchTamperPropertyTest {
     }
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void any_changed_byte_is_found_at_its_height(
       @ForAll long seed,
       @ForAll @IntRange(min = 1, max = 8) int heights,
@@ -83,7 +83,7 @@ class BatchTamperPropertyTest {
     assertThat(found.placeTo()).as("%s", found).isGreaterThan(at);
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void a_dropped_batch_is_missed_at_its_height(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 8) int heights) {
     Random random = new Random(seed);
@@ -96,7 +96,7 @@ class BatchTamperPropertyTest {
     assertThat(found.fault().what()).isEqualTo(dropped == heights - 1 ? "cut_end" : "height");
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void a_repeated_or_swapped_batch_is_found_where_the_order_breaks(
       @ForAll long seed, @ForAll @IntRange(min = 2, max = 8) int heights) {
     Random random = new Random(seed);
@@ -113,7 +113,7 @@ class BatchTamperPropertyTest {
     assertThat(failure(chain, repeated).height()).isEqualTo(a + 2L);
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void a_cut_anywhere_is_found(@ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int heights) {
     Random random = new Random(seed);
     TestBatches chain = TestBatches.random(random, heights, 10);
@@ -126,7 +126,7 @@ class BatchTamperPropertyTest {
     assertThat(found.height()).isEqualTo(heightOf(chain, cut));
   }
 
-  @Property(tries = 100)
+  @Property(tries = 100, seed = "1")
   void a_batch_that_is_hashed_again_after_a_change_breaks_there_or_at_the_next_link(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int heights) {
     Random random = new Random(seed);

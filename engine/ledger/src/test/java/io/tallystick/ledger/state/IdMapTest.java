@@ -46,7 +46,7 @@ class IdMapTest {
     }
   }
 
-  @Property(tries = 30)
+  @Property(tries = 30, seed = "1")
   void itFindsWhatAPlainMapFinds(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 20_000) int ids) {
     Fixture f = new Fixture();

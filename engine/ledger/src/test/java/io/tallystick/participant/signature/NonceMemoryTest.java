@@ -58,7 +58,7 @@ class NonceMemoryTest {
   /**
    * The rule in other words: a nonce is remembered at least as long as its signature is accepted.
    */
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void nothingIsForgottenTooEarly(@ForAll long seed) {
     Random random = new Random(seed);
     long kept = 1L + random.nextInt(100);

@@ -103,7 +103,7 @@ class LogFaultTest {
   }
 
   /** Power is lost at any time, and any subset of the unsynced sectors survives. */
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void whatWasForcedSurvivesAnyTearAndNothingElseIsEverRefused(@ForAll long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     SimulatedFiles files = new SimulatedFiles();

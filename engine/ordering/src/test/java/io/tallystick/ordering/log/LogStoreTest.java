@@ -310,7 +310,7 @@ class LogStoreTest {
   }
 
   /** The model is a list of {@code term:text}. */
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void anyOrderOfAppendingTruncatingCuttingAndReopeningKeepsTheModel(@ForAll long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     SimulatedFiles files = new SimulatedFiles();

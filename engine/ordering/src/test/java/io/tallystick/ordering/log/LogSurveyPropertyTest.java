@@ -19,7 +19,7 @@ import net.jqwik.api.Property;
 /** Surveys of randomly damaged logs report only what was written. */
 class LogSurveyPropertyTest {
   /** Entries of random sizes and kinds in groups of random sizes, then random damage. */
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void whatASurveySaysWasWritten(@ForAll long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     SimulatedFiles files = new SimulatedFiles();

@@ -120,7 +120,7 @@ class RaftMessageCodecTest {
     }
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void whatIsReadIsWhatWasWritten(@ForAll("appends") RaftMessage.AppendRequest message) {
     ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16).order(ByteOrder.BIG_ENDIAN);
     buffer.position(13);
@@ -133,7 +133,7 @@ class RaftMessageCodecTest {
     assertThat(text(read.message())).isEqualTo(text(message));
   }
 
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void anyFlippedBitIsFound(
       @ForAll("appends") RaftMessage.AppendRequest message, @ForAll int position) {
     byte[] written = bytes(message);
@@ -142,7 +142,7 @@ class RaftMessageCodecTest {
     assertDamaged(written);
   }
 
-  @Property(tries = 200)
+  @Property(tries = 200, seed = "1")
   void aCutOrLengthenedMessageIsFound(
       @ForAll("appends") RaftMessage.AppendRequest message, @ForAll int position) {
     byte[] written = bytes(message);
@@ -151,7 +151,7 @@ class RaftMessageCodecTest {
   }
 
   /** Deliberately forged bytes have a valid checksum. */
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void madeUpBytesWithAFittingChecksumAreNoMessageOrAWholeOne(@ForAll byte[] tail) {
     byte[] written = new byte[48 + tail.length];
     ByteBuffer.wrap(written).order(ByteOrder.LITTLE_ENDIAN).putInt(24, 1).putInt(28, 1);

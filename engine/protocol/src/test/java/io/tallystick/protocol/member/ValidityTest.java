@@ -25,7 +25,7 @@ class ValidityTest {
     return all.stream().anyMatch(one -> one.from() <= moment && moment < one.until());
   }
 
-  @Property(tries = 5_000)
+  @Property(tries = 5_000, seed = "1")
   void aGapIsAMomentThatHadSomeoneAndHasNobody(@ForAll long seed) {
     Random random = new Random(seed);
     List<Validity> before = some(random);

@@ -62,7 +62,7 @@ class StructuredFieldTest {
         .isInstanceOf(StructuredField.Malformed.class);
   }
 
-  @Property(tries = 2_000)
+  @Property(tries = 2_000, seed = "1")
   void noTextMakesItFailOtherwise(@ForAll String text) {
     try {
       StructuredField.dictionary(text);

@@ -66,7 +66,7 @@ class ColumnStoreTest {
     }
   }
 
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void answersAreThoseOfReadingEveryRecord(
       @ForAll @LongRange(min = 0, max = 100_000) long seed,
       @ForAll @IntRange(min = 1, max = 2_500) int count) {
@@ -81,7 +81,7 @@ class ColumnStoreTest {
     }
   }
 
-  @Property(tries = 60)
+  @Property(tries = 60, seed = "1")
   void damagedOrMissingColumnsAreMadeAnewAndAnswersStayRight(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place, @ForAll boolean delete)
       throws Exception {
@@ -117,7 +117,7 @@ class ColumnStoreTest {
     }
   }
 
-  @Property(tries = 20)
+  @Property(tries = 20, seed = "1")
   void anAnswerReadWhileRecordsArriveAndTurnSortedMissesNoneAndRepeatsNone(
       @ForAll @LongRange(min = 0, max = 100_000) long seed) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

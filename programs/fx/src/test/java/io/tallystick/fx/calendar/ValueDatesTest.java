@@ -83,7 +83,7 @@ class ValueDatesTest {
     }
   }
 
-  @Property(tries = 2_000)
+  @Property(tries = 2_000, seed = "1")
   void spotIsThatOfTheListOfGoodDays(
       @ForAll @IntRange(max = 3_500) int day,
       @ForAll @IntRange(max = 16) int base,
@@ -97,7 +97,7 @@ class ValueDatesTest {
     assertThat(DATES.spot(pair, tradeDate)).isEqualTo(naiveSpot(pair, tradeDate));
   }
 
-  @Property(tries = 2_000)
+  @Property(tries = 2_000, seed = "1")
   void monthsKeepToTheirMonthAndToGoodDays(
       @ForAll @IntRange(max = 3_000) int day, @ForAll @IntRange(min = 1, max = 15) int months) {
     CurrencyPair pair = CurrencyPair.parse("GBP/JPY");

@@ -44,7 +44,7 @@ class MinorUnitsTest {
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void whatIsWrittenIsReadAgain(
       @ForAll @LongRange(min = 0) long minor, @ForAll @IntRange(max = 4) int scale) {
     assertThat(MinorUnits.parse(MinorUnits.format(minor, scale), scale, "amount")).isEqualTo(minor);

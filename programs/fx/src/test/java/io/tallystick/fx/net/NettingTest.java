@@ -84,7 +84,7 @@ class NettingTest {
     assertThat(Instalments.parse(weights).split(amount).toString()).isEqualTo("[" + expected + "]");
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void instalmentsAddUpToWhatIsDue(@ForAll @LongRange(min = 0) long amount) {
     assertThat(
             Instalments.parse("34/33/33/7").split(amount).stream().mapToLong(Long::longValue).sum())

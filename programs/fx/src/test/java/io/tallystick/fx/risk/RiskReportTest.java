@@ -84,7 +84,7 @@ class RiskReportTest {
   }
 
   /** The documented formula, without simplification. */
-  @Property(tries = 5_000)
+  @Property(tries = 5_000, seed = "1")
   void valueIsThatOfTheFormula(
       @ForAll @LongRange(min = -9_000_000_000_000_000L, max = 9_000_000_000_000_000L) long balance,
       @ForAll @LongRange(min = 1, max = 9_999_999) long rate,

@@ -85,7 +85,7 @@ class CaptureTest {
             TallystickException.class, e -> assertThat(e.code()).isEqualTo("trade_id_conflict"));
   }
 
-  @Property(tries = 500)
+  @Property(tries = 500, seed = "1")
   void aNoteIsReadAsItWasWritten(
       @ForAll @AlphaChars @NumericChars @StringLength(min = 1, max = 11) String bank,
       @ForAll @StringLength(max = 60) String uti,

@@ -179,7 +179,7 @@ class MatchingTest {
   }
 
   /** Random captures of few different trades; the naive model compares with every earlier one. */
-  @Property(tries = 300)
+  @Property(tries = 300, seed = "1")
   void matchesAreThoseOfTheNaiveModel(@ForAll long seed) {
     Random random = new Random(seed);
     TradeBook book = Trades.book();

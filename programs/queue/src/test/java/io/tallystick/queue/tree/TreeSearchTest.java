@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 class TreeSearchTest {
-  @Property(tries = 400)
+  @Property(tries = 400, seed = "1")
   void findsTheValueOfBruteForce(
       @ForAll long seed,
       @ForAll @IntRange(max = 11) int payments,
@@ -28,7 +28,7 @@ class TreeSearchTest {
   }
 
   /** Compares two independent solvers. */
-  @Property(tries = 40)
+  @Property(tries = 40, seed = "1")
   void findsTheValueOfTheSolver(
       @ForAll @IntRange(max = 100_000) int seed,
       @ForAll @IntRange(min = 20, max = 60) int payments,
