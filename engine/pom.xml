@@ -8,7 +8,7 @@
   <modules>
     <module>api</module>
     <module>accounts</module>
-    <module>pipeline</module>
+    <module>rings</module>
     <module>ordering</module>
     <module>ledger</module>
     <module>cluster</module>

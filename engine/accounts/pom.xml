@@ -6,7 +6,7 @@
   <name>Tallystick: the sharded actors of accounts, with policies and approvals</name>
   <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-rings</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -8,7 +8,7 @@
     <test.compiler.tier>4</test.compiler.tier>
   </properties>
   <dependencies>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-pipeline</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-rings</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
