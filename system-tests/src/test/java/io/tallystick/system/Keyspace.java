@@ -1,7 +1,7 @@
 package io.tallystick.system;
 
 import io.tallystick.node.CassandraChoice;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.journal.JournalSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,9 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
-import io.tallystick.persistence.cassandra.StartProgress;
+import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChildSettings;
+import io.tallystick.persistence.childprocess.StartProgress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

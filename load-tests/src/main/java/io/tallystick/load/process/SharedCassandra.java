@@ -1,8 +1,8 @@
 package io.tallystick.load.process;
 
 import io.tallystick.base.process.Waiting;
-import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
+import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChildSettings;
 import java.nio.file.Path;
 
 /** The shared Cassandra of a group: a child of this process, restarted when it is killed. */

@@ -18,7 +18,7 @@ import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
 import io.tallystick.node.launch.EmbeddedLauncher;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.journal.JournalConfig;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.SharedCassandra;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.entity.EntityHost;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TcpProxy;

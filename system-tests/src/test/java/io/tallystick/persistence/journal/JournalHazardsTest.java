@@ -13,7 +13,7 @@ import akka.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import akka.persistence.query.PersistenceQuery;
 import akka.stream.javadsl.Sink;
 import io.tallystick.base.TallystickException;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TcpProxy;
 import java.util.List;

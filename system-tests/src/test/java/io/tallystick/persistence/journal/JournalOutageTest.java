@@ -5,9 +5,9 @@ import static io.tallystick.persistence.journal.TestJournal.journalled;
 import static io.tallystick.persistence.journal.TestJournal.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
-import io.tallystick.persistence.cassandra.StartProgress;
+import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChildSettings;
+import io.tallystick.persistence.childprocess.StartProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

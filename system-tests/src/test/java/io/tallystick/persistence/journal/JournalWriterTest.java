@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.file.StorageFailure;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TcpProxy;

@@ -6,7 +6,7 @@ import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
-import io.tallystick.persistence.cassandra.CqlProbe;
+import io.tallystick.persistence.childprocess.CqlProbe;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.tallystick.node.store.EpochFiles;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LogFolders;
 import io.tallystick.node.store.NodeFolder;
-import io.tallystick.persistence.cassandra.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileTree;

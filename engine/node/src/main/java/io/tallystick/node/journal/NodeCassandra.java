@@ -10,8 +10,8 @@ import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.StartProgress;
 import io.tallystick.node.store.NodeFolder;
-import io.tallystick.persistence.cassandra.CassandraChild;
-import io.tallystick.persistence.cassandra.CassandraChildSettings;
+import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChildSettings;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.persistence.journal.HistoryTable;
 import io.tallystick.persistence.journal.HistoryVerdict;
@@ -104,7 +104,7 @@ public final class NodeCassandra implements AutoCloseable {
 
   /** Reports each phase once, however often it is signalled, and none after the wait has ended. */
   private static final class PhaseSteps
-      implements io.tallystick.persistence.cassandra.StartProgress {
+      implements io.tallystick.persistence.childprocess.StartProgress {
     private final StartProgress progress;
     private volatile boolean over;
     private Phase told;
@@ -122,7 +122,7 @@ public final class NodeCassandra implements AutoCloseable {
     }
   }
 
-  private static String words(io.tallystick.persistence.cassandra.StartProgress.Phase phase) {
+  private static String words(io.tallystick.persistence.childprocess.StartProgress.Phase phase) {
     return switch (phase) {
       case ENDING_ORPHAN -> "ending a process left behind by an earlier node";
       case STARTING_JVM -> "starting its process";

@@ -1,4 +1,4 @@
-package io.tallystick.persistence.cassandra;
+package io.tallystick.persistence.childprocess;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-# Written by io.tallystick.persistence.cassandra.ChildConfiguration at every start of the Cassandra child. Changes here
+# Written by io.tallystick.persistence.childprocess.ChildConfiguration at every start of the Cassandra child. Changes here
 # are lost; change the template or run your own cluster (--cassandra HOST:PORT).
 cluster_name: tallystick-child
 num_tokens: 1

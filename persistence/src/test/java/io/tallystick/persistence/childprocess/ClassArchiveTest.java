@@ -1,4 +1,4 @@
-package io.tallystick.persistence.cassandra;
+package io.tallystick.persistence.childprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

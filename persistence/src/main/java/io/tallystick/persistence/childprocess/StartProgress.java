@@ -1,4 +1,4 @@
-package io.tallystick.persistence.cassandra;
+package io.tallystick.persistence.childprocess;
 
 /**
  * Reports the progress of the child's start; called from the starting thread, a few times per

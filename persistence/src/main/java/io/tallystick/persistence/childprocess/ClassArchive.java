@@ -1,4 +1,4 @@
-package io.tallystick.persistence.cassandra;
+package io.tallystick.persistence.childprocess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The class-data archive, which makes the child's start a third faster. It is stored beside
@@ -39,7 +40,7 @@ final class ClassArchive implements AutoCloseable {
     this.archive = home.resolve("classes.jsa");
     this.unfinished = home.resolve("classes.jsa.unfinished");
     this.fingerprintFile = home.resolve("classes.fingerprint");
-    this.fingerprint = fingerprint(java, jars);
+    this.fingerprint = fingerprint(java, Stream.concat(Stream.of(mainJar), jars.stream()).toList());
     this.possible = hasBaseArchive(java.toRealPath());
   }
 
