@@ -34,6 +34,12 @@ public final class SharedCassandra {
   private static final Path PORT = FOLDER.resolve("port");
   private static final Path LOG = FOLDER.resolve("supervisor.log");
 
+  /**
+   * By default each CREATE or DROP flushes the schema tables to disk, and tests send hundreds. This
+   * Cassandra is never restarted.
+   */
+  private static final String NO_SCHEMA_FLUSH = "-Dcassandra.test.flush_local_schema_changes=false";
+
   private static final int USERS = 0;
 
   /** Held by the test JVM that checks for a supervisor, or starts it. */
@@ -88,7 +94,7 @@ public final class SharedCassandra {
 
   private static void startSupervisor() throws IOException {
     Files.deleteIfExists(PORT);
-    Process supervisor =
+    ProcessBuilder command =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx64m",
@@ -98,8 +104,10 @@ public final class SharedCassandra {
                 System.getProperty("java.class.path"),
                 SharedCassandra.class.getName())
             .redirectErrorStream(true)
-            .redirectOutput(LOG.toFile())
-            .start();
+            .redirectOutput(LOG.toFile());
+    // Cassandra inherits the variable.
+    command.environment().put("JDK_JAVA_OPTIONS", NO_SCHEMA_FLUSH);
+    Process supervisor = command.start();
     Awaitility.await()
         .atMost(Duration.ofMinutes(5))
         .until(() -> Files.exists(PORT) || !supervisor.isAlive());
