@@ -1,5 +1,6 @@
 package io.tallystick.options;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Ends the process of a command line. */
@@ -18,11 +19,15 @@ public final class ProcessExit {
   public static void with(int exitCode) {
     // After a signal, shutdown hooks may still be waiting for responses.
     if (!isShuttingDown()) {
-      Thread.getAllStackTraces().keySet().stream()
-          .filter(thread -> SELECTOR.matcher(thread.getName()).matches())
-          .forEach(Thread::interrupt);
+      selectors().forEach(Thread::interrupt);
     }
     System.exit(exitCode);
+  }
+
+  static List<Thread> selectors() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> SELECTOR.matcher(thread.getName()).matches())
+        .toList();
   }
 
   private static boolean isShuttingDown() {
