@@ -132,9 +132,8 @@ class MemberFolderTest {
   @Test
   void nothingIsWrittenThroughALinkOrPipeInTheOutputFolder() throws Exception {
     Path keys = Files.writeString(at("elsewhere/keys"), "keys");
-    Files.createSymbolicLink(at("out/A/.A-1.result.unfinished"), keys);
     Files.createSymbolicLink(at("out/A/A-1.result"), keys);
-    pipe("out/B/.A-1.tcf.unfinished");
+    pipe("out/B/A-1.tcf");
     Files.write(at("in/A/x"), FIRST);
     assertThat(serve(ledger)).containsExactly("A 1");
     assertThat(keys).hasContent("keys");

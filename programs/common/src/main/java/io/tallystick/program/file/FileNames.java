@@ -6,8 +6,8 @@ import java.nio.file.Path;
 
 /** Names for files that belong to a received file, such as its result. */
 public final class FileNames {
-  /** Maximum length of a file name on common file systems. */
-  private static final int BYTES_MAX = 255;
+  /** Below the 255 of common file systems. Changing it would rename files that members expect. */
+  private static final int BYTES_MAX = 243;
 
   private FileNames() {}
 
@@ -18,7 +18,7 @@ public final class FileNames {
    */
   public static Path of(Path folder, String beginning, Path file, String ending) {
     Path name = file.getFileName();
-    int room = BYTES_MAX - WholeFile.EXTRA_NAME_BYTES - beginning.length() - ending.length();
+    int room = BYTES_MAX - beginning.length() - ending.length();
     if (name.toString().getBytes(StandardCharsets.UTF_8).length <= room) {
       try {
         return folder.resolve(beginning + name + ending);

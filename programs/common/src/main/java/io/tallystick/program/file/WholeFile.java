@@ -11,23 +11,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.UUID;
 
 /**
  * A file that appears under its name only when it is complete and on disk. Readers never see a part
  * of it, and it survives a power failure, so its source may be deleted after {@link #finish}.
+ *
+ * <p>Each writer has its own hidden file, so two commands may write the same file at once. A killed
+ * writer leaves its hidden file behind.
  */
 public final class WholeFile {
-  private static final String UNFINISHED = ".unfinished";
-
-  /** Additional bytes of the name of an unfinished file. */
-  static final int EXTRA_NAME_BYTES = 1 + UNFINISHED.length();
-
   private final Path file;
   private final Path unfinished;
 
   public WholeFile(Path file) {
     this.file = file.toAbsolutePath();
-    this.unfinished = this.file.resolveSibling('.' + file.getFileName().toString() + UNFINISHED);
+    this.unfinished = this.file.resolveSibling("." + UUID.randomUUID() + ".unfinished");
   }
 
   /** Writes the content of a file. */

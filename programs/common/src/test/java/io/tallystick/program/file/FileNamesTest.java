@@ -19,9 +19,9 @@ class FileNamesTest {
   }
 
   @Test
-  void aLongNameLeavesRoomForTheUnfinishedFileAndStaysItsOwn() {
+  void aLongNameIsShortenedAndStaysItsOwn() {
     String one = name("é".repeat(127));
-    assertThat((one + ".unfinished").getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(255);
+    assertThat(one.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(243);
     assertThat(one).startsWith("7-").endsWith(".txt").isNotEqualTo(name("é".repeat(126) + "e"));
   }
 }

@@ -63,9 +63,29 @@ class WholeFileTest {
   }
 
   @Test
-  void aLinkUnderTheUnfinishedNameIsReplacedAndNotFollowed() throws IOException {
+  void twoWritersOfOneFileEachPublishTheirOwnWholeContent() throws IOException {
+    Path file = folder.resolve("payment.xml");
+    WholeFile first = new WholeFile(file);
+    WholeFile second = new WholeFile(file);
+    try (OutputStream out = first.open()) {
+      out.write("first".getBytes(UTF_8));
+    }
+    try (OutputStream out = second.open()) {
+      out.write("sec".getBytes(UTF_8));
+      first.finish();
+      assertThat(file).hasContent("first");
+      out.write("ond".getBytes(UTF_8));
+    }
+    second.finish();
+
+    assertThat(file).hasContent("second");
+    assertThat(names(folder)).containsExactly("payment.xml");
+  }
+
+  @Test
+  void aLinkUnderTheNameIsReplacedAndNotFollowed() throws IOException {
     Path other = Files.writeString(folder.resolve("other"), "other");
-    Files.createSymbolicLink(folder.resolve(".day.csv.unfinished"), other);
+    Files.createSymbolicLink(folder.resolve("day.csv"), other);
     WholeFile.write(folder.resolve("day.csv"), out -> out.write("day".getBytes(UTF_8)));
 
     assertThat(other).hasContent("other");
