@@ -81,6 +81,9 @@ public final class KeyFile {
    *     the file) or {@code key_file_malformed} (INVALID)
    */
   public static SigningKey read(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw refused("key_file_malformed", file, "it is a folder", null);
+    }
     try {
       if (isPosix(file)) {
         Set<PosixFilePermission> others = EnumSet.complementOf(OWNER_ONLY);
@@ -113,6 +116,10 @@ public final class KeyFile {
   }
 
   private static SigningKey parse(Path file, String text) {
+    if (text.contains("BEGIN ENCRYPTED PRIVATE KEY")) {
+      throw refused(
+          "key_file_malformed", file, "it is encrypted; openssl pkey writes a plain copy", null);
+    }
     int begin = text.indexOf(BEGIN);
     int end = text.indexOf(END);
     if (begin < 0 || end < begin) {

@@ -68,6 +68,16 @@ class KeyFileTest {
   }
 
   @Test
+  void aFolderAndAnEncryptedKeyAreNamedAsSuch() throws IOException {
+    assertThatThrownBy(() -> KeyFile.read(folder)).hasMessageContaining("it is a folder");
+    Path encrypted =
+        Files.writeString(
+            folder.resolve("encrypted.pem"),
+            "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n");
+    assertThatThrownBy(() -> KeyFile.readShared(encrypted)).hasMessageContaining("is encrypted");
+  }
+
+  @Test
   void whatIsNoKeyIsRefusedWithoutQuotingIt() throws IOException {
     refused("key_file_missing", folder.resolve("none"));
     String secret = "c2VjcmV0c2VjcmV0";
