@@ -343,8 +343,10 @@ class GuardedNodeTest {
       assertThat(ran.err()).isEmpty();
       assertThat(ran.out()).contains("created");
       assertThat(node.get("/v1/accounts/shop").body()).contains("\"credits_posted\":\"5\"");
+      Ran again = node.client("account", "approve", "vault", "7001", "--with", file.toString());
+      assertThat(again.ok().out()).contains("settled", "exists");
       assertThat(
-              node.client("account", "approve", "vault", "7001", "--with", file.toString()).err())
+              node.client("account", "approve", "vault", "7002", "--with", file.toString()).err())
           .contains("No request with this id is waiting");
       assertThat(node.client("account", "approvals", "vault").out()).contains("Nothing waits");
       assertThat(node.client("account", "approvals").out()).contains("Nothing waits");

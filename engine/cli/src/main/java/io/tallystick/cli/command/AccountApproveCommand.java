@@ -18,12 +18,14 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.protocol.member.KeyType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,6 +41,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example:", "  ./tallystick account approve treasury:main 7001 --with alice.pem"})
 class AccountApproveCommand extends ClientCommand {
+  private static final String NOT_FOUND = "approval_not_found";
+
   @Parameters(index = "0", paramLabel = "NAME", description = "The account.")
   String name;
 
@@ -56,14 +60,14 @@ class AccountApproveCommand extends ClientCommand {
     super(console);
   }
 
-  /**
-   * @param path the segment after the account
-   * @param signed the bytes that the approver signs
-   */
-  record Vote(String path, byte[] signed) {}
+  /** The segment of the request's path after the account. */
+  String path() {
+    return "approvals";
+  }
 
-  Vote vote(byte[] statement) {
-    return new Vote("approvals", statement);
+  /** The bytes that the approver signs. */
+  byte[] signed(byte[] statement) {
+    return statement;
   }
 
   /** An approver may name the participant whose request it is. */
@@ -77,21 +81,17 @@ class AccountApproveCommand extends ClientCommand {
     ApiClient api = client.api();
     SigningKey key = KeyFile.read(keyFile);
     String account = "/v1/accounts/" + ApiClient.encode(id("account", name));
-    JsonNode waiting = waiting(api, account);
-    ApprovalStatement statement = ApprovalStatement.of(waiting);
     ApprovalView view = output.json ? null : new ApprovalView(api);
-    if (view != null) {
-      view.request(waiting, console().out());
-      console().out().println();
-    }
-    Vote vote = vote(statement.bytes());
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
-    body.put("key", KeyIds.text(key.id()));
-    body.put("signature", Base64.getEncoder().encodeToString(key.sign(vote.signed())));
-    JsonNode answer = api.post(account + "/" + vote.path() + "/" + statement.id().toHex(), body);
+    List<Id> ids = ids(api);
+    Optional<JsonNode> waiting = first(ids, id -> waiting(api, account, id));
+    JsonNode answer =
+        waiting.isPresent()
+            ? sign(api, account, waiting.get(), key, view)
+            : first(ids, id -> outcome(api, account, id, key))
+                .orElseThrow(AccountApproveCommand::notFound);
     boolean refused = answer.has("result") && !RowAnswer.isDone(answer);
     if (view == null) {
-      output.print(console(), ProposedPolicy.addTo(answer, statement));
+      output.print(console(), answer);
     } else if (refused) {
       RowAnswer.tellRefusal(
           console(), Json.text(answer, "kind", "transfer") + " " + what + ", approved,", answer);
@@ -101,23 +101,64 @@ class AccountApproveCommand extends ClientCommand {
     return refused ? ExitCode.REFUSED : ExitCode.DONE;
   }
 
-  /** The waiting request with this id, in the caller's scope. */
-  private JsonNode waiting(ApiClient api, String account) {
+  /**
+   * Shows a waiting request, and sends the vote.
+   *
+   * @param view null for JSON output
+   */
+  private JsonNode sign(
+      ApiClient api, String account, JsonNode waiting, SigningKey key, ApprovalView view) {
+    ApprovalStatement statement = ApprovalStatement.of(waiting);
+    if (view != null) {
+      view.request(waiting, console().out());
+      console().out().println();
+    }
+    JsonNode answer = send(api, account, statement.id(), key, key.sign(signed(statement.bytes())));
+    return view == null ? ProposedPolicy.addTo(answer, statement) : answer;
+  }
+
+  /**
+   * The outcome of a request that has ended, as after a lost response. The server reports it
+   * without checking the signature, and a blank one can approve nothing.
+   */
+  private Optional<JsonNode> outcome(ApiClient api, String account, Id id, SigningKey key) {
+    try {
+      return Optional.of(send(api, account, id, key, new byte[KeyType.ED25519.signatureBytes()]));
+    } catch (TallystickException refused) {
+      if (refused.code().equals(NOT_FOUND)) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
+  }
+
+  private JsonNode send(ApiClient api, String account, Id id, SigningKey key, byte[] signature) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    body.put("key", KeyIds.text(key.id()));
+    body.put("signature", Base64.getEncoder().encodeToString(signature));
+    return api.post(account + "/" + path() + "/" + id.toHex(), body);
+  }
+
+  /** The typed id in the caller's scope, and for operators also in theirs. */
+  private List<Id> ids(ApiClient api) {
     String participant = server.participant().orElse(Id.OPERATOR);
-    return waiting(api, account, Id.parse(what, participant))
-        .or(
-            () ->
-                isOperator(api, participant)
-                    ? waiting(api, account, Id.parse(what, Id.OPERATOR))
-                    : Optional.empty())
-        .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "approval_not_found",
-                    "No request with this id is waiting on the account. Ids belong to"
-                        + " --participant; write another participant's id as @CODE/ID, and an"
-                        + " operator's as @/ID."));
+    Id own = Id.parse(what, participant);
+    Id ofOperators = Id.parse(what, Id.OPERATOR);
+    return !own.equals(ofOperators) && isOperator(api, participant)
+        ? List.of(own, ofOperators)
+        : List.of(own);
+  }
+
+  private static Optional<JsonNode> first(List<Id> ids, Function<Id, Optional<JsonNode>> find) {
+    return ids.stream().map(find).flatMap(Optional::stream).findFirst();
+  }
+
+  private static TallystickException notFound() {
+    return TallystickException.of(
+        ErrorKind.NOT_FOUND,
+        NOT_FOUND,
+        "No request with this id is waiting on the account. Ids belong to --participant; write"
+            + " another participant's id as @CODE/ID, and an operator's as @/ID.");
   }
 
   /**
@@ -140,9 +181,6 @@ class AccountApproveCommand extends ClientCommand {
 
   /** Operators are participants with a code, but their ids have no participant's scope. */
   private static boolean isOperator(ApiClient api, String participant) {
-    if (participant.equals(Id.OPERATOR)) {
-      return false;
-    }
     try {
       JsonNode shown = api.get("/v1/participants/" + ApiClient.encode(participant));
       return Json.texts(shown, "roles").contains("operator");

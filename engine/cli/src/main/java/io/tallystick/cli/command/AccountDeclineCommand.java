@@ -19,7 +19,12 @@ final class AccountDeclineCommand extends AccountApproveCommand {
   }
 
   @Override
-  Vote vote(byte[] statement) {
-    return new Vote("declines", Approval.decline(statement));
+  String path() {
+    return "declines";
+  }
+
+  @Override
+  byte[] signed(byte[] statement) {
+    return Approval.decline(statement);
   }
 }
