@@ -5,7 +5,7 @@
   <artifactId>tallystick-system-tests</artifactId>
   <name>Tallystick: tests that start nodes, Cassandra, processes or a browser</name>
   <properties>
-    <!-- More than the two cores: much of a test is waiting for elections, timeouts and disks. -->
+    <!-- One more than two cores: much of a test is waiting for elections, timeouts and disks. Four are slower. -->
     <test.jvms>3</test.jvms>
     <!-- An embedded node takes over 100 MiB, and one test can start a dozen. -->
     <test.heap>4g</test.heap>
@@ -68,9 +68,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <groups>${system.tags}</groups>
-          <!-- Tests of persistence and ordering then come first. They mostly wait, and the class data archives are built
-               meanwhile, before the campaigns and transcripts start their JVMs. -->
-          <runOrder>reversealphabetical</runOrder>
+          <!-- The longest classes, in campaign and commands, then start early instead of running alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables><package>${project.basedir}/../dist/target/tallystick-${project.version}.tar.gz</package></systemPropertyVariables>
         </configuration>
       </plugin>
@@ -82,7 +81,6 @@
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>
       <properties>
-        <test.jvms>4</test.jvms>
         <system.tags>!short</system.tags>
         <outdated.archives>class-archives/built</outdated.archives>
       </properties>
