@@ -2,17 +2,17 @@ package io.tallystick.node.publiclog;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.file.FileAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** A small file that is always replaced completely. Its content is on disk when a write returns. */
 final class DurableFile {
+  private final FileAccess files = FileAccess.standard();
   private final Path file;
 
   DurableFile(Path file) {
@@ -31,22 +31,16 @@ final class DurableFile {
   void write(byte[] content) {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     try {
-      try (FileChannel out =
-          FileChannel.open(
-              next,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE)) {
+      try (FileChannel out = files.openForWriting(next)) {
+        out.truncate(0);
         ByteBuffer bytes = ByteBuffer.wrap(content);
         while (bytes.hasRemaining()) {
           out.write(bytes);
         }
         out.force(true);
       }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-        folder.force(true);
-      }
+      files.replace(next, file);
+      files.forceFolder(file.getParent());
     } catch (IOException e) {
       throw unusable("written", e);
     }
