@@ -88,7 +88,7 @@ final class DownedNodeTest {
 
   @Test
   @Order(1)
-  void aLeaderLostJustAfterAnotherCameBackCostsTheOthersNoMoreThanAnElection() {
+  void aLeaderLostJustAfterAnotherCameBackDoesNotTakeTheThirdNodeWithIt() {
     // If both sides are equally large, the one with the lowest address survives.
     int leader = 1;
     int back = 3;
@@ -98,8 +98,13 @@ final class DownedNodeTest {
     group.launch(back);
     assertThat(group.awaitHealthy(MS_MAX)).as(group::describe).isTrue();
     group.process(leader).kill();
-    await("the others give it up", () -> gaveUpTheLost(2) && gaveUpTheLost(back));
-    assertThat(logged(2) + logged(back)).doesNotContain(DOWNED);
+    // Until then, node 2 may count the killed leader as the second member.
+    await("node 2 removes it", () -> logged(2).contains("is downing"));
+    await("the others are one cluster", () -> gaveUpTheLost(2) && gaveUpTheLost(back));
+    assertThat(logged(2)).doesNotContain(DOWNED);
+    // It restarts only if the leader had not told node 2 of it.
+    assertThat(logged(back).contains(DOWNED))
+        .isEqualTo(logged(back).contains("never became a full member"));
   }
 
   @Test

@@ -51,9 +51,6 @@ public final class ClusterMembership {
   /** How often a node in a cluster checks whether it is the right one. */
   public static final Duration LOOK_INTERVAL = Duration.ofSeconds(20);
 
-  /** Number of attempts to find the leader per check, for a node that is not in a cluster. */
-  private static final int TRIES_PER_LOOK = 10;
-
   /** Number of checks without a leader, after removing others, before a node restarts. */
   private static final int LOOKS_WITHOUT_LEADER_MAX = 2;
 
@@ -62,13 +59,6 @@ public final class ClusterMembership {
    * further peer waits one check longer, so that they do not all restart at once.
    */
   private static final int LOOKS_APART_MAX = 2;
-
-  /**
-   * Number of checks during which an admitted node may remain a partial member before the first
-   * peer restarts. Each further peer waits one check longer. A lost member, which prevents others
-   * from becoming full members, is removed within one check.
-   */
-  private static final int LOOKS_JOINING_MAX = 3;
 
   /** Actor that exists while this node is in a cluster, which other nodes can detect. */
   private static final String IN_CLUSTER = "in-cluster";
@@ -80,6 +70,7 @@ public final class ClusterMembership {
   private final List<Address> peers;
   private final Supplier<Optional<Address>> leader;
   private final Duration lookInterval;
+  private final JoinDeadline joinDeadline;
 
   /** The node asked for admission; empty before. */
   private Optional<Address> asked = Optional.empty();
@@ -89,7 +80,6 @@ public final class ClusterMembership {
 
   private int looksWithoutLeader;
   private int looksApart;
-  private int looksJoining;
 
   private ClusterMembership(
       ActorContext<Object> context,
@@ -104,6 +94,7 @@ public final class ClusterMembership {
             .toList();
     this.leader = leader;
     this.lookInterval = lookInterval;
+    this.joinDeadline = new JoinDeadline(turn());
   }
 
   /**
@@ -165,14 +156,15 @@ public final class ClusterMembership {
               LOG.info(
                   "the order has not responded to this node yet; it will join the cluster"
                       + " afterwards");
-              timers.startSingleTimer(Step.BEGIN, lookInterval.dividedBy(TRIES_PER_LOOK));
+              timers.startSingleTimer(
+                  Step.BEGIN, lookInterval.dividedBy(JoinDeadline.TICKS_PER_LOOK));
               return Behaviors.same();
             })
         .onMessageEquals(
             Step.JOIN,
             () -> {
               timers.startTimerWithFixedDelay(
-                  Step.TRY, Duration.ZERO, lookInterval.dividedBy(TRIES_PER_LOOK));
+                  Step.TRY, Duration.ZERO, lookInterval.dividedBy(JoinDeadline.TICKS_PER_LOOK));
               timers.startTimerWithFixedDelay(Step.LOOK, lookInterval);
               return Behaviors.same();
             })
@@ -203,11 +195,11 @@ public final class ClusterMembership {
 
   private Behavior<Object> step(Step step) {
     switch (step) {
-      case TRY -> leader.get().ifPresent(this::ask);
-      case LOOK -> {
-        look();
+      case TRY -> {
+        leader.get().ifPresent(this::ask);
         joining();
       }
+      case LOOK -> look();
       case APART -> apart();
       default -> looksApart = 0;
     }
@@ -249,8 +241,7 @@ public final class ClusterMembership {
   private void joining() {
     MemberStatus status = cluster.selfMember().status();
     boolean joins = status.equals(MemberStatus.joining()) || status.equals(MemberStatus.weaklyUp());
-    looksJoining = joins ? looksJoining + 1 : 0;
-    if (looksJoining == LOOKS_JOINING_MAX + turn()) {
+    if (joinDeadline.passes(joins, !cluster.state().getUnreachable().isEmpty())) {
       giveUp("was admitted but never became a full member");
     }
   }
