@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * target/transcripts.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class TranscriptsTest {
-  static final Set<String> OF_PROGRAMS =
+public class TranscriptsTest {
+  protected static final Set<String> OF_PROGRAMS =
       Set.of("authorisation", "banks", "cards", "disputes", "fx", "queue");
 
   private static final Path LOGS = Path.of("target", "transcripts");
@@ -33,11 +33,11 @@ class TranscriptsTest {
   /** Examples settle on today's date, with a cut-off at 23:59 UTC. */
   private static final LocalTime LAST_START = LocalTime.of(23, 55);
 
-  boolean runs(String transcript) {
+  protected boolean runs(String transcript) {
     return !OF_PROGRAMS.contains(transcript);
   }
 
-  Stream<Named<Transcript>> transcripts() throws IOException {
+  protected Stream<Named<Transcript>> transcripts() throws IOException {
     String names = System.getProperty("transcripts", ".*").replace(',', '|');
     return Transcript.all().stream()
         .filter(one -> runs(one.name()) && one.name().matches(names))
@@ -46,7 +46,7 @@ class TranscriptsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("transcripts")
-  void runsAsWritten(Transcript transcript, @TempDir Path folder) throws IOException {
+  protected void runsAsWritten(Transcript transcript, @TempDir Path folder) throws IOException {
     await()
         .atMost(Duration.ofMinutes(10))
         .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LAST_START));

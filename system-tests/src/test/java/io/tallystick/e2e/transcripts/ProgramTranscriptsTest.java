@@ -1,0 +1,15 @@
+package io.tallystick.e2e.transcripts;
+
+import io.tallystick.commands.TranscriptsTest;
+
+/**
+ * Runs the programs' transcripts in another JVM than those of the engine. Classes start in the
+ * order of their names: in this package it keeps a core busy while the tests of nodes wait for
+ * timeouts.
+ */
+final class ProgramTranscriptsTest extends TranscriptsTest {
+  @Override
+  protected boolean runs(String transcript) {
+    return OF_PROGRAMS.contains(transcript);
+  }
+}
