@@ -6,18 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.cli.cluster.ClusterPorts;
 import io.tallystick.cli.cluster.FakeNode;
+import io.tallystick.system.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +34,7 @@ abstract class ClusterCase {
   void makeLauncher() throws Exception {
     assumeTrue(Files.exists(Path.of("/bin/sh")));
     data = folder.resolve("a cluster");
-    port = freeBase();
+    port = FreePorts.range(ClusterPorts.COUNT);
     homeBefore = System.getProperty(HOME);
     System.setProperty(HOME, folder.toString());
     launcher("");
@@ -66,25 +64,6 @@ abstract class ClusterCase {
       System.clearProperty(HOME);
     } else {
       System.setProperty(HOME, homeBefore);
-    }
-  }
-
-  static int freeBase() {
-    for (int tries = 0; tries < 100; tries++) {
-      int base = ThreadLocalRandom.current().nextInt(20_000, 30_000);
-      if (isFree(base) && isFree(base + 1) && isFree(base + 2) && isFree(base + 10)) {
-        return base;
-      }
-    }
-    throw new IllegalStateException("no free ports");
-  }
-
-  static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-      return true;
-    } catch (IOException taken) {
-      return false;
     }
   }
 

@@ -63,8 +63,15 @@ final class ClusterStarterTest extends ClusterCase {
   private List<Long> awaitThree() throws IOException {
     await()
         .atMost(Duration.ofSeconds(60))
-        .until(
-            () -> Files.exists(data.resolve("cluster.json")) && cluster("status").exitCode() == 0);
+        .untilAsserted(
+            () -> {
+              String printed = Files.readString(folder.resolve("starter.log"));
+              assertThat(data.resolve("cluster.json")).as("%s", printed).exists();
+              CliRun status = cluster("status");
+              assertThat(status.exitCode())
+                  .as("%s%n%s%s", printed, status.out(), status.err())
+                  .isZero();
+            });
     return List.of(pid(1), pid(2), pid(3));
   }
 
