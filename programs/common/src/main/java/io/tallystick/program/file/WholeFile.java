@@ -62,15 +62,14 @@ public final class WholeFile {
     }
   }
 
-  /** Starts the file from scratch. Closing the stream forces its content to disk. */
+  /** Starts the file; call it once. Closing the stream forces its content to disk. */
   public OutputStream open() throws IOException {
     Path folder = file.getParent();
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder);
       force(folder.getParent());
     }
-    // In a member's folder, a link or a pipe may wait under this name. CREATE_NEW opens neither.
-    drop();
+    // Members can write to some folders. CREATE_NEW opens no link or pipe of theirs.
     return new Forced(
         FileChannel.open(unfinished, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
   }
