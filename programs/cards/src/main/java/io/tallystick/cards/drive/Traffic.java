@@ -31,10 +31,10 @@ public final class Traffic {
 
   private static final int RADIX = 36;
 
-  /** An RRN is 5 characters of the run and 7 of a counter. */
-  private static final long RUNS = 60_466_176;
+  /** An RRN is the end of the run's start in milliseconds, then a counter, both in base 36. */
+  private static final int RRN_RUN_DIGITS = 5;
 
-  private static final long PER_RUN = 78_364_164_096L;
+  private static final int RRN_COUNTER_DIGITS = 7;
 
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("MMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -122,10 +122,15 @@ public final class Traffic {
           message(100, purchase, stan, amount).set(Elements.NETWORK_ID, purchase.networkId);
       return new Outgoing(stan, increment.frame(), purchase, amount);
     }
-    long reference = (RUNS + begun.toEpochMilli() % RUNS) * PER_RUN + count;
-    String rrn = Long.toString(reference, RADIX).substring(1).toUpperCase(Locale.ROOT);
+    String rrn =
+        lastDigits(begun.toEpochMilli(), RRN_RUN_DIGITS) + lastDigits(count, RRN_COUNTER_DIGITS);
     Purchase purchase = new Purchase(cards.get(random.nextInt(cards.size())), rrn, stan);
     return new Outgoing(stan, message(100, purchase, stan, amount).frame(), purchase, amount);
+  }
+
+  private static String lastDigits(long number, int digits) {
+    String padded = "0".repeat(digits) + Long.toString(number, RADIX).toUpperCase(Locale.ROOT);
+    return padded.substring(padded.length() - digits);
   }
 
   private MessageDraft message(int type, Purchase purchase, int stan, long amount) {
