@@ -92,6 +92,11 @@ final class ImportLedgers implements LedgerSource {
           "declared ledger " + ledger.code() + " with " + ledger.scale() + " decimal places");
       return ledger;
     } catch (TallystickException e) {
+      if (e.kind() == ErrorKind.FORBIDDEN) {
+        throw e.withMessage(
+            "Ledger %s does not exist, and this key may not create it. Correct the currency, or ask an operator. %s"
+                .formatted(currency, e.getMessage()));
+      }
       if (e.kind() != ErrorKind.INVALID && e.kind() != ErrorKind.UNPROCESSABLE) {
         throw e;
       }
