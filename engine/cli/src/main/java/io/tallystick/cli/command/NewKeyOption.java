@@ -58,7 +58,7 @@ final class NewKeyOption {
 
   static byte[] publicKeyOf(String text, String option) throws IOException {
     Path file = pathOrNull(text);
-    return file == null ? PublicKeyText.parse(text, option) : KeyFile.read(file).publicKey();
+    return file == null ? PublicKeyText.parse(text, option) : KeyFile.readPublic(file);
   }
 
   /**

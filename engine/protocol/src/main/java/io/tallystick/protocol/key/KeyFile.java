@@ -23,6 +23,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads and writes private keys in PKCS#8 PEM files (RFC 5958, RFC 8410), the format of {@code
@@ -31,6 +33,12 @@ import java.util.Set;
 public final class KeyFile {
   private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
   private static final String END = "-----END PRIVATE KEY-----";
+  private static final Pattern PUBLIC_KEY =
+      Pattern.compile("-----BEGIN PUBLIC KEY-----([A-Za-z0-9+/=\\s]*)-----END PUBLIC KEY-----");
+
+  /** The encoding before the 32 bytes of a public key (RFC 8410, 4), in base64. */
+  private static final String PUBLIC_PREFIX = "MCowBQYDK2VwAyEA";
+
   private static final long FILE_BYTES_MAX = 16 << 10;
   private static final int PEM_LINE_CHARS = 64;
 
@@ -113,6 +121,30 @@ public final class KeyFile {
       throw malformed(file, null);
     }
     return parse(file, Files.readString(file, StandardCharsets.US_ASCII));
+  }
+
+  /**
+   * Reads a public key as {@code openssl pkey -pubout} writes it, or that of a private key file.
+   *
+   * @throws TallystickException {@code public_key_malformed} (INVALID), and as {@link #read}
+   */
+  public static byte[] readPublic(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || Files.size(file) > FILE_BYTES_MAX) {
+      return read(file).publicKey();
+    }
+    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+    Matcher block = PUBLIC_KEY.matcher(text);
+    if (text.contains("PRIVATE KEY") || !block.find()) {
+      return read(file).publicKey();
+    }
+    String encoded = block.group(1).replaceAll("\\s", "");
+    if (!encoded.startsWith(PUBLIC_PREFIX)) {
+      throw refused("public_key_malformed", file, "its public key is not an Ed25519 key", null);
+    }
+    if (block.find()) {
+      throw refused("public_key_malformed", file, "it contains several public keys", null);
+    }
+    return PublicKeyText.parse(encoded.substring(PUBLIC_PREFIX.length()), file.toString());
   }
 
   private static SigningKey parse(Path file, String text) {

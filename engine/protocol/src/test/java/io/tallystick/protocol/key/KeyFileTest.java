@@ -68,6 +68,22 @@ class KeyFileTest {
   }
 
   @Test
+  void aPublicKeyOfOpensslIsTakenIfItIsOneEd25519Key() throws IOException {
+    String pem = "-----BEGIN PUBLIC KEY-----\r\n%s\r\n-----END PUBLIC KEY-----\r\n";
+    String ed25519 = pem.formatted("MCowBQYDK2VwAyEABMsn0IX11MTDMLC09o45xzsVI/KTip/e7XWhyJgdMGk=");
+    String x25519 = pem.formatted("MCowBQYDK2VuAyEAp23rJ2XKg9eGp5ucTbPNcHrgmk331oZtOfMDHTFsvx4=");
+    Path file = folder.resolve("bank.pub");
+
+    assertThat(KeyFile.readPublic(Files.writeString(file, ed25519)))
+        .asHexString()
+        .isEqualToIgnoringCase("04cb27d085f5d4c4c330b0b4f68e39c73b1523f2938a9fdeed75a1c8981d3069");
+    assertThatThrownBy(() -> KeyFile.readPublic(Files.writeString(file, x25519)))
+        .hasMessageContaining("not an Ed25519 key");
+    assertThatThrownBy(() -> KeyFile.readPublic(Files.writeString(file, ed25519 + ed25519)))
+        .hasMessageContaining("several public keys");
+  }
+
+  @Test
   void aFolderAndAnEncryptedKeyAreNamedAsSuch() throws IOException {
     assertThatThrownBy(() -> KeyFile.read(folder)).hasMessageContaining("it is a folder");
     Path encrypted =
