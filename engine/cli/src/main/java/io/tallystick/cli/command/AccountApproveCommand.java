@@ -157,8 +157,9 @@ class AccountApproveCommand extends ClientCommand {
     return TallystickException.of(
         ErrorKind.NOT_FOUND,
         NOT_FOUND,
-        "No request with this id is waiting on the account. Ids belong to --participant; write"
-            + " another participant's id as @CODE/ID, and an operator's as @/ID.");
+        "No request with this id is waiting on the account. It may have settled already: see"
+            + " ./tallystick transfer ID. Ids belong to --participant; write another"
+            + " participant's id as @CODE/ID, and an operator's as @/ID.");
   }
 
   /**
