@@ -139,7 +139,7 @@ final class GuardedRouter extends AbstractBehavior<GuardedRouter.Message> {
 
   private void send(Deliver delivery, int shard) {
     if (delivery.command instanceof AccountCommand.Request asked) {
-      replies.sent(asked.reply(), shard, locations.home(shard).orElseThrow());
+      replies.sent(asked, shard, locations.home(shard).orElseThrow());
     }
     region.tell(new ShardingEnvelope<>(AccountShards.entity(delivery.account), delivery.command));
   }

@@ -6,8 +6,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountMessage;
-import io.tallystick.account.AccountReply;
 import io.tallystick.account.FutureReply;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -27,6 +27,13 @@ final class PendingReplies {
    * Messages in transit at that time may have been lost.
    */
   private static final long MOVED_MS = 1_000;
+
+  /**
+   * How long after its deadline a transfer still waits; longer than the API does. Akka drops
+   * messages during a shard's handoff, and may then assign the shard to the same node, so that no
+   * move is ever reported.
+   */
+  private static final long OVERDUE_MS = 2_000;
 
   /** Maximum number of waiting commands; further ones get 429. */
   private static final int WAITING_MAX = 16_384;
@@ -51,6 +58,12 @@ final class PendingReplies {
 
     Waiting(long sequence) {
       this.sequence = sequence;
+    }
+
+    void expireBy(long nanos) {
+      if (nanos - untilNanos < 0) {
+        untilNanos = nanos;
+      }
     }
 
     @Override
@@ -81,11 +94,14 @@ final class PendingReplies {
     return reply;
   }
 
-  /** The command of a reply is being sent to a shard's node. */
-  void sent(AccountReply reply, int shard, Address node) {
-    if (reply instanceof Waiting one) {
+  /** A command is being sent to a shard's node. */
+  void sent(AccountCommand.Request command, int shard, Address node) {
+    if (command.reply() instanceof Waiting one) {
       one.shard = shard;
       one.sentTo = node;
+      if (command instanceof AccountCommand.Submit submit) {
+        one.expireBy(submit.deadlineNanos() + TimeUnit.MILLISECONDS.toNanos(OVERDUE_MS));
+      }
     }
   }
 
@@ -95,8 +111,8 @@ final class PendingReplies {
     for (Waiting reply : waiting.values()) {
       boolean elsewhere =
           reply.sentTo != null && reply.shard == shard && !reply.sentTo.equals(home);
-      if (elsewhere && untilNanos - reply.untilNanos < 0) {
-        reply.untilNanos = untilNanos;
+      if (elsewhere) {
+        reply.expireBy(untilNanos);
       }
     }
   }
