@@ -92,6 +92,7 @@
     <!-- Maven builds gatling/ with its parent (.mvn/maven.config), which has no simulation. -->
     <gatling.skip>true</gatling.skip>
     <test.heap>2g</test.heap>
+    <test.heap.initial>256m</test.heap.initial>
     <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so one is the rule. The chain of
          modules that the end of the build waits for takes two. -->
     <test.jvms>1</test.jvms>
@@ -271,7 +272,7 @@
             <!-- One logging configuration for the tests of all modules: without any, libraries log every step they take. -->
             <!-- With nodelay servers that stand in for nodes answer at once: the JDK's wait 40 ms for the other side's word. -->
             <!-- With the quick compiler alone the code cache would have 48 MiB, which the system tests fill again and again. -->
-            <argLine>-Xmx${test.heap} -Xms256m -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading -Djqwik.reporting.onlyfailures=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
+            <argLine>-Xmx${test.heap} -Xms${test.heap.initial} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading -Djqwik.reporting.onlyfailures=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -302,11 +303,27 @@
 
   <profiles>
     <profile>
-      <!-- The second step of .ci/run: tests with this tag run again at full size, and the long system tests run. -->
+      <!-- Tests with this tag run at full size, and the long system tests run. .ci/run does both at once, with the next two profiles. -->
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>
       <modules><module>system-tests/generated-client</module></modules>
       <properties><groups>thorough</groups></properties>
+    </profile>
+    <profile>
+      <!-- The modules in system-tests override this property. -->
+      <id>system-tests-only</id>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+    <profile>
+      <!-- Tests the classes of the last build without writing to them, so that another build can read them meanwhile. -->
+      <id>no-compile</id>
+      <properties><maven.gitcommitid.skip>true</maven.gitcommitid.skip></properties>
+      <build>
+        <plugins>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
+          <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><configuration><skipMain>true</skipMain><skip>true</skip></configuration></plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Off with -Dquick, for the launcher's first build: Error Prone takes longer than the compiler itself. -->

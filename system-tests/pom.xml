@@ -9,6 +9,9 @@
     <test.jvms>3</test.jvms>
     <!-- An embedded node takes over 100 MiB, and one test can start a dozen. -->
     <test.heap>4g</test.heap>
+    <test.heap.initial>1500m</test.heap.initial>
+    <!-- Overrides the profile system-tests-only, but not -DskipTests. -->
+    <skipTests>false</skipTests>
     <!-- JUnit's expression for the tests to run. -->
     <system.tags>short</system.tags>
     <!-- See src/test/java-home/bin/java. The long tests keep the class lists of the short ones. -->
@@ -77,7 +80,6 @@
   </build>
   <profiles>
     <profile>
-      <!-- The second step of .ci/run. -->
       <id>thorough</id>
       <activation><property><name>thorough</name></property></activation>
       <properties>

@@ -5,7 +5,7 @@
   <artifactId>tallystick-generated-client</artifactId>
   <name>Tallystick: tests of a client that is generated from openapi.yaml</name>
   <!-- Built only with -Dthorough, and then all of its tests run. -->
-  <properties><groups/></properties>
+  <properties><groups/><skipTests>false</skipTests></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp</artifactId><version>${okhttp.version}</version><scope>test</scope></dependency>

@@ -21,9 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -285,8 +283,6 @@ final class SlowClientsTest {
 
   /** The answer takes twice the idle timeout, which must be longer than a stall of the machine. */
   @Test
-  @Tag("thorough")
-  @EnabledIfSystemProperty(named = "thorough", matches = "true")
   void a_reader_who_is_slow_but_goes_on_gets_all_of_a_long_answer() throws Exception {
     String body = bulk("slow-reader", Body.ROWS_MAX);
     ApiSettings impatient =

@@ -13,16 +13,14 @@ import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Any file content results in rows or in an error that names the cause. */
-@Tag("thorough")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class AnyFileTest {
-  private static final int TEXT_TRIES = Boolean.getBoolean("thorough") ? 2_000 : 500;
-  private static final int SPREADSHEET_TRIES = Boolean.getBoolean("thorough") ? 150 : 30;
+  private static final int TEXT_TRIES = 2_000;
+  private static final int SPREADSHEET_TRIES = 150;
   private static final byte[] SIGNS =
       ",;\t|\"'\n\r.-+=/ 019eE#\u00FC€".getBytes(StandardCharsets.UTF_8);
 
