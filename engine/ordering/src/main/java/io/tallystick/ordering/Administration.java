@@ -88,6 +88,9 @@ final class Administration {
 
   void roleChanged(RoleChange now) {
     if (!changes.isEmpty() && (now.role() != Role.LEADER || now.term() != changes.peek().term())) {
+      // The others can commit a change before it is on this replica's disk. A leader that removes
+      // itself steps down at that moment.
+      committed(core.commitIndex());
       loseChanges();
     }
     if (transfer != null && now.leader() != null && !now.leader().equals(core.self())) {

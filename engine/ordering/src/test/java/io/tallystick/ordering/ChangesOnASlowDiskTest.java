@@ -11,7 +11,9 @@ import io.tallystick.ordering.raft.MembershipChange;
 import io.tallystick.ordering.raft.MembershipChange.Step;
 import io.tallystick.ordering.raft.RaftMessage;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.ordering.raft.Role;
 import io.tallystick.ordering.simulation.SimulatedFiles;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,28 @@ class ChangesOnASlowDiskTest {
     assertThat(removed).isNotDone();
     othersHold(3);
     assertThat(removed).isCompletedWithValue(3L);
+  }
+
+  @Test
+  void aLeaderThatRemovesItselfConfirmsOnceTheOthersHaveCommitted() {
+    lead();
+    CompletableFuture<Long> removed = change(Step.REMOVE, SELF);
+    othersHold(2);
+    assertThat(replica.status().role()).isNotEqualTo(Role.LEADER);
+    assertThat(replica.status().durableIndex()).isEqualTo(1);
+    assertThat(removed).isCompletedWithValue(2L);
+  }
+
+  @Test
+  void aChangeThatIsNotCommittedWhenTheLeaderIsDeposedHasAnUnknownOutcome() {
+    lead();
+    CompletableFuture<Long> removed = change(Step.REMOVE, SELF);
+    replica.received(new RaftMessage.AppendAccepted(TWO, SELF, 1, 2));
+    replica.received(new RaftMessage.VoteReply(THREE, SELF, 2, false));
+    assertThat(removed)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withMessageContaining("lost leadership");
   }
 
   private void lead() {

@@ -194,7 +194,9 @@ class ThreeNodesTest {
       int leader = awaitLeader(cluster);
       TestNode asked = cluster.node(leader % 3 + 1);
       // Refused until it knows that both other nodes are reachable.
-      Awaitility.await().atMost(PATIENCE).until(() -> remove(asked, leader).startsWith("200"));
+      Awaitility.await()
+          .atMost(PATIENCE)
+          .until(() -> remove(asked, leader), response -> response.startsWith("200"));
       assertThat(
               CompletableFuture.supplyAsync(() -> exitCodeOf(cluster.node(leader)))
                   .get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
