@@ -37,18 +37,31 @@ class PendingRepliesTest {
     return reply;
   }
 
-  @Test
-  void aLostTransferEndsAfterItsDeadlineEvenIfItsShardSeemsNotToHaveMoved() {
-    FutureReply inTime = send(Duration.ofMinutes(1));
-    FutureReply overdue = send(Duration.ofSeconds(-10));
-
-    assertThat(overdue.answer())
+  private static void assertEndsWithUnknownOutcome(FutureReply reply) {
+    assertThat(reply.answer())
         .failsWithin(Duration.ofSeconds(30))
         .withThrowableOfType(ExecutionException.class)
         .havingCause()
         .isInstanceOfSatisfying(
             TallystickException.class,
             problem -> assertThat(problem.code()).isEqualTo("outcome_unknown"));
+  }
+
+  @Test
+  void aLostTransferEndsAfterItsDeadlineEvenIfItsShardSeemsNotToHaveMoved() {
+    FutureReply inTime = send(Duration.ofMinutes(1));
+    FutureReply overdue = send(Duration.ofSeconds(-10));
+
+    assertEndsWithUnknownOutcome(overdue);
     assertThat(inTime.answer()).isNotDone();
+  }
+
+  @Test
+  void aLostTransferEndsBeforeItsDeadlineOnceItsShardRespondsFromAnotherNode() {
+    FutureReply lost = send(Duration.ofMinutes(1));
+
+    replies.moved(SHARD, new Address("akka", "tallystick", "b", 1));
+
+    assertEndsWithUnknownOutcome(lost);
   }
 }
