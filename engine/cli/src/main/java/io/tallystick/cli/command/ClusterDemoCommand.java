@@ -13,6 +13,7 @@ import io.tallystick.cli.cluster.demo.ClusterActions;
 import io.tallystick.cli.cluster.demo.ClusterDemo;
 import io.tallystick.cli.cluster.demo.DemoOutcome;
 import io.tallystick.cli.cluster.demo.DemoTimes;
+import io.tallystick.cli.cluster.demo.NodeHistories;
 import io.tallystick.cli.console.Console;
 import io.tallystick.cli.console.ExitCode;
 import io.tallystick.cli.demo.DemoPlan;
@@ -27,6 +28,7 @@ import io.tallystick.node.VerifyReport;
 import io.tallystick.options.TextTable;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -133,20 +135,20 @@ final class ClusterDemoCommand extends ClusterWork {
       console().out().flush();
     }
     Map<Integer, VerifyReport> reports = verify(control, outcome.end());
-    boolean intact = reports.values().stream().allMatch(VerifyReport::intact);
-    boolean equal = reports.values().stream().map(VerifyReport::localHash).distinct().count() == 1;
+    NodeHistories histories = new NodeHistories(outcome.end(), List.copyOf(reports.values()));
     if (output.json) {
       ObjectNode json = outcome.toJson();
-      json.put("equal", equal).put("intact", intact);
+      json.put("equal", histories.equal()).put("intact", histories.intact());
       ArrayNode nodes = json.putArray("verified");
       reports.forEach(
           (node, report) ->
               nodes.addObject().put("node", node).set("report", VerifyView.toJson(report)));
       output.print(console(), json);
     } else {
-      print(outcome, reports, equal && intact);
+      print(outcome, reports, histories);
     }
-    return outcome.good() && intact && equal ? ExitCode.DONE : ExitCode.REFUSED;
+    boolean good = outcome.good() && histories.intact() && histories.equal();
+    return good ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   /** Verifies the folder of every node, and the shared journal together with the first. */
@@ -180,7 +182,8 @@ final class ClusterDemoCommand extends ClusterWork {
     return reports;
   }
 
-  private void print(DemoOutcome outcome, Map<Integer, VerifyReport> reports, boolean good) {
+  private void print(
+      DemoOutcome outcome, Map<Integer, VerifyReport> reports, NodeHistories histories) {
     PrintWriter out = console().out();
     TextTable table = TextTable.titled(">node", ">height", ">records", "head", "verified");
     reports.forEach(
@@ -204,10 +207,7 @@ final class ClusterDemoCommand extends ClusterWork {
     if (outcome.refused() > 0) {
       out.println(Quantities.count(outcome.refused()) + " were refused; none should be.");
     }
-    out.println(
-        good && outcome.end().level()
-            ? "All nodes have the same, intact history."
-            : "THE NODES HAVE DIFFERENT HISTORIES.");
+    histories.summary().forEach(out::println);
     if (keep) {
       out.println("The cluster keeps running: ./tallystick cluster status" + dataShown());
     }
