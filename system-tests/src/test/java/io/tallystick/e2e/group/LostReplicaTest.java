@@ -1,6 +1,7 @@
 package io.tallystick.e2e.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway whose ledger node fails between receiving a request and responding to it. */
 class LostReplicaTest {
-  private static final int PAYMENTS = 6;
+  private static final int LOST_PAYMENTS = 3;
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   /**
    * A proxy that reports itself as a ready leader, and closes each connection that sends a body.
@@ -93,17 +96,27 @@ class LostReplicaTest {
         String row = "{\"id\":\"%s\",\"ledger\":\"EUR\",\"code\":1}".formatted(account);
         assertThat(gateway.post("/v1/accounts", row).statusCode()).isEqualTo(200);
       }
+      // The gateway is ready once either node has responded to its probe, and until the proxy
+      // has, every payment goes to the real node.
       int before = losing.lost.get();
-      for (int i = 0; i < PAYMENTS; i++) {
-        HttpResponse<String> paid =
-            gateway.post("/v1/transfers", SignedBanks.transfer("t-" + i, "a", "b"));
-        assertThat(paid.statusCode()).as(paid.body()).isEqualTo(200);
-        assertThat(paid.body()).containsAnyOf("\"created\"", "\"exists\"");
-      }
-      assertThat(losing.lost.get()).isGreaterThan(before);
+      AtomicInteger payments = new AtomicInteger();
+      await("payments are lost with the proxy")
+          .atMost(PATIENCE)
+          .pollInSameThread()
+          .until(
+              () -> {
+                pay(gateway, "t-" + payments.incrementAndGet());
+                return losing.lost.get() - before >= LOST_PAYMENTS;
+              });
       assertThat(node.get("/v1/accounts/a").body())
-          .contains("\"debits_posted\":\"" + 5 * PAYMENTS + "\"");
+          .contains("\"debits_posted\":\"" + 5 * payments.get() + "\"");
     }
+  }
+
+  private static void pay(TestNode gateway, String id) throws Exception {
+    HttpResponse<String> paid = gateway.post("/v1/transfers", SignedBanks.transfer(id, "a", "b"));
+    assertThat(paid.statusCode()).as(paid.body()).isEqualTo(200);
+    assertThat(paid.body()).containsAnyOf("\"created\"", "\"exists\"");
   }
 
   @Test
