@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
@@ -191,11 +190,6 @@ public final class TestCluster implements AutoCloseable {
         .atMost(START_S_MAX, TimeUnit.SECONDS)
         .ignoreExceptions()
         .until(() -> nodes.get(node).get("/metrics").body().contains("\ntallystick_raft_voter 1"));
-  }
-
-  /** Starts a stopped node in a separate thread that can be interrupted. */
-  public Future<TestNode> beginStart(int node) {
-    return starters.submit(() -> begin(node));
   }
 
   /** Transfers leadership to a node; returns once it leads and is ready. */

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,25 +124,16 @@ final class SecureClusterTest {
       Path other = folder.resolve("other");
       DevCertificates.withShortKeys().make(other, 3, List.of());
       certificates.put(third, other.resolve("node-" + third));
-      Future<TestNode> intruder = cluster.beginStart(third);
+      assertThat(cluster.start(third).url().getScheme()).isEqualTo("https");
       Awaitility.await()
           .during(KEPT_OUT)
           .atMost(PATIENCE)
           .until(() -> !isActive(cluster.node(leader), third));
       pay(cluster.node(leader), "still-without");
-      if (intruder.isDone()) {
-        try (TestNode started = intruder.get()) {
-          assertThat(started.url().getScheme()).isEqualTo("https");
-        }
-      } else {
-        intruder.cancel(true);
-      }
+      cluster.stop(third);
 
       certificates.put(third, own);
-      Awaitility.await()
-          .atMost(PATIENCE)
-          .ignoreExceptions()
-          .until(() -> cluster.start(third) != null);
+      cluster.start(third);
       Awaitility.await()
           .atMost(PATIENCE)
           .ignoreExceptions()
