@@ -12,8 +12,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,6 +48,7 @@ public final class FakeServer implements AutoCloseable {
   private final AtomicLong policies = new AtomicLong();
   private final AtomicLong height = new AtomicLong();
   private final AtomicLong reads = new AtomicLong();
+  private final List<Long> heightsAtStatus = new CopyOnWriteArrayList<>();
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final int refuseEvery;
   private final long serviceMs;
@@ -148,6 +151,11 @@ public final class FakeServer implements AutoCloseable {
     return ids.size();
   }
 
+  /** Number of transfer requests that it had accepted when each status request arrived. */
+  public List<Long> heightsAtStatus() {
+    return List.copyOf(heightsAtStatus);
+  }
+
   private void ledgers(HttpExchange exchange) throws IOException {
     exchange.getRequestBody().readAllBytes();
     json(
@@ -218,6 +226,7 @@ public final class FakeServer implements AutoCloseable {
   }
 
   private void status(HttpExchange exchange) throws IOException {
+    heightsAtStatus.add(height.get());
     try {
       silentStatus.await();
     } catch (InterruptedException closed) {

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 
 final class RunTest {
   @Test
-  void latenciesAreThoseOfTheirSecondThoughTheServerSaysNothingOfItself() {
+  void aSecondsLatenciesExcludeTheWaitForAMissingStatus() {
     try (FakeServer server = new FakeServer(0)) {
       server.silentStatus();
       DriverCommand command = new DriverCommand();
@@ -24,8 +24,14 @@ final class RunTest {
         ServerMeter meter = ServerMeter.of(null, options.url.getHost(), options.port());
         Run run = new Run(options, null, 978, meter, view, new PrintWriter(new StringWriter()));
         Run.Measured measured = run.run(1);
-        assertThat(measured.samples().get(2).latency().count())
-            .isGreaterThanOrEqualTo((measured.progress().settled(1) + 1) / 2);
+        long first = measured.samples().get(1).latency().count();
+        long second = measured.samples().get(2).latency().count();
+
+        // The first status request precedes the load; the next one follows the first second.
+        assertThat(first).isLessThanOrEqualTo(server.heightsAtStatus().get(1));
+        // Each connection can have one response that it has not recorded yet.
+        assertThat(first + second)
+            .isGreaterThanOrEqualTo(measured.progress().settled(0) - options.connections());
       }
     }
   }
