@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ledger's rules in plain collections, as far as programs depend on them: ids take effect once,
@@ -38,7 +40,8 @@ public final class PlainLedger implements Ledger {
   /** Time of the first transfer, on the date of the samples. */
   public static final long BEGIN_NS = 1_766_340_000_000_000_000L + 365L * 86_400_000_000_000L;
 
-  private final Map<Id, Stored> settled = new LinkedHashMap<>();
+  private final Map<Id, Stored> settled = new HashMap<>();
+  private final NavigableMap<Long, Stored> byTime = new TreeMap<>();
   private Optional<Path> snapshotFolder = Optional.empty();
   private final Map<Id, Long> burnt = new HashMap<>();
   private final PlainHolds holds = new PlainHolds();
@@ -143,6 +146,7 @@ public final class PlainLedger implements Ledger {
     List<Settled> listed = new ArrayList<>();
     transfers(lastNs + 1, listedToNs, listed::add);
     settled.values().removeIf(one -> one.timestampNs() > lastNs);
+    byTime.tailMap(lastNs, false).clear();
     transfers.values().forEach(rows -> rows.removeIf(one -> one.timestampNs() > lastNs));
     accounts.values().forEach(history -> history.tailMap(lastNs, false).clear());
     burnt.clear();
@@ -327,6 +331,7 @@ public final class PlainLedger implements Ledger {
     chainsNewestFirst.push(made.stream().map(one -> new ChainRow(one.shown(), "", true)).toList());
     for (Stored one : made) {
       settled.put(one.posting().id(), one);
+      byTime.put(one.timestampNs(), one);
       list(one.shown());
       if (one.posting().code() == Codes.QUARANTINE) {
         foreign.addQuarantine(one.shown());
@@ -579,22 +584,25 @@ public final class PlainLedger implements Ledger {
 
   @Override
   public synchronized List<Settled> find(Query query) {
-    return settled.values().stream()
+    return between(query.fromNs(), query.toNs())
         .filter(one -> one.posting().code() == query.code())
         .filter(one -> query.wide() == null || query.wide().equals(one.posting().data().data128()))
         .filter(
             one -> query.number() == Query.ANY || query.number() == one.posting().data().data64())
-        .filter(one -> one.timestampNs() >= query.fromNs() && one.timestampNs() <= query.toNs())
         .map(Stored::shown)
         .toList();
   }
 
   @Override
   public synchronized void transfers(long fromNs, long toNs, Consumer<Settled> each) {
-    settled.values().stream()
-        .filter(one -> one.timestampNs() >= fromNs && one.timestampNs() <= toNs)
-        .map(Stored::shown)
-        .forEach(each);
+    between(fromNs, toNs).map(Stored::shown).forEach(each);
+  }
+
+  /** Oldest first; both times are included. */
+  private Stream<Stored> between(long fromNs, long toNs) {
+    return fromNs > toNs
+        ? Stream.empty()
+        : byTime.subMap(fromNs, true, toNs, true).values().stream();
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.ShippedCalendars;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -50,6 +51,8 @@ public final class Samples {
   private static final CutOff CUT_OFF = new CutOff(LocalTime.of(6, 30), ZoneId.of("Europe/Berlin"));
   private static final Instant VALID_FROM = Instant.parse("2026-11-01T00:00:00Z");
 
+  private static final Calendars CALENDARS = ShippedCalendars.read();
+
   private Samples() {}
 
   /** Limits such as {@code A: EUR 100, all 200}: minor units, and US cents for the total. */
@@ -79,7 +82,7 @@ public final class Samples {
                     new Rates.Rate("USD", BigDecimal.ONE, 0, VALID_FROM))));
     return new DeskRules(
         tables,
-        ShippedCalendars.read(),
+        CALENDARS,
         SCALES,
         CUT_OFF,
         TableVersions.NONE,
