@@ -147,13 +147,16 @@ public final class DemoRun {
 
   /** Clears the files and closes two windows meanwhile. */
   public void clear() throws IOException {
+    List<Bank> banks = DemoNetwork.BANKS;
     long begunMs = clock.millis();
     for (int round = 0; round < FILES; round++) {
+      // One file precedes each close: after a late close, the next window could otherwise be empty.
+      clear(banks.get(0), sequence(banks.get(0), round));
       CompletableFuture<String> closed =
           round < FILES - CLOSES
               ? CompletableFuture.completedFuture("")
               : CompletableFuture.supplyAsync(day::close);
-      for (Bank bank : DemoNetwork.BANKS) {
+      for (Bank bank : banks.subList(1, banks.size())) {
         clear(bank, sequence(bank, round));
       }
       if (!closed.join().isEmpty()) {
