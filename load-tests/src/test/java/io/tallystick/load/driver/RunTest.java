@@ -30,8 +30,8 @@ final class RunTest {
         // The first status request precedes the load; the next one follows the first second.
         assertThat(first).isLessThanOrEqualTo(server.heightsAtStatus().get(1));
         // Each connection can have one response that it has not recorded yet.
-        assertThat(first + second)
-            .isGreaterThanOrEqualTo(measured.progress().settled(0) - options.connections());
+        long settled = measured.progress().settled(0) + measured.progress().settled(1);
+        assertThat(first + second).isGreaterThanOrEqualTo(settled - options.connections());
       }
     }
   }
