@@ -1,8 +1,10 @@
 package io.tallystick.node.cluster;
 
+import akka.actor.ActorPaths;
+import akka.actor.ActorRef;
+import akka.actor.ActorRefProvider;
 import akka.actor.Address;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
+import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -37,7 +39,7 @@ public final class MemberLink {
   private final int self;
   private final String group;
   private final PeerAddresses addresses;
-  private final ActorRefResolver resolver;
+  private final ActorRefProvider provider;
   private final AtomicReference<MemberService> service = new AtomicReference<>();
   private final Map<Long, CompletableFuture<MemberMessage.Answer>> waiting =
       new ConcurrentHashMap<>();
@@ -57,7 +59,7 @@ public final class MemberLink {
     this.self = self;
     this.group = group;
     this.addresses = addresses;
-    this.resolver = ActorRefResolver.get(system);
+    this.provider = ((ExtendedActorSystem) system.classicSystem()).provider();
     this.service.set(service);
     system.systemActorOf(receiver(), name("members"), akka.actor.typed.Props.empty());
     system.systemActorOf(receiver(), name("batches"), akka.actor.typed.Props.empty());
@@ -194,8 +196,11 @@ public final class MemberLink {
   private void send(String actor, int node, MemberMessage message) {
     Address address = addresses.addressOf(node);
     if (address != null) {
-      ActorRef<MemberMessage> ref = resolver.resolveActorRef(address + "/system/" + name(actor));
-      ref.tell(message);
+      // Akka caches paths given as text in a thread-local, which would keep a stopped node and its
+      // ledger in the heap for as long as the thread that started it lives.
+      provider
+          .resolveActorRef(ActorPaths.fromString(address + "/system/" + name(actor)))
+          .tell(message, ActorRef.noSender());
     }
   }
 

@@ -73,7 +73,9 @@ public final class LocalNode implements RunningNode {
   /** Timeout for electing a leader and applying its entries at the start. */
   private static final long READY_S_MAX = 600;
 
+  /** The only holder of the running parts, so that a restart has the memory of the stopped ones. */
   private final Teardown teardown = new Teardown();
+
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final Admission admission = new Admission();
   private final NodeOptions options;
@@ -83,7 +85,6 @@ public final class LocalNode implements RunningNode {
   private final LongSupplier wallNanos;
   private final StartProgress progress;
   private final NodeEnd end;
-  private NodeArchive archive;
   private URI url;
 
   private LocalNode(
@@ -137,7 +138,7 @@ public final class LocalNode implements RunningNode {
     }
     teardown.add("data folder lock", DataFolderLock.take(folder.root()));
     DataFolders.requireNoRecovery(folder);
-    archive = NodeArchive.lock(settings, folder, teardown);
+    NodeArchive archive = NodeArchive.lock(settings, folder, teardown);
     boolean history = Files.exists(folder.identity());
     NodeCassandra cassandra =
         NodeCassandra.start(options, configuration, folder, history, progress);
@@ -186,7 +187,8 @@ public final class LocalNode implements RunningNode {
         new CapacityWatch(
             folder, settings, admission, journal::lagBytes, () -> pipelines.gauge().bytes()));
     EngineQueries queries =
-        serve(identity, store, ordering, pipelines, components, journal, cassandra, system);
+        serve(
+            identity, store, ordering, pipelines, components, journal, cassandra, archive, system);
     if (cluster != null) {
       // A node that verifies signatures does not trust gateways; it receives their requests over
       // HTTP.
@@ -336,6 +338,7 @@ public final class LocalNode implements RunningNode {
       GroupComponents components,
       JournalFollower journal,
       NodeCassandra cassandra,
+      NodeArchive archive,
       ActorSystem<Void> system) {
     NodeStatus status =
         new NodeStatus(
