@@ -129,6 +129,9 @@ public final class SharedCassandra {
     Path data = FOLDER.resolve("data");
     try (FileChannel locks = locks()) {
       locks.lock(SUPERVISOR, 1, false);
+      // Cassandra outlives a run by some seconds. A clean in that time leaves files without the
+      // lock file, and only that file marks the folder as one that may be removed.
+      Files.write(Files.createDirectories(data).resolve("lock"), new byte[0], CREATE, WRITE);
       CassandraChild.removeFolder(data);
       try (CassandraChild child =
           CassandraChild.start(CassandraChildSettings.in(data), StartProgress.SILENT)) {
