@@ -170,6 +170,13 @@ class MemberLinkTest {
     assertThat(ask(3, 10).code()).isEqualTo("node_silent");
   }
 
+  /** {@code node add} accepts such a name. An exception would abort the leader's announcements. */
+  @Test
+  void aNodeWhoseHostIsNotValidInAUriIsSilent() {
+    peers.put(3, "node_3.invalid:25520");
+    assertThat(ask(3, 10).code()).isEqualTo("node_silent");
+  }
+
   /** Otherwise a replica would stop fetching its history because the leader restarts. */
   @Test
   void batchesAreAskedForUntilANodeHasThem() {
