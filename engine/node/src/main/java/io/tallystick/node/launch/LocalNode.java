@@ -1,14 +1,6 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.tallystick.account.actor.Accounts;
-import io.tallystick.account.actor.RingAccountEngine;
-import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.api.ApiServer;
-import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
@@ -26,34 +18,27 @@ import io.tallystick.node.journal.DataFolders;
 import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.journal.JournalReach;
 import io.tallystick.node.journal.NodeCassandra;
-import io.tallystick.node.journal.PolicyJournal;
 import io.tallystick.node.journal.RestoredFolder;
 import io.tallystick.node.journal.WriteBehind;
 import io.tallystick.node.publiclog.LogLink;
-import io.tallystick.node.publiclog.LogMeters;
 import io.tallystick.node.store.CapacityWatch;
-import io.tallystick.node.store.DiscardedPayOuts;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LocalStore;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
-import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 import io.tallystick.persistence.file.DataFolderLock;
-import io.tallystick.pipeline.Members;
 import io.tallystick.pipeline.PipelineParts;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.WallClock;
 import io.tallystick.pipeline.ingress.Admission;
-import io.tallystick.query.EngineQueries;
 import io.tallystick.settlement.Intake;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -159,45 +144,23 @@ public final class LocalNode implements RunningNode {
     archive.start(store.store(), identity, cluster == null);
     Ordering ordering = order(cluster, system, identity, store);
     teardown.add("ordering", ordering);
-    closeDoorUntilLed();
+    refuseRequestsUntilLed();
     RecoveredLedger restored = restored(cluster, store, ordering, behind);
     GroupFormat format = cluster == null ? GroupFormat.alone() : cluster.format();
     Pipelines pipelines = pipelines(identity, store, ordering, format, restored);
     progress.step("applying the log");
     GroupComponents components = components(cluster, system, ordering, pipelines, store);
     firstOperator(cluster, pipelines, components);
-    JournalFollower journal =
-        JournalFollower.of(
-            cassandra,
-            identity,
-            store.store(),
-            () -> ordering.status().role() == Role.LEADER,
-            cluster == null ? new JournalReach() : cluster.journalReach(),
-            pipelines::sealedBarrier,
-            failure -> {
-              publicLog(identity).journalFailed(failure);
-              end.failed(failure);
-            });
-    teardown.add("journal", journal);
-    pipelines.onUnitClosed(journal::unitClosed);
-    pipelines.whileLeading(journal);
+    JournalFollower journal = journal(cluster, cassandra, identity, store, ordering, pipelines);
     teardown.add("write-behind", new WriteBehind(store.store()));
     teardown.add(
         "watch",
         new CapacityWatch(
             folder, settings, admission, journal::lagBytes, () -> pipelines.gauge().bytes()));
-    EngineQueries queries =
-        serve(
-            identity, store, ordering, pipelines, components, journal, cassandra, archive, system);
-    if (cluster != null) {
-      // A node that verifies signatures does not trust gateways; it receives their requests over
-      // HTTP.
-      if (!settings.security().signed()) {
-        cluster.serveGateways(system, ordering, queries);
-      }
-      cluster.serves(url.toString());
-      teardown.add("lead", cluster::resign);
-    }
+    serve(
+        cluster,
+        new ReplicaParts(
+            system, identity, store, ordering, pipelines, components, journal, cassandra, archive));
     started.complete(null);
   }
 
@@ -222,15 +185,6 @@ public final class LocalNode implements RunningNode {
     teardown.add("cluster", cluster);
     return cluster;
   }
-
-  /** The parts that differ between a single node and a node of a cluster. */
-  private record GroupComponents(
-      ReplicaId replica,
-      GroupFormat format,
-      Intake intake,
-      Members members,
-      LogLink log,
-      Consumer<MeterRegistry> meters) {}
 
   private GroupComponents components(
       NodeCluster cluster,
@@ -286,7 +240,7 @@ public final class LocalNode implements RunningNode {
         : cluster.order(orderings, store);
   }
 
-  private void closeDoorUntilLed() {
+  private void refuseRequestsUntilLed() {
     admission.set(
         Admission.Watcher.LEADERSHIP,
         TallystickException.retry(
@@ -330,90 +284,45 @@ public final class LocalNode implements RunningNode {
     return pipelines;
   }
 
-  private EngineQueries serve(
+  private JournalFollower journal(
+      NodeCluster cluster,
+      NodeCassandra cassandra,
       GroupIdentity identity,
       LocalStore store,
       Ordering ordering,
-      Pipelines pipelines,
-      GroupComponents components,
-      JournalFollower journal,
-      NodeCassandra cassandra,
-      NodeArchive archive,
-      ActorSystem<Void> system) {
-    NodeStatus status =
-        new NodeStatus(
-            options.place(),
-            components.replica(),
-            components.members(),
-            folder.root().toFile(),
-            identity,
-            store,
-            ordering,
-            components.format(),
-            pipelines,
-            journal,
+      Pipelines pipelines) {
+    JournalFollower journal =
+        JournalFollower.of(
             cassandra,
-            admission,
-            archive::status);
-    teardown.add("status", status);
-    EngineQueries queries =
-        new EngineQueries(
-            pipelines,
-            pipelines.ledgerReads(),
-            store.index(),
+            identity,
             store.store(),
-            store.columns(),
-            status::row,
-            status::notReadyBecause);
-    teardown.add("queries", queries);
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    NodeMeters.bind(registry, store, ordering, components.replica(), pipelines, journal);
-    NodeMeters.bindLimits(registry, folder, settings);
-    NodeMeters.bind(registry, status);
-    HoldMeters.bind(registry, pipelines);
-    PositionMeters.bind(registry, pipelines);
-    EntityJournal policies =
-        archive.recovering(
-            PolicyJournal.of(cassandra, options.place().isAlone(), folder, identity, teardown),
-            pipelines);
-    NodeAccountActors actors =
-        new NodeAccountActors(system, options.place(), settings.accounts(), policies, registry);
-    Accounts accounts =
-        actors.open(
-            ordering,
-            new RingAccountEngine(
-                options.place().node(),
-                components.intake(),
-                components.format(),
-                pipelines,
-                queries),
-            pipelines,
-            started,
-            end::downed);
-    components.meters().accept(registry);
-    PublicLog log =
-        publicLog(identity).start(store.store(), journal, components.log(), pipelines, teardown);
-    new LogMeters(registry, log).bind();
-    archive.attach(pipelines, policies, log, registry);
-    NodeHttp http = new NodeHttp(options, settings);
-    ApiServer server =
-        NodeHttp.opened(
-            ApiServer.start(
-                system.classicSystem(),
-                http.settings(),
-                NodeSecurity.gate(settings.security(), pipelines, system, registry),
-                components.intake(),
-                queries,
-                components.members(),
-                accounts,
-                log,
-                () -> DiscardedPayOuts.read(folder),
-                registry),
-            "the HTTP port");
-    teardown.add("http", () -> NodeHttp.closed(system, server.stop(), "HTTP to stop"));
-    http.serveHealth(system, queries, registry, teardown);
-    url = http.url(server.address().getPort());
-    return queries;
+            () -> ordering.status().role() == Role.LEADER,
+            cluster == null ? new JournalReach() : cluster.journalReach(),
+            pipelines::sealedBarrier,
+            failure -> {
+              publicLog(identity).journalFailed(failure);
+              end.failed(failure);
+            });
+    teardown.add("journal", journal);
+    pipelines.onUnitClosed(journal::unitClosed);
+    pipelines.whileLeading(journal);
+    return journal;
+  }
+
+  private void serve(NodeCluster cluster, ReplicaParts parts) {
+    ReplicaApi api = new ReplicaApi(options, settings, folder, parts, teardown);
+    ReplicaApi.Opened opened =
+        api.open(admission, publicLog(parts.identity()), started, end::downed);
+    url = opened.url();
+    if (cluster != null) {
+      // A node that verifies signatures does not trust gateways; it receives their requests over
+      // HTTP.
+      if (!settings.security().signed()) {
+        cluster.serveGateways(parts.system(), parts.ordering(), opened.queries());
+      }
+      cluster.serves(url.toString());
+      teardown.add("lead", cluster::resign);
+    }
   }
 
   @Override

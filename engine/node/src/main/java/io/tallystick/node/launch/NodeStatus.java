@@ -48,34 +48,21 @@ final class NodeStatus implements AutoCloseable {
   private final Admission admission;
   private final Supplier<ArchiveStatus> archive;
 
-  NodeStatus(
-      NodeOptions.Place place,
-      ReplicaId replica,
-      Members members,
-      File folder,
-      GroupIdentity identity,
-      LocalStore store,
-      Ordering ordering,
-      GroupFormat format,
-      Pipelines pipelines,
-      JournalFollower journal,
-      NodeCassandra cassandra,
-      Admission admission,
-      Supplier<ArchiveStatus> archive) {
+  NodeStatus(NodeOptions.Place place, File folder, ReplicaParts parts, Admission admission) {
     this.node = place.node();
-    this.replica = replica;
-    this.members = members;
-    this.lag = new ReplicaLag(pipelines::appliedBarrier, System::nanoTime);
+    this.replica = parts.group().replica();
+    this.members = parts.group().members();
     this.folder = folder;
-    this.identity = identity;
-    this.store = store;
-    this.ordering = ordering;
-    this.format = format;
-    this.pipelines = pipelines;
-    this.journal = journal;
-    this.cassandra = cassandra;
+    this.identity = parts.identity();
+    this.store = parts.store();
+    this.ordering = parts.ordering();
+    this.format = parts.group().format();
+    this.pipelines = parts.pipelines();
+    this.lag = new ReplicaLag(pipelines::appliedBarrier, System::nanoTime);
+    this.journal = parts.journal();
+    this.cassandra = parts.cassandra();
     this.admission = admission;
-    this.archive = archive;
+    this.archive = parts.archive()::status;
     if (!place.isAlone()) {
       lag.start();
     }

@@ -1,0 +1,140 @@
+package io.tallystick.node.launch;
+
+import akka.actor.typed.ActorSystem;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tallystick.account.actor.Accounts;
+import io.tallystick.account.actor.RingAccountEngine;
+import io.tallystick.account.journal.EntityJournal;
+import io.tallystick.api.ApiServer;
+import io.tallystick.api.endpoint.batch.PublicLog;
+import io.tallystick.config.NodeSettings;
+import io.tallystick.node.NodeOptions;
+import io.tallystick.node.Teardown;
+import io.tallystick.node.journal.PolicyJournal;
+import io.tallystick.node.publiclog.LogMeters;
+import io.tallystick.node.store.DiscardedPayOuts;
+import io.tallystick.node.store.LocalStore;
+import io.tallystick.node.store.NodeFolder;
+import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.ingress.Admission;
+import io.tallystick.query.EngineQueries;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+
+/** Starts a replica's queries, meters, account actors and public log, and then its HTTP ports. */
+final class ReplicaApi {
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final NodeOptions options;
+  private final NodeSettings settings;
+  private final NodeFolder folder;
+  private final ReplicaParts parts;
+  private final Teardown teardown;
+
+  record Opened(URI url, EngineQueries queries) {}
+
+  ReplicaApi(
+      NodeOptions options,
+      NodeSettings settings,
+      NodeFolder folder,
+      ReplicaParts parts,
+      Teardown teardown) {
+    this.options = options;
+    this.settings = settings;
+    this.folder = folder;
+    this.parts = parts;
+    this.teardown = teardown;
+  }
+
+  /**
+   * Call once. The teardown stops everything that this starts.
+   *
+   * @param started completes once the whole node has started
+   * @param downed called if the cluster removes this node while it runs
+   */
+  Opened open(
+      Admission admission,
+      NodePublicLog publicLog,
+      CompletableFuture<Void> started,
+      Runnable downed) {
+    Pipelines pipelines = parts.pipelines();
+    NodeStatus status = new NodeStatus(options.place(), folder.root().toFile(), parts, admission);
+    teardown.add("status", status);
+    EngineQueries queries = queries(status);
+    bindMeters(status);
+    EntityJournal journal =
+        PolicyJournal.of(
+            parts.cassandra(), options.place().isAlone(), folder, parts.identity(), teardown);
+    EntityJournal policies = parts.archive().recovering(journal, pipelines);
+    Accounts accounts =
+        new NodeAccountActors(
+                parts.system(), options.place(), settings.accounts(), policies, registry)
+            .open(parts.ordering(), accountEngine(queries), pipelines, started, downed);
+    parts.group().meters().accept(registry);
+    PublicLog log =
+        publicLog.start(
+            parts.store().store(), parts.journal(), parts.group().log(), pipelines, teardown);
+    new LogMeters(registry, log).bind();
+    parts.archive().attach(pipelines, policies, log, registry);
+    return new Opened(listen(queries, accounts, log), queries);
+  }
+
+  private EngineQueries queries(NodeStatus status) {
+    LocalStore store = parts.store();
+    EngineQueries queries =
+        new EngineQueries(
+            parts.pipelines(),
+            parts.pipelines().ledgerReads(),
+            store.index(),
+            store.store(),
+            store.columns(),
+            status::row,
+            status::notReadyBecause);
+    teardown.add("queries", queries);
+    return queries;
+  }
+
+  private void bindMeters(NodeStatus status) {
+    Pipelines pipelines = parts.pipelines();
+    NodeMeters.bind(
+        registry,
+        parts.store(),
+        parts.ordering(),
+        parts.group().replica(),
+        pipelines,
+        parts.journal());
+    NodeMeters.bindLimits(registry, folder, settings);
+    NodeMeters.bind(registry, status);
+    HoldMeters.bind(registry, pipelines);
+    PositionMeters.bind(registry, pipelines);
+  }
+
+  private RingAccountEngine accountEngine(EngineQueries queries) {
+    GroupComponents group = parts.group();
+    return new RingAccountEngine(
+        options.place().node(), group.intake(), group.format(), parts.pipelines(), queries);
+  }
+
+  private URI listen(EngineQueries queries, Accounts accounts, PublicLog log) {
+    ActorSystem<Void> system = parts.system();
+    NodeHttp http = new NodeHttp(options, settings);
+    ApiServer server =
+        NodeHttp.opened(
+            ApiServer.start(
+                system.classicSystem(),
+                http.settings(),
+                NodeSecurity.gate(settings.security(), parts.pipelines(), system, registry),
+                parts.group().intake(),
+                queries,
+                parts.group().members(),
+                accounts,
+                log,
+                () -> DiscardedPayOuts.read(folder),
+                registry),
+            "the HTTP port");
+    teardown.add("http", () -> NodeHttp.closed(system, server.stop(), "HTTP to stop"));
+    http.serveHealth(system, queries, registry, teardown);
+    return http.url(server.address().getPort());
+  }
+}

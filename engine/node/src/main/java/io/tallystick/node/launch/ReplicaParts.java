@@ -1,0 +1,27 @@
+package io.tallystick.node.launch;
+
+import akka.actor.typed.ActorSystem;
+import io.tallystick.node.archive.NodeArchive;
+import io.tallystick.node.journal.JournalFollower;
+import io.tallystick.node.journal.NodeCassandra;
+import io.tallystick.node.store.GroupIdentity;
+import io.tallystick.node.store.LocalStore;
+import io.tallystick.ordering.Ordering;
+import io.tallystick.pipeline.Pipelines;
+
+/**
+ * The parts of a replica that start before its API. They hold the ledger, so nothing that outlives
+ * a stop may keep this record.
+ *
+ * @param cassandra null if the node runs without one
+ */
+record ReplicaParts(
+    ActorSystem<Void> system,
+    GroupIdentity identity,
+    LocalStore store,
+    Ordering ordering,
+    Pipelines pipelines,
+    GroupComponents group,
+    JournalFollower journal,
+    NodeCassandra cassandra,
+    NodeArchive archive) {}
