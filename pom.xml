@@ -301,7 +301,7 @@
             <!-- One logging configuration for the tests of all modules: without any, libraries log every step they take. -->
             <!-- With nodelay servers that stand in for nodes answer at once: the JDK's wait 40 ms for the other side's word. -->
             <!-- With the quick compiler alone the code cache would have 48 MiB, which the system tests fill again and again. -->
-            <!-- Huge pages, here and in .mvn/jvm.config, save a tenth of the CPU time on Linux. Other systems ignore the option. -->
+            <!-- Huge pages, here and in .mvn/jvm.config, save CPU time on Linux: a tenth when compiling. Other systems ignore the option. -->
             <argLine>-Xmx${test.heap} -Xms${test.heap.initial} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=${test.compiler.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Djqwik.reporting.onlyfailures=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
             <environmentVariables><TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
