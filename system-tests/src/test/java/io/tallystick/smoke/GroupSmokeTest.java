@@ -23,6 +23,13 @@ class GroupSmokeTest {
 
   @TempDir Path folder;
 
+  private static void awaitReady(TestNode node) {
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> assertThat(node.get("/health/ready").body()).contains("\"status\":\"ready\""));
+  }
+
   @Test
   void theSurvivorsOfAKilledLeaderKeepItsTransferAndSettleMore() throws Exception {
     Keyspace journal = SharedCassandra.keyspace();
@@ -35,6 +42,7 @@ class GroupSmokeTest {
       first.create("/v1/transfers", TRANSFER.formatted("before"));
       for (int node = 1; node <= 3; node++) {
         group.awaitVote(node);
+        awaitReady(group.node(node));
       }
 
       group.kill(group.awaitLeader());
