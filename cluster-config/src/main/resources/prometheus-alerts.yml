@@ -46,6 +46,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A voting node is down or behind. Do not stop another one.
+      - alert: TallystickTooFewVoters
+        expr: max by (job) (tallystick_raft_voters_expected - tallystick_raft_voters) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Listed nodes have no vote, so fewer disks have each transfer. Start them, or take them out of --peers.
       - alert: TallystickFrequentElections
         expr: max by (job) (changes(tallystick_raft_term[15m])) > 5
         labels: {severity: warning}

@@ -51,7 +51,7 @@ public record NodeConfiguration(NodeSettings settings, Config libraries) {
    *
    * @param overrides values by path below {@code tallystick}
    */
-  public static NodeConfiguration of(Optional<Path> file, Map<String, String> overrides) {
+  public static NodeConfiguration of(Optional<Path> file, Map<String, ?> overrides) {
     Config over = ConfigFactory.parseMap(overrides, "the command line").atPath(NodeSettings.ROOT);
     return file.map(path -> ofFile(path, over)).orElseGet(() -> defaults(over));
   }

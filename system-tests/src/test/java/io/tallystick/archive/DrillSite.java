@@ -140,6 +140,12 @@ final class DrillSite implements AutoCloseable {
     return recover(node, Stream.concat(place, Stream.of(more)).toArray());
   }
 
+  /** On node 1, with both other nodes given up. */
+  Ran beginEpoch(Object... more) {
+    return recoverInCluster(
+        1, Stream.concat(Stream.of("--new-epoch", "--give-up", "2,3"), Stream.of(more)).toArray());
+  }
+
   /** Step 3: takes over the settings that {@code recover} has written. */
   void useSettingsOf(long epoch) throws IOException {
     Path kept = folder.resolve("etc-" + epoch);

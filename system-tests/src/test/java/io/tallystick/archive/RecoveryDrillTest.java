@@ -156,7 +156,9 @@ class RecoveryDrillTest {
     lose(site.group().data(2), site.group().data(3));
     assertThat(site.recover(1, "--apply").exits(1).out()).contains("Give --node and --peers");
 
-    assertThat(site.recoverInCluster(1, "--apply").ok().out())
+    assertThat(site.recoverInCluster(1, "--apply").exits(1).out()).contains("No majority");
+
+    assertThat(site.beginEpoch("--apply").ok().out())
         .contains(
             "The segments stay", "The journal in Cassandra continues", "The archive continues")
         .doesNotContain("new origin");
@@ -194,8 +196,7 @@ class RecoveryDrillTest {
         folder.resolve("archive"));
 
     JsonNode report =
-        site.recoverInCluster(
-                1, "--ignore", "cassandra", "--ignore", "archive", "--apply", "--json")
+        site.beginEpoch("--ignore", "cassandra", "--ignore", "archive", "--apply", "--json")
             .ok()
             .json();
 
@@ -222,7 +223,9 @@ class RecoveryDrillTest {
     lose(site.group().data(1), site.group().data(2), site.group().data(3));
     assertThatThrownBy(() -> site.alone().embed()).hasMessageContaining("Run recover");
 
-    JsonNode report = site.recover(1, "--apply", "--json").ok().json();
+    assertThat(site.recover(1, "--apply").exits(1).out()).contains("Give --node and --peers");
+
+    JsonNode report = site.beginEpoch("--apply", "--json").ok().json();
 
     assertThat(report.at("/kept/height").asLong())
         .isEqualTo(

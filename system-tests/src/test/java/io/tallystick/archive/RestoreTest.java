@@ -111,6 +111,8 @@ class RestoreTest {
       assertThat(node.get("/metrics").body())
           .contains("tallystick_archive_age_seconds ", "tallystick_archive_failing 0");
       assertThat(refusalOf(archiving("second", copy))).isEqualTo("archive_in_use");
+      assertThat(restore(copy, "beside", "").exits(1).err())
+          .contains("A running node writes the archive", "recover --drill");
       assertThat(node.client("status").ok().out())
           .containsPattern("archive +/.*, height [1-9]")
           .containsPattern("archive copy +none")
@@ -120,7 +122,10 @@ class RestoreTest {
       assertThat(node.client("status").ok().out()).containsPattern("pay-outs +not held");
       assertThat(node.get("/metrics").body()).contains("tallystick_pay_outs_held 0");
     }
-    assertThat(refusalOf(archiving("original", copy))).isEqualTo("archive_differs");
+    assertThat(refusalOf(archiving("original", copy))).isEqualTo("history_newer_epoch");
+    assertThat(refusalOf(TestNode.in(folder.resolve("original"))))
+        .as("fenced")
+        .isEqualTo("history_newer_epoch");
 
     assertThat(restore(copy, "again", "").ok().out()).contains("epoch 2000");
     try (TestNode node = TestNode.in(folder.resolve("again")).embed();

@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Runs a node without Cassandra on a folder, with small files, and reads and copies its data. */
@@ -175,6 +177,19 @@ public final class NodeFixture {
         }
       }
     }
+  }
+
+  /** Every file and folder within one, with a hash of its bytes. */
+  public static Map<Path, Integer> contents(Path folder) throws IOException {
+    Map<Path, Integer> contents = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path path : all.toList()) {
+        contents.put(
+            path,
+            Files.isDirectory(path) ? 0 : java.util.Arrays.hashCode(Files.readAllBytes(path)));
+      }
+    }
+    return contents;
   }
 
   /** Every log file in a folder with its hash, to verify that nothing changed. */

@@ -31,12 +31,17 @@ class SurvivorTest {
 
   @TempDir Path folder;
 
-  private static Ran rebuild(Path data, String... options) {
-    return TestNode.command(
-        Stream.concat(
-                Stream.of("rebuild", "--from-survivor", "--data", data.toString()),
-                Stream.of(options))
-            .toArray(String[]::new));
+  /** On node 3, with both other nodes given up. */
+  private static String[] rebuildArguments(TestCluster group, Path data, String... options) {
+    String usual =
+        "rebuild --from-survivor --data %s --node 3 --peers %s --new-epoch --give-up 1,2";
+    return Stream.concat(
+            Stream.of(usual.formatted(data, group.peers()).split(" ")), Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  private static Ran rebuild(TestCluster group, Path data, String... options) {
+    return TestNode.command(rebuildArguments(group, data, options));
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -64,20 +69,20 @@ class SurvivorTest {
       String lostCursor = loseTwoNodes(group);
       Path survivor = group.data(3);
 
-      assertThat(rebuild(survivor).exits(1).text()).contains("--without-cassandra");
+      assertThat(rebuild(group, survivor).exits(1).text()).contains("--without-cassandra");
       // As after a crash in the middle of the command.
       Files.move(survivor.resolve("log"), survivor.resolve("log.epoch-1"));
       assertThatThrownBy(() -> group.start(3)).hasMessageContaining("was interrupted");
       Ran rebuilt =
           Launcher.in(folder)
               .run(
-                  "rebuild",
-                  "--from-survivor",
-                  "--data",
-                  survivor,
-                  "--without-cassandra",
-                  "--config",
-                  keys.resolve("log.conf"))
+                  (Object[])
+                      rebuildArguments(
+                          group,
+                          survivor,
+                          "--without-cassandra",
+                          "--config",
+                          keys.resolve("log.conf").toString()))
               .ok();
 
       assertThat(rebuilt.out())
@@ -138,7 +143,7 @@ class SurvivorTest {
     assertThatThrownBy(() -> group.start(1))
         .as("also without the new epoch in reach")
         .hasMessageContaining("later epoch");
-    assertThat(rebuild(group.data(2), "--without-cassandra").exits(1).text())
+    assertThat(rebuild(group, group.data(2), "--without-cassandra").exits(1).text())
         .contains("later epoch");
 
     group.start(3);
@@ -180,12 +185,12 @@ class SurvivorTest {
       group.stop(1);
       group.stop(2);
 
-      assertThat(rebuild(group.data(3), "--config", config).ok().out())
+      assertThat(rebuild(group, group.data(3), "--config", config).ok().out())
           .containsPattern("taken from the journal: [1-9]");
 
       assertThatThrownBy(() -> group.start(1))
           .as("Cassandra knows the new epoch")
-          .hasMessageContaining("empty folder");
+          .hasMessageContaining("later epoch");
       TestNode node = group.start(3);
       Payments.pay(node, 11, 11);
       assertThat(Payments.settled(node)).isEqualTo(Payments.ids(1, 11));

@@ -32,7 +32,15 @@ public final class RecoveryView {
     for (RecoveryReport.Examined source : report.sources()) {
       source.problems().forEach(one -> out.println(TerminalText.of(source.name() + ": " + one)));
     }
-    report.kept().ifPresent(kept -> print(kept, out));
+    section(
+        out,
+        "Other nodes:",
+        report.peers().stream()
+            .map(peer -> "node %d at %s: %s".formatted(peer.node(), peer.address(), peer.state()))
+            .toList());
+    report
+        .kept()
+        .ifPresent(kept -> print(kept, report.action() == RecoveryReport.Action.DRILL, out));
     section(out, "Warnings:", report.warnings());
     section(out, report.isApplied() ? "Done:" : "With --apply:", report.changes());
     section(out, "Settings:", report.settings());
@@ -53,7 +61,7 @@ public final class RecoveryView {
     }
   }
 
-  private static void print(RecoveryReport.Kept kept, PrintWriter out) {
+  private static void print(RecoveryReport.Kept kept, boolean isDrill, PrintWriter out) {
     String time = Times.formatNanos(kept.timeNs());
     out.printf("%nKeeps the history up to height %d, %s:%n", kept.height(), time);
     for (RecoveryReport.Part part : kept.parts()) {
@@ -61,7 +69,10 @@ public final class RecoveryView {
           "  heights %d to %d from %s%n",
           part.firstHeight(), part.lastHeight(), TerminalText.of(part.source()));
     }
-    out.println("Whatever was answered after that time is lost, and its ids are free again.");
+    out.println(
+        isDrill
+            ? "A real recovery from these sources would lose whatever was answered after that time."
+            : "Whatever was answered after that time is lost, and its ids are free again.");
     if (kept.discarded().batches() > 0) {
       RestoreView.print(kept.discarded(), out);
     }
@@ -85,6 +96,15 @@ public final class RecoveryView {
       row.put("state", source.state()).put("epoch", source.epoch()).put("height", source.height());
       source.timeNs().ifPresent(timeNs -> row.put("time", Times.formatNanos(timeNs)));
       source.problems().forEach(row.putArray("problems")::add);
+    }
+    ArrayNode peers = json.putArray("peers");
+    for (RecoveryReport.Peer peer : report.peers()) {
+      peers
+          .addObject()
+          .put("node", peer.node())
+          .put("address", peer.address())
+          .put("answers", peer.answers())
+          .put("state", peer.state());
     }
     report.kept().ifPresent(kept -> json.set("kept", toJson(kept)));
     report.warnings().forEach(json.putArray("warnings")::add);

@@ -3294,6 +3294,11 @@ components:
         pay_outs_held:
           type: boolean
           description: True from a recovery until an operator confirms it; missing on a gateway.
+        drill:
+          type: boolean
+          description: True on the folder of `recover --drill`, whose transfers are only tests; missing on a gateway.
+        voters: {type: integer, description: Voting members as this node knows them; missing on a gateway.}
+        voters_expected: {type: integer, description: Nodes in its list of peers that were not removed; missing on a gateway.}
         archive: {$ref: '#/components/schemas/ArchiveState'}
         archive_copy: {$ref: '#/components/schemas/ArchiveState'}
         policies_lost:

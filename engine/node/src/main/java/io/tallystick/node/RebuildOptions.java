@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param cassandra the journal's Cassandra: the child in the data folder, or an existing cluster
  * @param config an operator's HOCON file over the defaults, as for the node; empty for the defaults
  */
-public record RebuildOptions(Path data, CassandraChoice cassandra, Optional<Path> config) {
+public record RebuildOptions(
+    Path data, CassandraChoice cassandra, Optional<Path> config, EpochConsent consent) {
   public RebuildOptions {
     Objects.requireNonNull(data, "data");
     Objects.requireNonNull(cassandra, "cassandra");

@@ -6,6 +6,7 @@ import java.util.Optional;
 /**
  * The plan of {@code recover}, carried out or not. The lists of strings are sentences.
  *
+ * @param peers the other nodes of the list; empty if none was asked
  * @param kept present if an epoch begins
  * @param changes what the command does
  * @param settings lines of HOCON that the node uses from now on
@@ -16,6 +17,7 @@ public record RecoveryReport(
     Action action,
     boolean isApplied,
     List<Examined> sources,
+    List<Peer> peers,
     Optional<Kept> kept,
     List<String> warnings,
     List<String> changes,
@@ -27,8 +29,16 @@ public record RecoveryReport(
     NONE,
     /** Nothing is lost: no epoch begins, and pay-outs continue. */
     REPAIR,
-    NEW_EPOCH
+    NEW_EPOCH,
+    DRILL
   }
+
+  /**
+   * Another node.
+   *
+   * @param state its answer, or the reason for its silence
+   */
+  public record Peer(int node, String address, boolean answers, String state) {}
 
   /**
    * One source.

@@ -13,7 +13,12 @@ import java.util.Optional;
  * @param config an operator's HOCON file over the defaults, for access to S3
  */
 public record RestoreOptions(
-    Path data, String archive, Until until, boolean discardsLater, Optional<Path> config) {
+    Path data,
+    String archive,
+    Until until,
+    boolean discardsLater,
+    Optional<Path> config,
+    EpochConsent consent) {
 
   /**
    * Limits of the last batch to restore, inclusive; {@link Long#MAX_VALUE} for none.

@@ -9,9 +9,17 @@ import java.util.function.Supplier;
  * What a ledger node could be recovered from, and what its last recovery has left to do.
  *
  * @param holdsPayOuts whether a recovery still waits for an operator's confirmation
+ * @param isDrill whether the node runs on the folder of {@code recover --drill}
+ * @param voters number of voting members, as the node knows them
+ * @param votersExpected number of nodes in its list of peers that were not removed
  * @param backup evaluated only on demand, since it reads a batch header from the local store
  */
-public record RecoveryState(boolean holdsPayOuts, Supplier<Backup> backup) {
+public record RecoveryState(
+    boolean holdsPayOuts,
+    boolean isDrill,
+    int voters,
+    int votersExpected,
+    Supplier<Backup> backup) {
   /**
    * @param archive empty if the node has none
    * @param copy empty if the archive has none

@@ -136,7 +136,7 @@ public final class Pack {
   }
 
   /** Only the digest covers them, so the pack must have been read {@link #whole}. */
-  Map<String, byte[]> attachments() {
+  public Map<String, byte[]> attachments() {
     try {
       return Attachments.decode(part(head.firstBlock(head.from().length), FILE_BYTES_MAX));
     } catch (BufferUnderflowException invalid) {

@@ -51,11 +51,16 @@ public final class PackSequence implements FamilyReader {
     return newest;
   }
 
-  /** The head of the newest intact pack, wherever the sequence is; empty if there is none. */
+  /** The head of {@link #newestPack}. */
   public Optional<PackHead> newestHead() {
+    return newestPack().map(Pack::head);
+  }
+
+  /** The newest intact pack, wherever the sequence is; empty if there is none. */
+  public Optional<Pack> newestPack() {
     for (long next = newest; next > 0; next--) {
       try {
-        return Optional.of(load(next, store.read(next)).head());
+        return Optional.of(load(next, store.read(next)));
       } catch (TallystickException problem) {
         if (problem.kind() != ErrorKind.DAMAGED) {
           throw problem;

@@ -3,6 +3,7 @@ package io.tallystick.persistence.archive;
 import io.tallystick.base.Checks;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.journal.HistoryRow;
+import io.tallystick.persistence.journal.HistoryVerdict;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.StoreEnd;
 import io.tallystick.persistence.segment.StoreFamilies;
@@ -75,7 +76,8 @@ public final class PackWriter {
    * Compares the archive with the store, unless that is done.
    *
    * @return false while the archive is ahead, as it is of a replica that fetches its history again
-   * @throws TallystickException {@code archive_differs}, {@code archive_unavailable}
+   * @throws TallystickException {@code archive_differs}, {@code archive_unavailable}, {@code
+   *     history_newer_epoch}
    */
   public boolean resume() {
     if (isResumed) {
@@ -121,7 +123,7 @@ public final class PackWriter {
   /**
    * Refuses a folder that shows this node's history to be superseded, whoever has written it.
    *
-   * @throws TallystickException {@code archive_differs}, {@code archive_unavailable}
+   * @throws TallystickException {@code history_newer_epoch}, {@code archive_unavailable}
    */
   public void requireNoLaterEpoch() {
     folder.find(settings, folder.newest()).map(Pack::head).ifPresent(this::requireNoLaterEpoch);
@@ -129,7 +131,9 @@ public final class PackWriter {
 
   private void requireNoLaterEpoch(PackHead head) {
     if (head.groupId().equals(history.groupId()) && head.epoch() > history.epoch()) {
-      throw differs("it has reached epoch " + head.epoch() + ", this node " + history.epoch());
+      throw HistoryVerdict.laterEpoch(
+          "The archive %s has reached epoch %d, this node epoch %d"
+              .formatted(folder.address(), head.epoch(), history.epoch()));
     }
   }
 

@@ -52,7 +52,7 @@ public final class DataFolderLock implements AutoCloseable {
       FileChannel channel =
           FileChannel.open(
               folder.resolve(LOCK_FILE), StandardOpenOption.WRITE, StandardOpenOption.CREATE);
-      FileLock lock = tryLock(channel);
+      FileLock lock = tryLock(channel, false);
       if (lock == null) {
         channel.close();
         throw inUse(folder);
@@ -64,9 +64,43 @@ public final class DataFolderLock implements AutoCloseable {
     }
   }
 
-  private static FileLock tryLock(FileChannel channel) throws IOException {
+  /** Whether a process holds the lock. Writes nothing, so it also works on a read-only disk. */
+  public static boolean isHeld(Path folder) {
+    Path file = folder.resolve(LOCK_FILE);
     try {
-      return channel.tryLock();
+      if (!Files.exists(file)) {
+        return false;
+      }
+      // As in take, this process must not open a file that it has locked.
+      if (self().equals(owner(folder))) {
+        return true;
+      }
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        return tryLock(channel, true) == null;
+      }
+    } catch (IOException e) {
+      throw StorageFailure.reading(file, e);
+    }
+  }
+
+  /**
+   * The same as a check.
+   *
+   * @throws TallystickException UNAVAILABLE, {@code data_folder_in_use}
+   */
+  public static void requireFree(Path folder) {
+    try {
+      if (isHeld(folder)) {
+        throw inUse(folder);
+      }
+    } catch (IOException e) {
+      throw StorageFailure.reading(folder.resolve(OWNER_FILE), e);
+    }
+  }
+
+  private static FileLock tryLock(FileChannel channel, boolean isShared) throws IOException {
+    try {
+      return channel.tryLock(0, Long.MAX_VALUE, isShared);
     } catch (OverlappingFileLockException e) {
       return null;
     }

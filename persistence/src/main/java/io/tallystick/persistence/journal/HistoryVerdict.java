@@ -20,6 +20,9 @@ public enum HistoryVerdict {
   /** The same epoch was restored to another height or hash. */
   OTHER_RESTORE;
 
+  /** Code of every failure that proves a later epoch of the node's own group, and of no other. */
+  public static final String LATER_EPOCH = "history_newer_epoch";
+
   /** Compares with all rows of the group's name, in any order. */
   public static HistoryVerdict of(List<HistoryRow> rows, HistoryRow own) {
     if (rows.stream().anyMatch(row -> !row.groupId().equals(own.groupId()))) {
@@ -37,22 +40,39 @@ public enum HistoryVerdict {
 
   /** Fails with {@code history_…} unless this node may continue. */
   public void check(List<HistoryRow> rows, HistoryRow own) {
-    String what = "Cassandra contains " + rows + ", this node has " + own + ": ";
+    String what = "Cassandra contains " + rows + ", this node has " + own;
     switch (this) {
       case ABSENT, OURS -> {}
       case OTHER_GROUP ->
           throw refused(
               "history_other_group",
-              what + "another group of the same name; use another name, keyspace or data folder");
-      case NEWER_EPOCH ->
-          throw refused(
-              "history_newer_epoch",
-              what + "a rebuild has replaced this node's history; start it with an empty folder");
-      case OTHER_RESTORE ->
-          throw refused(
-              "history_other_restore",
-              what + "the same epoch was rebuilt twice; only one of them can continue");
+              what + ": another group of the same name; use another name, keyspace or data folder");
+      case NEWER_EPOCH -> throw laterEpoch(what);
+      case OTHER_RESTORE -> throw twoRecoveries(what);
     }
+  }
+
+  /**
+   * @param proof shows that the node's group has continued in a later epoch
+   */
+  public static TallystickException laterEpoch(String proof) {
+    return refused(
+        LATER_EPOCH,
+        proof
+            + ": the group has continued in a later epoch. Keep this node's folder, which may have"
+            + " transfers that the later epoch lacks. To join that epoch, run recover --apply with this"
+            + " node's options while its nodes run");
+  }
+
+  /**
+   * @param proof shows that another recovery began the node's epoch too
+   */
+  public static TallystickException twoRecoveries(String proof) {
+    return refused(
+        "history_other_restore",
+        proof
+            + ": two recoveries began the same epoch, and only one can continue. Keep this node's"
+            + " folder, and see Two recoveries in docs/guides/recovery.md");
   }
 
   private static TallystickException refused(String code, String message) {

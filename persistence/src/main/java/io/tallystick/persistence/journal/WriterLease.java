@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -92,7 +93,7 @@ public final class WriterLease {
   /** Whether a writer renews its lease within a little more than one heartbeat. Changes nothing. */
   public static boolean isRenewed(
       CqlSession session, JournalSettings settings, HistoryRow history) {
-    if (!JournalSchema.existing(session, settings.keyspace()).contains("journal_writer")) {
+    if (!hasTable(session, settings)) {
       return false;
     }
     WriterTable table = new WriterTable(session, settings.keyspace());
@@ -104,6 +105,28 @@ public final class WriterLease {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether the last writer had peers.
+   *
+   * @param epochs oldest first
+   */
+  public static boolean wasInCluster(
+      CqlSession session, JournalSettings settings, List<HistoryRow> epochs) {
+    if (!hasTable(session, settings)) {
+      return false;
+    }
+    WriterTable table = new WriterTable(session, settings.keyspace());
+    return epochs.stream()
+        .flatMap(epoch -> table.find(epoch.persistenceId()).stream())
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.place().startsWith(WriterPlace.IN_CLUSTER))
+        .isPresent();
+  }
+
+  private static boolean hasTable(CqlSession session, JournalSettings settings) {
+    return JournalSchema.existing(session, settings.keyspace()).contains("journal_writer");
   }
 
   /** The last writer's row; empty if nobody has written yet. */

@@ -12,7 +12,15 @@ import java.util.Objects;
  *     else writes to the Cassandra of a child process
  */
 public record WriterPlace(String text, boolean exclusive) {
+  /** Begins the stored text of a cluster's node. Releases up to 0.5.0 stored no such prefix. */
+  static final String IN_CLUSTER = "the cluster's node at ";
+
   public WriterPlace {
     Objects.requireNonNull(text, "text");
+  }
+
+  /** The place of a node with peers, which shows a recovery that it must ask them first. */
+  public static WriterPlace inCluster(String machineAndFolder) {
+    return new WriterPlace(IN_CLUSTER + machineAndFolder, false);
   }
 }

@@ -47,6 +47,28 @@ class DataFolderLockTest {
   }
 
   @Test
+  void aLockIsSeenWithoutAWriteAndOnlyWhileItsProcessLives() throws Exception {
+    try (TemporaryFolder folder = new TemporaryFolder()) {
+      assertThat(DataFolderLock.isHeld(folder.path())).isFalse();
+      assertThat(folder.path()).isEmptyDirectory();
+      Process other = holder(folder.path());
+      try {
+        assertThat(DataFolderLock.isHeld(folder.path())).isTrue();
+      } finally {
+        other.destroyForcibly();
+        other.waitFor();
+      }
+      assertThat(folder.path().resolve(DataFolderLock.OWNER_FILE))
+          .content()
+          .startsWith(other.pid() + " ");
+      assertThat(DataFolderLock.isHeld(folder.path())).isFalse();
+      try (DataFolderLock own = DataFolderLock.take(folder.path())) {
+        assertThat(DataFolderLock.isHeld(folder.path())).isTrue();
+      }
+    }
+  }
+
+  @Test
   void aSecondLiveNodeIsRefusedAndToldTheFirstOnesProcess() throws Exception {
     try (TemporaryFolder folder = new TemporaryFolder()) {
       Process other = holder(folder.path());

@@ -159,7 +159,7 @@ class CzechBankYearTest {
             TallystickException.class,
             refused -> {
               assertThat(refused.code()).isEqualTo("history_newer_epoch");
-              assertThat(refused).hasMessageContaining("a rebuild has replaced");
+              assertThat(refused).hasMessageContaining("continued in a later epoch");
             });
   }
 

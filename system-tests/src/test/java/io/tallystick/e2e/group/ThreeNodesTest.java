@@ -164,7 +164,7 @@ class ThreeNodesTest {
       wipe(cluster.data(damaged).resolve("log"));
       assertThatThrownBy(() -> cluster.start(damaged))
           .hasMessageContaining("There is no log")
-          .hasMessageContaining("empty the whole folder");
+          .hasMessageContaining("run recover --apply");
       pay(cluster.node(leader), "without");
     }
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.e2e.transfers.NotesTest;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.system.Ran;
 import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestNode;
@@ -13,6 +14,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +73,54 @@ class StoredFoldersTest {
   void aFolderWithRestrictionsAndEscrowsGoesOn() throws Exception {
     String name = "with-cassandra-77c28c75";
     goesOn(StoredFolders.sharedAnswers(name), unpackShared(name), CassandraChoice.none());
+  }
+
+  @Test
+  void aJournalInFormatFiveGoesOn() throws Exception {
+    String name = "with-cassandra-ad711609";
+    goesOnAndIsRebuilt(StoredFolders.sharedAnswers(name), unpackShared(name));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"77c28c75", "ad711609"})
+  void anArchiveIsRecoveredAndContinued(String release) throws Exception {
+    String archive = unpackShared("archive-" + release).toString();
+    Path data = folder.resolve("data");
+    TestNode.command(
+            "recover",
+            "--without-cassandra",
+            "--archive",
+            archive,
+            "--data",
+            data.toString(),
+            "--apply")
+        .ok();
+    JsonNode answers = StoredFolders.sharedAnswers("with-cassandra-" + release);
+    try (TestNode node = TestNode.in(data).config(data.resolve("epoch-1000/node.conf")).embed()) {
+      sameAsStored(answers, node, "accounts", Set.of());
+      sameAsStored(answers, node, "transfers", Set.of());
+      assertThat(node.post("/v1/transfers", PAYMENT).body()).contains("\"created\"");
+    }
+    assertThat(
+            TestNode.command("verify", "--json", "--archive", archive)
+                .ok()
+                .json()
+                .path("height")
+                .asLong())
+        .isGreaterThan(answers.at("/status/sealed_height").asLong());
+  }
+
+  @Test
+  void capsAndLimitedKeysStay() throws Exception {
+    Path stored = unpackShared("signed-ad711609");
+    Path key =
+        Files.setPosixFilePermissions(
+            stored.resolve("operator.pem"), PosixFilePermissions.fromString("rw-------"));
+    try (TestNode node = TestNode.in(stored.resolve("data")).signed(KeyFile.read(key)).embed()) {
+      assertThat(node.operator().get("/v1/participants/bank").body())
+          .contains("\"cap\":\"100000\"", "\"60000\"", "\"limits\"");
+    }
+    TestNode.command("verify", "--without-cassandra", "--data", stored + "/data").ok();
   }
 
   /** The folder in the repository lacks these keys. */

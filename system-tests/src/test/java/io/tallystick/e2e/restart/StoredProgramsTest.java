@@ -31,7 +31,13 @@ class StoredProgramsTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"programs-6c003f9e", "programs-b8628f67", "programs-77c28c75"})
+  @ValueSource(
+      strings = {
+        "programs-6c003f9e",
+        "programs-b8628f67",
+        "programs-77c28c75",
+        "programs-ad711609"
+      })
   void theAnswersStayAndFilesSentAgainBookNothing(String name) throws Exception {
     JsonNode answers = StoredFolders.sharedAnswers(name);
     Path work = StoredFolders.unpackShared(name, folder).resolve("work");

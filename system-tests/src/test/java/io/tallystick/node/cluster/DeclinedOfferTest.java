@@ -35,7 +35,10 @@ class DeclinedOfferTest {
     LogStart start = new LogStart(90, 2, Membership.ofVoters(List.of(LEADER)));
     HistoryOffers offers =
         new HistoryOffers(
-            () -> List.of(new MemberMessage.IAm(2, 1, LEADER, Optional.empty(), 1, true)),
+            () ->
+                List.of(
+                    new MemberMessage.IAm(
+                        2, 1, LEADER, Optional.empty(), 1, true, Optional.empty())),
             leader -> CompletableFuture.completedFuture(new MemberMessage.StartAt(2, 1, start, 1)));
     List<LogStart> installed = new ArrayList<>();
     try (LocalStore store = NodeFixture.store(data, SETTINGS)) {

@@ -38,7 +38,10 @@ class OlderOfferTest {
     LogStart older = new LogStart(1, 1, Membership.ofVoters(List.of(SELF, LEADER)));
     HistoryOffers offers =
         new HistoryOffers(
-            () -> List.of(new MemberMessage.IAm(2, 1, LEADER, Optional.empty(), 1, true)),
+            () ->
+                List.of(
+                    new MemberMessage.IAm(
+                        2, 1, LEADER, Optional.empty(), 1, true, Optional.empty())),
             leader -> CompletableFuture.completedFuture(new MemberMessage.StartAt(2, 1, older, 1)));
     List<String> steps = new ArrayList<>();
     List<LogStart> installed = new ArrayList<>();

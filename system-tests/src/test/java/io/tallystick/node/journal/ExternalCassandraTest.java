@@ -11,6 +11,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.EpochConsent;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.RebuildOptions;
@@ -137,7 +138,11 @@ final class ExternalCassandraTest {
     assertThat(refusal("new", config)).isEqualTo("history_exists");
     new EmbeddedLauncher()
         .rebuild(
-            new RebuildOptions(folder.resolve("new"), CassandraChoice.child(), Optional.of(config)),
+            new RebuildOptions(
+                folder.resolve("new"),
+                CassandraChoice.child(),
+                Optional.of(config),
+                EpochConsent.NONE),
             (stage, height, last, records) -> {});
     try (TestNode node = start("new", config)) {
       assertThat(NodeFixture.transfers(node.url(), 1, 1)).contains("\"result\":\"exists\"");

@@ -6,18 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
+import io.tallystick.node.EpochConsent;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.RecoverOptions;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.node.store.DiscardedPayOuts;
+import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.node.store.OldHistory;
 import io.tallystick.persistence.archive.PackFolder;
 import io.tallystick.persistence.archive.PackHead;
 import io.tallystick.persistence.archive.PackSequence;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileTree;
 import io.tallystick.persistence.segment.SealedBatchStore;
@@ -26,21 +29,25 @@ import io.tallystick.system.FreePorts;
 import io.tallystick.system.Ran;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code recover} on a single node, which has settled t-0 to t-5 in three lives. */
 class RecoverTest {
@@ -121,13 +128,7 @@ class RecoverTest {
   }
 
   private Map<Path, Integer> contents() throws IOException {
-    Map<Path, Integer> contents = new TreeMap<>();
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path path : all.toList()) {
-        contents.put(path, Files.isDirectory(path) ? 0 : Arrays.hashCode(Files.readAllBytes(path)));
-      }
-    }
-    return contents;
+    return NodeFixture.contents(folder);
   }
 
   @Test
@@ -207,10 +208,14 @@ class RecoverTest {
         new RecoverOptions(
             TestNode.in(data).options(),
             List.of(),
+            List.of(),
             RestoreOptions.Until.height(until),
             Optional.empty(),
             Set.of(),
+            EpochConsent.NONE,
+            false,
             true);
+    Set<UUID> ids = new HashSet<>();
     for (long last : List.of(1L, 3L, until)) {
       VerifyProgress kill =
           (stage, height, lastHeight, records) -> {
@@ -220,9 +225,63 @@ class RecoverTest {
           };
       assertThatThrownBy(() -> new EmbeddedLauncher().recover(options, kill)).hasMessage("killed");
       assertThatThrownBy(() -> TestNode.in(data).embed()).hasMessageContaining("was interrupted");
+      ByteBuffer mark =
+          ByteBuffer.wrap(
+              ChecksummedFile.read(FileAccess.standard(), new NodeFolder(data).recoveryMark())
+                  .orElseThrow());
+      ids.add(new UUID(mark.getLong(12), mark.getLong(20)));
     }
     assertThat(recover(" --apply --until " + until).ok().out()).contains("discards 2 answered");
     assertThat(settledAfterStart(1000)).isEqualTo(4);
+    GroupIdentity begun =
+        GroupIdentity.read(FileAccess.standard(), new NodeFolder(data).identity()).orElseThrow();
+    assertThat(ids).containsExactly(begun.recovery().orElseThrow().id());
+  }
+
+  /**
+   * As a rehearsal without --drill leaves it: epoch 1000 has t-0, t-1 and t-1000, the live node t-0
+   * to t-6.
+   */
+  @ParameterizedTest
+  @CsvSource({"archive, 7", "archive-1000, 3"})
+  void anOldEpochThatWentOnAfterARecoveryIsChosenOrDiscardedOnce(String kept, long transfers)
+      throws Exception {
+    Path live = data;
+    data = folder.resolve("rehearsal");
+    recoverWithArchive(" --apply --until " + HEIGHTS.get(0)).ok();
+    assertThat(settledAfterStart(1000)).isEqualTo(2);
+    try (TestNode node = TestNode.in(live).set("archive.folder", archive).embed()) {
+      NodeFixture.transfers(node.url(), TRANSFERS, 1);
+    }
+    data = folder.resolve("new");
+
+    assertThat(recoverWithArchive(" --apply").exits(1).out())
+        .contains(
+            "contradict each other",
+            "--keep-source archive (epoch 1,",
+            "--keep-source archive-1000 (epoch 1000,");
+    assertThat(recoverWithArchive(" --apply --keep-source " + kept).ok().out())
+        .contains("discards");
+    assertThat(settledAfterStart(2000)).isEqualTo(transfers);
+
+    FileTree.remove(data);
+    recoverWithArchive(" --apply").ok();
+    assertThat(settledAfterStart(3000)).isEqualTo(transfers + 1);
+  }
+
+  @Test
+  void discardedBatchesOfAClockThatRanAheadAreNoContradiction() throws Exception {
+    InstantSource ahead = InstantSource.offset(InstantSource.system(), Duration.ofDays(1));
+    try (TestNode node = TestNode.in(data).set("archive.folder", archive).clock(ahead).embed()) {
+      NodeFixture.transfers(node.url(), TRANSFERS, 1);
+    }
+    recoverWithArchive(" --apply --until " + HEIGHTS.get(2)).ok();
+    assertThat(settledAfterStart(1000)).isEqualTo(TRANSFERS);
+    FileTree.remove(data);
+
+    recoverWithArchive(" --apply").ok();
+
+    assertThat(settledAfterStart(2000)).isEqualTo(TRANSFERS + 1);
   }
 
   @Test

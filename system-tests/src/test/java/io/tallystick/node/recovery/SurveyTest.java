@@ -121,6 +121,11 @@ class SurveyTest {
     }
 
     @Override
+    public boolean isOfCluster() {
+      return false;
+    }
+
+    @Override
     public long statedHeight() {
       return batches.size();
     }

@@ -9,7 +9,10 @@ import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.command.recovery.RebuildCommand;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.EpochConsent;
 import io.tallystick.node.NodeLauncher;
+import io.tallystick.node.NodeOptions;
+import io.tallystick.node.NodeRole;
 import io.tallystick.node.RebuildOptions;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.options.Console;
@@ -44,6 +47,12 @@ public final class ClusterRebuildCommand extends ClusterWork {
     ClusterFile file = control.file();
     requireLost(control, file);
     int first = file.nodes().get(0).node();
+    // The operator has moved every folder away, which names the loss.
+    EpochConsent consent =
+        new EpochConsent(
+            new NodeOptions.Place(first, NodeRole.LEDGER, file.peers(), false, null),
+            true,
+            file.peers().addresses().keySet());
     control.asNode(
         first,
         () -> {
@@ -57,7 +66,8 @@ public final class ClusterRebuildCommand extends ClusterWork {
               new RebuildOptions(
                   control.folder().node(first),
                   file.cassandra().address(),
-                  Optional.of(control.folder().settings())));
+                  Optional.of(control.folder().settings()),
+                  consent));
         });
     console().err().println("Next: ./tallystick cluster start" + dataShown());
     return ExitCode.DONE;

@@ -3,6 +3,7 @@ package io.tallystick.cli.command.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ClientCommand;
+import io.tallystick.cli.view.VoterShortage;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
@@ -56,6 +57,9 @@ public final class StatusCommand extends ClientCommand {
     table.fact("node", Json.text(status, "node"));
     table.fact("role", Json.text(status, "role") + ", term " + Json.text(status, "term"));
     table.fact("group", Json.text(status, "group") + ", epoch " + Json.text(status, "epoch"));
+    table.fact(
+        "drill", status.path("drill").asBoolean() ? "YES: transfers here are only tests" : "");
+    table.fact("voters", VoterShortage.in(status).orElse(""));
     table.fact("settled", "height " + Quantities.count(Json.number(status, "settled_height")));
     table.fact("sealed", "height " + Quantities.count(Json.number(status, "sealed_height")));
     table.fact("head", Json.text(status, "sealed_hash"));
@@ -125,6 +129,9 @@ public final class StatusCommand extends ClientCommand {
 
   /** Gateways and earlier releases do not report the hold, but their list of ledgers shows it. */
   private static String payOuts(ApiClient api, JsonNode status) {
+    if (status.path("drill").asBoolean()) {
+      return "held, as in every drill";
+    }
     boolean isHeld = status.path("pay_outs_held").asBoolean();
     if (!status.has("pay_outs_held")) {
       if (!status.path("ready").asBoolean()) {

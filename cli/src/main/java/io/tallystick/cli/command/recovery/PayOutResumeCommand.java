@@ -1,11 +1,14 @@
 package io.tallystick.cli.command.recovery;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
+import io.tallystick.cli.view.VoterShortage;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code pay-out resume}. */
@@ -25,16 +28,16 @@ public final class PayOutResumeCommand extends ClientCommand {
   @Override
   protected int run(LedgerClient client) {
     RestoreState state = RestoreState.read(client.api());
+    Optional<String> shortage = VoterShortage.in(client.api().get("/v1/status"));
     if (state.holdsPayOuts()) {
       state.confirm(client);
     }
+    shortage.ifPresent(warning -> console().err().println("WARNING: " + warning));
     if (output.json) {
-      output.print(
-          console(),
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("restore_epoch", state.epoch())
-              .put("was_held", state.holdsPayOuts()));
+      ObjectNode json = JsonNodeFactory.instance.objectNode();
+      json.put("restore_epoch", state.epoch()).put("was_held", state.holdsPayOuts());
+      shortage.ifPresent(json.putArray("warnings")::add);
+      output.print(console(), json);
     } else {
       console().out().println(sentence(state));
     }

@@ -7,6 +7,7 @@ import io.tallystick.cli.command.common.CassandraOption;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.node.PlaceOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.VerifyView;
 import io.tallystick.node.CassandraChoice;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Spec;
           + " epoch and reports what may be missing: transfers that settled but were not"
           + " journalled.",
       "With --from-survivor, continue from the one folder that a group has left after most of its"
-          + " disks were lost. Stop all nodes first.",
+          + " disks were lost.",
+      "Stop all nodes first. A cluster's history requires --node, --peers and --new-epoch.",
       "Programs then pay nothing out until pay-out resume. Prefer recover, which also uses the"
           + " other sources."
     },
@@ -45,7 +47,9 @@ import picocli.CommandLine.Spec;
       "  ./tallystick rebuild --from-cassandra",
       "  ./tallystick rebuild --from-cassandra --cassandra 10.0.0.5:9042 \\",
       "      --data new-data",
-      "  ./tallystick rebuild --from-survivor --data node-3 --config node.conf"
+      "  ./tallystick rebuild --from-survivor --data node-3 --config node.conf \\",
+      "      --node 3 --peers 1=10.0.0.1:25520,2=10.0.0.2:25520,3=10.0.0.3:25520 \\",
+      "      --new-epoch --give-up 1,2"
     })
 public final class RebuildCommand implements Callable<Integer> {
   private static final long NANOS_PER_MS = 1_000_000L;
@@ -54,6 +58,8 @@ public final class RebuildCommand implements Callable<Integer> {
   @Mixin final DataOption data = new DataOption();
   @Mixin public final CassandraOption cassandra = new CassandraOption();
   @Mixin final ConfigOption config = new ConfigOption();
+  @Mixin final PlaceOption place = new PlaceOption();
+  @Mixin final EpochOption epoch = new EpochOption();
   @Mixin final OutputOption output = new OutputOption();
 
   @Option(
@@ -93,7 +99,7 @@ public final class RebuildCommand implements Callable<Integer> {
         console,
         output,
         fromSurvivor ? nodes::rebuildSurvivor : nodes::rebuild,
-        new RebuildOptions(data.folder(), choice, config.file()));
+        new RebuildOptions(data.folder(), choice, config.file(), epoch.consent(place.place())));
     return ExitCode.DONE;
   }
 

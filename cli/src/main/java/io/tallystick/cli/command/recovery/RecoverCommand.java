@@ -9,9 +9,11 @@ import io.tallystick.cli.command.node.SecurityOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.RecoveryView;
 import io.tallystick.cli.view.VerifyView;
+import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeSettings;
+import io.tallystick.node.EpochConsent;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodeRole;
 import io.tallystick.node.RecoverOptions;
 import io.tallystick.node.RecoveryReport;
 import io.tallystick.options.Console;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,15 +44,16 @@ import picocli.CommandLine.Spec;
       "It verifies the data folder, further folders, the archive, its copy in S3 and Cassandra, and"
           + " prints a plan: the history that it keeps, and what is lost. Nothing changes without"
           + " --apply, and no file is deleted. An interrupted run can be repeated.",
-      "While a majority of the group runs, it only repairs this folder or the journal. Otherwise it"
-          + " begins a new epoch, and the programs pay nothing out until pay-out resume. The exit"
-          + " code is 1 if the plan cannot be applied."
+      "In a cluster, --apply alone only repairs this folder or the journal, and only while a majority answers."
+          + " --new-epoch continues with this node alone; a single node needs no such option. After a new epoch"
+          + " the programs pay nothing out until pay-out resume. The exit code is 1 if the plan cannot be applied."
     },
     footer = {
       "",
       "Examples:",
       "  ./tallystick recover --data /var/lib/tallystick --config node.conf",
       "  ./tallystick recover --archive /mnt/archive --other-data /mnt/copy --apply",
+      "  ./tallystick recover --config node.conf --drill --data scratch --apply",
       "  ./tallystick recover --config node.conf --until 2026-11-24T10:15:00Z"
     })
 public final class RecoverCommand implements Callable<Integer> {
@@ -60,6 +64,7 @@ public final class RecoverCommand implements Callable<Integer> {
   @Mixin final PlaceOption place = new PlaceOption();
   @Mixin final ConfigOption config = new ConfigOption();
   @Mixin final SecurityOption security = new SecurityOption();
+  @Mixin final EpochOption epoch = new EpochOption();
   @Mixin final UntilOption until = new UntilOption();
   @Mixin final OutputOption output = new OutputOption();
 
@@ -68,13 +73,14 @@ public final class RecoverCommand implements Callable<Integer> {
       paramLabel = "DIR|URL",
       description =
           "The archive's folder, or its copy as s3://BUCKET/PREFIX (default: settings"
-              + " archive.folder and archive.copy).")
-  String archive;
+              + " archive.folder and archive.copy). Repeat it to read other nodes' archives too; name this node's first.")
+  List<String> archives = new ArrayList<>();
 
   @Option(
       names = "--other-data",
       paramLabel = "DIR",
-      description = "Also read this folder of a stopped node, or copy of one. Can be repeated.")
+      description =
+          "Also read this folder of a stopped node, or copy of one. A new epoch fences another node's folder. Can be repeated.")
   List<Path> from = new ArrayList<>();
 
   @Option(
@@ -90,6 +96,12 @@ public final class RecoverCommand implements Callable<Integer> {
       paramLabel = "SOURCE",
       description = "Give up archive, copy or cassandra if it cannot be read. Can be repeated.")
   List<String> ignored = new ArrayList<>();
+
+  @Option(
+      names = "--drill",
+      description =
+          "Rehearse: fill the new folder --data from the sources, which are only read and may be in use. A node on that folder can never become the ledger.")
+  boolean isDrill;
 
   @Option(names = "--apply", description = "Carry out the plan.")
   boolean apply;
@@ -128,28 +140,58 @@ public final class RecoverCommand implements Callable<Integer> {
 
   private RecoverOptions options() throws IOException {
     NodeOptions started = security.over(node.options(place, config));
-    if (started.place().role() == NodeRole.GATEWAY) {
-      throw usage("a gateway stores nothing; run recover on a ledger node");
+    EpochConsent consent = epoch.consent(started.place());
+    if (isDrill && consent.isGiven()) {
+      throw usage("a drill ends no epoch: give either --drill or --new-epoch");
     }
     for (String source : ignored) {
       if (!CONFIGURED.contains(source)) {
         throw usage("--ignore takes archive, copy or cassandra, not " + TerminalText.of(source));
       }
     }
-    Map<String, String> settings = new HashMap<>(started.settings());
-    if (archive != null) {
-      if (archive.isBlank()) {
-        throw usage("--archive requires a folder, or s3://BUCKET/PREFIX");
-      }
-      settings.put(archive.contains("://") ? "archive.copy" : "archive.folder", archive);
-    }
+    List<String> further = new ArrayList<>(archives.stream().map(this::address).toList());
     return new RecoverOptions(
-        started.with(settings),
+        withOwnArchives(started, further),
         from.stream().map(folder -> folder.toAbsolutePath().normalize()).toList(),
+        further,
         until.limit(),
         Optional.ofNullable(keep),
         Set.copyOf(ignored),
+        consent,
+        isDrill,
         apply);
+  }
+
+  private String address(String archive) {
+    if (archive.isBlank()) {
+      throw usage("--archive requires a folder, or s3://BUCKET/PREFIX");
+    }
+    return archive.contains("://")
+        ? archive
+        : Path.of(archive).toAbsolutePath().normalize().toString();
+  }
+
+  /**
+   * Takes the node's own folder and copy out of the named archives: those of its settings, or else
+   * the first of each kind.
+   */
+  private NodeOptions withOwnArchives(NodeOptions started, List<String> named) {
+    NodeSettings.Archive configured =
+        NodeConfiguration.of(started.config(), started.settings()).settings().archive();
+    List<String> own =
+        Stream.concat(configured.folder().map(Path::toString).stream(), configured.copy().stream())
+            .map(this::address)
+            .toList();
+    Map<String, String> chosen = new HashMap<>();
+    Stream.concat(named.stream().filter(own::contains), named.stream())
+        .forEach(
+            address ->
+                chosen.putIfAbsent(
+                    address.contains("://") ? "archive.copy" : "archive.folder", address));
+    named.removeAll(chosen.values());
+    Map<String, String> settings = new HashMap<>(started.settings());
+    settings.putAll(chosen);
+    return started.with(settings);
   }
 
   private ParameterException usage(String message) {

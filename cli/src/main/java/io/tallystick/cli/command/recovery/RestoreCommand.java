@@ -3,6 +3,7 @@ package io.tallystick.cli.command.recovery;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.node.PlaceOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.RestoreView;
 import io.tallystick.cli.view.VerifyView;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
       "With --until the ledger goes back: later transfers are undone and their ids are free"
           + " again. The command first lists what that discards, and restores only with"
           + " --discard-later.",
+      "The archive's node must be stopped; recover --drill works beside it. A cluster's history requires --node, --peers and --new-epoch.",
       "After any restore the programs pay nothing out until an operator runs pay-out resume."
     },
     footer = {
@@ -43,6 +45,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin final DataOption data = new DataOption();
   @Mixin final ConfigOption config = new ConfigOption();
   @Mixin final UntilOption until = new UntilOption();
+  @Mixin final PlaceOption place = new PlaceOption();
+  @Mixin final EpochOption epoch = new EpochOption();
   @Mixin final OutputOption output = new OutputOption();
 
   @Option(
@@ -75,7 +79,13 @@ public final class RestoreCommand implements Callable<Integer> {
       throw usage("--discard-later requires --until");
     }
     RestoreOptions options =
-        new RestoreOptions(data.folder(), archive, until.limit(), discardLater, config.file());
+        new RestoreOptions(
+            data.folder(),
+            archive,
+            until.limit(),
+            discardLater,
+            config.file(),
+            epoch.consent(place.place()));
     RestoreReport report;
     try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
       VerifyView view = new VerifyView(System::nanoTime);

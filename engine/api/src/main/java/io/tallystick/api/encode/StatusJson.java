@@ -102,6 +102,9 @@ public final class StatusJson {
   private static void recovery(JsonGenerator json, RecoveryState state, Submitter caller)
       throws IOException {
     json.writeBooleanField("pay_outs_held", state.holdsPayOuts());
+    json.writeBooleanField("drill", state.isDrill());
+    json.writeNumberField("voters", state.voters());
+    json.writeNumberField("voters_expected", state.votersExpected());
     if (!caller.seesAll()) {
       return;
     }

@@ -20,6 +20,7 @@ final class Packing {
 
   private final ArchiveGate gate;
   private final PackWriter writer;
+  private final WriterNote note;
   private final Runnable force;
   private final long intervalNs;
   private final LongSupplier nanoTime;
@@ -36,9 +37,11 @@ final class Packing {
   /**
    * @param force makes all sealed batches durable
    */
-  Packing(ArchiveGate gate, Runnable force, long intervalMs, LongSupplier nanoTime) {
+  Packing(
+      ArchiveGate gate, WriterNote note, Runnable force, long intervalMs, LongSupplier nanoTime) {
     this.gate = gate;
     this.writer = gate.writer();
+    this.note = note;
     this.force = force;
     this.intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
     this.nanoTime = nanoTime;
@@ -77,6 +80,7 @@ final class Packing {
       return false;
     }
     Map<String, byte[]> attachments = someWaiting();
+    note.addTo(attachments);
     writer.write(attachments);
     attachments.forEach(waiting::remove);
     dueNs = now + intervalNs;

@@ -21,6 +21,7 @@ import io.tallystick.persistence.archive.PackRepair;
 import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.archive.PackWriter;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.journal.HistoryVerdict;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -43,6 +45,9 @@ final class RunningArchive {
 
   /** A failed comparison has read a whole file, so it is not repeated soon. */
   private static final Chore.Pauses DELETIONS = new Chore.Pauses(500, 60_000);
+
+  private static final Set<String> OTHER_HISTORY =
+      Set.of(PackStore.DIFFERS, HistoryVerdict.LATER_EPOCH);
 
   private final FileAccess files = FileAccess.standard();
   private final InstantSource clock = InstantSource.system();
@@ -108,7 +113,7 @@ final class RunningArchive {
       known.requirePresent();
     }
     refuseOnly(
-        ArchiveOwner.IN_USE,
+        Set.of(ArchiveOwner.IN_USE),
         () -> {
           known.requirePresent();
           owner.lock();
@@ -116,11 +121,11 @@ final class RunningArchive {
   }
 
   /** Any other failure recurs in the background, which reports it. */
-  private static void refuseOnly(String code, Runnable check) {
+  private static void refuseOnly(Set<String> codes, Runnable check) {
     try {
       check.run();
     } catch (TallystickException problem) {
-      if (problem.code().equals(code)) {
+      if (codes.contains(problem.code())) {
         throw problem;
       }
     }
@@ -147,6 +152,7 @@ final class RunningArchive {
     packing =
         new Packing(
             new ArchiveGate(folder, known, owner, repair, writer),
+            WriterNote.of(identity, isAlone),
             store::forceAll,
             settings.archive().intervalMs(),
             System::nanoTime);
@@ -162,9 +168,9 @@ final class RunningArchive {
     if (store.families().hasColdFiles() && !known.exists()) {
       resume(isAlone);
     } else if (isComplete()) {
-      refuseOnly(PackStore.DIFFERS, () -> resume(isAlone));
+      refuseOnly(OTHER_HISTORY, () -> resume(isAlone));
     } else {
-      refuseOnly(PackStore.DIFFERS, writer::requireNoLaterEpoch);
+      refuseOnly(OTHER_HISTORY, writer::requireNoLaterEpoch);
     }
   }
 

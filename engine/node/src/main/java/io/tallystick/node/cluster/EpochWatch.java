@@ -2,10 +2,11 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.store.EpochFiles;
 import io.tallystick.node.store.GroupIdentity;
-import io.tallystick.node.store.NodeFolder;
+import io.tallystick.persistence.journal.HistoryVerdict;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -15,49 +16,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's epoch with those of its peers. Two old folders that return after a rebuild
- * would be a majority of the old epoch and settle a second history, so a node that meets a later
- * epoch stops for good.
+ * Compares this node's history with those of its peers. Two old folders that return after a
+ * recovery would be a majority of the old epoch, and two recoveries would each be a majority of
+ * their own; either would settle a second history.
  */
 final class EpochWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EpochWatch.class);
   private static final long CHECK_MS = 1_000;
 
-  private final GroupIdentity own;
-  private final EpochFiles files;
-  private final Supplier<List<MemberMessage.IAm>> peers;
   private final ReplicaService service;
+  private final int listed;
+
+  /** The last verdict on each node, so that each change is logged once. */
+  private final Map<Integer, EpochVerdict> verdicts = new HashMap<>();
+
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("epochs"));
 
   /**
-   * @param peers queries the other nodes; omits those that do not respond
+   * @param listed number of nodes in the list of peers
    */
-  EpochWatch(
-      GroupIdentity own,
-      NodeFolder folder,
-      Supplier<List<MemberMessage.IAm>> peers,
-      ReplicaService service) {
-    this.own = own;
-    this.files = new EpochFiles(folder);
-    this.peers = peers;
+  EpochWatch(ReplicaService service, int listed) {
     this.service = service;
+    this.listed = listed;
   }
 
   /**
-   * Checks before this replica votes, and from then on in the background.
+   * Repeats {@link #check} in the background.
    *
-   * @param superseded receives a later finding
-   * @throws TallystickException DAMAGED, {@code history_newer_epoch}
+   * @param peers queries the other nodes; omits those that do not respond
+   * @param mustStop receives its failure
    */
-  void start(Consumer<TallystickException> superseded) {
-    check();
+  void start(Supplier<List<MemberMessage.IAm>> peers, Consumer<TallystickException> mustStop) {
     timer.scheduleWithFixedDelay(
         () -> {
           try {
-            check();
+            check(peers.get());
           } catch (TallystickException finding) {
-            superseded.accept(finding);
+            mustStop.accept(finding);
             timer.shutdown();
           } catch (RuntimeException problem) {
             LOG.warn("comparing epochs failed; retrying", problem);
@@ -68,25 +64,47 @@ final class EpochWatch implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  private void check() {
-    for (MemberMessage.IAm peer : peers.get()) {
-      long epoch =
-          peer.founding()
-              .map(Founding::identity)
-              .filter(theirs -> theirs.id().equals(own.id()))
-              .map(GroupIdentity::epoch)
-              .orElse(own.epoch());
-      if (epoch > own.epoch()) {
-        files.markSuperseded(own);
-        throw files.superseded(own);
+  /**
+   * @throws TallystickException DAMAGED: {@code history_newer_epoch}, {@code history_other_restore}
+   */
+  synchronized void check(List<MemberMessage.IAm> peers) {
+    MemberMessage.IAm own = service.whoAmI(0);
+    for (MemberMessage.IAm peer : peers) {
+      EpochVerdict verdict = EpochVerdict.of(own, peer, listed);
+      service.confirm(peer.replica(), verdict == EpochVerdict.SAME);
+      if (verdict == EpochVerdict.LATER) {
+        throw HistoryVerdict.laterEpoch(both(own, peer));
       }
-      if (service.markOutdated(peer.from(), epoch < own.epoch())) {
-        LOG.warn(
-            "node {} has a folder of the earlier epoch {}: start it with an empty one",
-            peer.from(),
-            epoch);
+      if (verdict == EpochVerdict.CONFLICT_LOST) {
+        throw HistoryVerdict.twoRecoveries(both(own, peer));
+      }
+      if (verdicts.put(peer.from(), verdict) != verdict) {
+        warn(verdict, own, peer);
       }
     }
+  }
+
+  private static void warn(EpochVerdict verdict, MemberMessage.IAm own, MemberMessage.IAm peer) {
+    switch (verdict) {
+      case OTHER_LEDGER ->
+          LOG.warn(
+              "node {} has another ledger: check its --data and the lists of peers", peer.from());
+      case EARLIER ->
+          LOG.warn("{}: stop that node, and run recover --apply there", both(own, peer));
+      case CONFLICT ->
+          LOG.warn(
+              "{}: two recoveries began the same epoch; see Two recoveries in docs/guides/recovery.md",
+              both(own, peer));
+      default -> {}
+    }
+  }
+
+  private static String both(MemberMessage.IAm own, MemberMessage.IAm peer) {
+    return "node %d is in %s, this node in %s"
+        .formatted(
+            peer.from(),
+            peer.identity().map(GroupIdentity::epochName).orElseThrow(),
+            own.identity().map(GroupIdentity::epochName).orElseThrow());
   }
 
   @Override

@@ -2,11 +2,14 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.membership.NodeAddress;
+import io.tallystick.node.NodeOptions;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,20 +26,21 @@ public final class Formation {
   /** Pause between rounds of queries, ms. */
   public static final long PAUSE_MS = 300;
 
+  /** How long a start waits for nodes that accept connections but have not responded, ms. */
+  private static final long LISTENING_MS = 5_000;
+
   private final MemberLink link;
   private final ReplicaId self;
   private final boolean joins;
-  private final Collection<Integer> peers;
+  private final Map<Integer, NodeAddress> peers;
+  private final PeerReach reach;
 
-  /**
-   * @param joins whether it must not form a group itself
-   * @param peers all nodes of the list
-   */
-  public Formation(MemberLink link, ReplicaId self, boolean joins, Collection<Integer> peers) {
+  public Formation(MemberLink link, ReplicaId self, NodeOptions.Place place, PeerReach reach) {
     this.link = link;
     this.self = self;
-    this.joins = joins;
-    this.peers = List.copyOf(peers);
+    this.joins = place.join();
+    this.peers = place.peers().addresses();
+    this.reach = reach;
   }
 
   /**
@@ -53,14 +57,14 @@ public final class Formation {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     String told = "";
     while (true) {
-      FormationStep step = FormationStep.of(self, joins, peers, answers(link, self.node(), peers));
+      FormationStep step = FormationStep.of(self, joins, peers.keySet(), answersOfRunning());
       if (step instanceof FormationStep.Adopt adopt) {
         return adopt.founding();
       }
       if (step instanceof FormationStep.Found founds) {
         return found.apply(founds.members());
       }
-      String why = ((FormationStep.Wait) step).why();
+      String why = describe((FormationStep.Wait) step);
       if (!why.equals(told)) {
         progress.accept(why);
         told = why;
@@ -70,6 +74,34 @@ public final class Formation {
             ErrorKind.UNAVAILABLE, "group_not_formed", "no group yet: " + why, PAUSE_MS);
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
+    }
+  }
+
+  private String describe(FormationStep.Wait wait) {
+    StringBuilder text = new StringBuilder(wait.why());
+    for (int node : wait.silent()) {
+      NodeAddress at = peers.get(node);
+      text.append("; node %d at %s: %s".formatted(node, at, reach.silence(at).reason()));
+    }
+    return text.toString();
+  }
+
+  /**
+   * Identities of the listed nodes. A running node often misses the first query, which also sets up
+   * the connection, so one that accepts connections is asked again.
+   */
+  List<MemberMessage.IAm> answersOfRunning() {
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LISTENING_MS);
+    while (true) {
+      List<MemberMessage.IAm> answers = answers(link, self.node(), peers.keySet());
+      if (System.nanoTime() - until >= 0
+          || Thread.currentThread().isInterrupted()
+          || peers.keySet().stream()
+              .filter(node -> node != self.node())
+              .filter(node -> answers.stream().noneMatch(answer -> answer.from() == node))
+              .noneMatch(node -> PeerReach.isListening(peers.get(node)))) {
+        return answers;
+      }
     }
   }
 

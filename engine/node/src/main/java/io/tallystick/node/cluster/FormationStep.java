@@ -6,18 +6,19 @@ import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * The next step of a node without history, decided from the other nodes' responses. Pure.
  *
- * <p>An existing group is always joined. The first node of the list forms a new group only if every
- * listed node is reachable and empty, since an unreachable node may have a history.
+ * <p>An existing group is joined once it has a leader: a folder without one may belong to an epoch
+ * that has ended. The first node of the list forms a new group only if every listed node is
+ * reachable and empty, since an unreachable node may have a history.
  */
 public sealed interface FormationStep {
   /** Join the existing group. */
@@ -30,8 +31,9 @@ public sealed interface FormationStep {
    * Query again later.
    *
    * @param why message for the operator
+   * @param silent the listed nodes that did not respond
    */
-  record Wait(String why) implements FormationStep {}
+  record Wait(String why, SortedSet<Integer> silent) implements FormationStep {}
 
   /**
    * Decides the next step.
@@ -45,51 +47,52 @@ public sealed interface FormationStep {
    */
   static FormationStep of(
       ReplicaId self, boolean joins, Collection<Integer> peers, List<MemberMessage.IAm> answers) {
-    Optional<Founding> known = newest(answers);
-    if (known.isPresent()) {
-      return new Adopt(known.get());
-    }
     SortedSet<Integer> silent = new TreeSet<>(peers);
     silent.remove(self.node());
     answers.forEach(answer -> silent.remove(answer.from()));
+    requireOneGroup(answers);
+    NewestEpoch newest = new NewestEpoch(answers);
+    if (newest.hasConflict()) {
+      return new Wait("waiting for one of two recoveries to stop: " + newest, silent);
+    }
+    if (newest.founding().isPresent()) {
+      Founding founding = newest.founding().get();
+      // A new group has no leader until its founding members have adopted it.
+      return newest.hasLeader() || founding.members().contains(self)
+          ? new Adopt(founding)
+          : new Wait("waiting for a leader: " + newest, silent);
+    }
     if (joins) {
-      return new Wait("waiting for a member of the group to respond");
+      return new Wait("waiting for a member of the group to respond", silent);
     }
     if (!silent.isEmpty()) {
-      return new Wait("waiting for the nodes " + silent);
+      return new Wait("waiting for the nodes " + silent, silent);
     }
     int first = new TreeSet<>(peers).first();
     if (self.node() != first) {
-      return new Wait("waiting for node " + first + " to form the group");
+      return new Wait("waiting for node " + first + " to form the group", silent);
     }
     List<ReplicaId> members = new ArrayList<>(List.of(self));
     answers.forEach(answer -> members.add(answer.replica()));
     return new Found(Membership.ofVoters(members));
   }
 
-  private static Optional<Founding> newest(List<MemberMessage.IAm> answers) {
-    List<Founding> known =
-        answers.stream().map(MemberMessage.IAm::founding).flatMap(Optional::stream).toList();
-    Map<String, List<Integer>> groups = new java.util.TreeMap<>();
-    answers.forEach(
-        answer ->
-            answer
-                .founding()
-                .ifPresent(
-                    founding ->
-                        groups
-                            .computeIfAbsent(
-                                founding.identity().id().toString(), id -> new ArrayList<>())
-                            .add(answer.from())));
+  private static void requireOneGroup(List<MemberMessage.IAm> answers) {
+    Map<UUID, List<Integer>> groups = new TreeMap<>();
+    for (MemberMessage.IAm answer : answers) {
+      answer
+          .identity()
+          .ifPresent(
+              group ->
+                  groups.computeIfAbsent(group.id(), id -> new ArrayList<>()).add(answer.from()));
+    }
     if (groups.size() > 1) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "peers_of_two_groups",
           "the listed nodes belong to different groups: "
               + groups
-              + " (group id: nodes); correct the list of peers, or empty the data folders of the wrong"
-              + " nodes");
+              + " (group id: nodes); correct the list of peers, or the --data of the wrong nodes");
     }
-    return known.stream().max(Comparator.comparingLong(founding -> founding.identity().epoch()));
   }
 }

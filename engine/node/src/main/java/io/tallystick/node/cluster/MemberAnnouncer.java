@@ -151,10 +151,11 @@ final class MemberAnnouncer implements AutoCloseable {
   }
 
   private void letIn() {
-    for (ReplicaId removed : manager.removed(service.present())) {
+    List<MemberMessage.Hello> present = service.presentAndConfirmed();
+    for (ReplicaId removed : manager.removed(present)) {
       link.tell(removed.node(), new MemberMessage.Removed(self.node(), removed));
     }
-    manager.letIn(service.present());
+    manager.letIn(present);
   }
 
   private void tellInvitations() {

@@ -46,7 +46,8 @@ public final class MemberLink {
       new ConcurrentHashMap<>();
   // Starts with the current time, so that a response to a request of the previous process cannot
   // match.
-  private final AtomicLong requests = new AtomicLong(System.currentTimeMillis() << 20);
+  private final AtomicLong requests =
+      new AtomicLong((System.currentTimeMillis() << 20) | MemberMessage.WhoAreYou.IN_FULL);
 
   /**
    * @param self number of this node

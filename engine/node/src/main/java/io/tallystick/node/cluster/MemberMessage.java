@@ -1,6 +1,7 @@
 package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
+import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.ordering.members.Announced;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.ReplicaId;
@@ -21,7 +22,22 @@ public sealed interface MemberMessage {
   }
 
   /** Asks a node for its identity and group; the response is {@link IAm}. */
-  record WhoAreYou(int from, long request) implements MemberMessage {}
+  record WhoAreYou(int from, long request) implements MemberMessage {
+    /**
+     * A bit of the request number that asks for {@link IAm#view} and the epoch's recovery. Releases
+     * up to 0.5.0 never set it, and cannot read the longer response.
+     */
+    static final long IN_FULL = 1L << 62;
+  }
+
+  /**
+   * A replica's view of its group, from the time at which its log is open.
+   *
+   * @param voters number of voting members
+   * @param knowsLeader whether it leads, or follows a leader
+   * @param sinceMs when the log was opened, by the replica's wall clock
+   */
+  record GroupView(int voters, boolean knowsLeader, long sinceMs) {}
 
   /**
    * Identity and state of a node.
@@ -30,6 +46,7 @@ public sealed interface MemberMessage {
    * @param founding its group; empty for a node without history
    * @param logFirstIndex oldest entry of its log; 0 while the log is not open
    * @param leads whether it leads the group
+   * @param view empty while the log is not open, and from releases up to 0.5.0
    */
   record IAm(
       int from,
@@ -37,8 +54,14 @@ public sealed interface MemberMessage {
       ReplicaId replica,
       Optional<Founding> founding,
       long logFirstIndex,
-      boolean leads)
-      implements Answer {}
+      boolean leads,
+      Optional<GroupView> view)
+      implements Answer {
+    /** Empty for a node without history. */
+    public Optional<GroupIdentity> identity() {
+      return founding.map(Founding::identity);
+    }
+  }
 
   /**
    * Asks where a log could start, with everything earlier supplied as batches; the response is

@@ -62,14 +62,7 @@ final class MemberMessageCodec {
     if (message instanceof MemberMessage.WhoAreYou who) {
       request(out, WHO, who.from(), who.request());
     } else if (message instanceof MemberMessage.IAm iAm) {
-      request(out, I_AM, iAm.from(), iAm.request());
-      replica(out, iAm.replica());
-      out.writeBoolean(iAm.founding().isPresent());
-      if (iAm.founding().isPresent()) {
-        founding(out, iAm.founding().get());
-      }
-      out.writeLong(iAm.logFirstIndex());
-      out.writeBoolean(iAm.leads());
+      iAm(out, iAm);
     } else if (message instanceof MemberMessage.WantStart want) {
       request(out, WANT_START, want.from(), want.request());
     } else if (message instanceof MemberMessage.StartAt start) {
@@ -134,6 +127,38 @@ final class MemberMessageCodec {
     }
   }
 
+  private static void iAm(DataOutputStream out, MemberMessage.IAm iAm) throws IOException {
+    request(out, I_AM, iAm.from(), iAm.request());
+    replica(out, iAm.replica());
+    out.writeBoolean(iAm.founding().isPresent());
+    if (iAm.founding().isPresent()) {
+      founding(out, iAm.founding().get());
+    }
+    out.writeLong(iAm.logFirstIndex());
+    out.writeBoolean(iAm.leads());
+    if ((iAm.request() & MemberMessage.WhoAreYou.IN_FULL) == 0) {
+      return;
+    }
+    Optional<GroupIdentity.RecoveryStamp> recovery =
+        iAm.identity().flatMap(GroupIdentity::recovery);
+    out.writeBoolean(recovery.isPresent());
+    if (recovery.isPresent()) {
+      uuid(out, recovery.get().id());
+      out.writeLong(recovery.get().timeNs());
+    }
+    out.writeBoolean(iAm.view().isPresent());
+    if (iAm.view().isPresent()) {
+      out.writeInt(iAm.view().get().voters());
+      out.writeBoolean(iAm.view().get().knowsLeader());
+      out.writeLong(iAm.view().get().sinceMs());
+    }
+  }
+
+  private static void uuid(DataOutputStream out, UUID id) throws IOException {
+    out.writeLong(id.getMostSignificantBits());
+    out.writeLong(id.getLeastSignificantBits());
+  }
+
   private static void request(DataOutputStream out, int type, int from, long request)
       throws IOException {
     out.writeByte(type);
@@ -174,8 +199,7 @@ final class MemberMessageCodec {
   private static void founding(DataOutputStream out, Founding founding) throws IOException {
     GroupIdentity identity = founding.identity();
     out.writeUTF(identity.name());
-    out.writeLong(identity.id().getMostSignificantBits());
-    out.writeLong(identity.id().getLeastSignificantBits());
+    uuid(out, identity.id());
     out.writeLong(identity.epoch());
     out.writeLong(identity.restoredHeight());
     bytes(out, identity.restoredHash());
@@ -215,13 +239,7 @@ final class MemberMessageCodec {
     long request = in.readLong();
     return switch (type) {
       case WHO -> new MemberMessage.WhoAreYou(from, request);
-      case I_AM -> {
-        ReplicaId replica = readReplica(in);
-        Optional<Founding> founding =
-            in.readBoolean() ? Optional.of(readFounding(in)) : Optional.empty();
-        yield new MemberMessage.IAm(
-            from, request, replica, founding, in.readLong(), in.readBoolean());
-      }
+      case I_AM -> readIAm(in, from, request);
       case WANT_START -> new MemberMessage.WantStart(from, request);
       case START_AT -> {
         LogStart start = new LogStart(in.readLong(), in.readLong(), readMembership(in));
@@ -252,6 +270,27 @@ final class MemberMessageCodec {
       case LOG_CHECKPOINT -> new MemberMessage.LogCheckpoint(from, readBytes(in));
       default -> throw new IllegalArgumentException("type " + type);
     };
+  }
+
+  private static MemberMessage readIAm(DataInputStream in, int from, long request)
+      throws IOException {
+    ReplicaId replica = readReplica(in);
+    Optional<Founding> founding =
+        in.readBoolean() ? Optional.of(readFounding(in)) : Optional.empty();
+    long logFirstIndex = in.readLong();
+    boolean leads = in.readBoolean();
+    boolean isInFull = in.available() > 0;
+    if (isInFull && in.readBoolean()) {
+      GroupIdentity.RecoveryStamp stamp =
+          new GroupIdentity.RecoveryStamp(new UUID(in.readLong(), in.readLong()), in.readLong());
+      founding = founding.map(known -> new Founding(known.identity().with(stamp), known.members()));
+    }
+    Optional<MemberMessage.GroupView> view =
+        isInFull && in.readBoolean()
+            ? Optional.of(
+                new MemberMessage.GroupView(in.readInt(), in.readBoolean(), in.readLong()))
+            : Optional.empty();
+    return new MemberMessage.IAm(from, request, replica, founding, logFirstIndex, leads, view);
   }
 
   private static MemberMessage.Act act(int number) {
@@ -329,7 +368,8 @@ final class MemberMessageCodec {
             in.readLong(),
             in.readLong(),
             readBytes(in),
-            in.readLong());
+            in.readLong(),
+            Optional.empty());
     return new Founding(identity, readMembership(in));
   }
 

@@ -78,6 +78,8 @@ public final class NodeCluster implements AutoCloseable {
   private final FormatsFile formats;
   private final ReplicaService service;
   private final MemberLink link;
+  private final Formation formation;
+  private final EpochWatch epochs;
   private final MemberAnnouncer announcer;
   private Agreement agreement;
   private ForwardingIntake intake;
@@ -87,7 +89,12 @@ public final class NodeCluster implements AutoCloseable {
   private volatile Ordering order;
 
   private NodeCluster(
-      ActorSystem<?> system, NodeOptions.Place place, NodeFolder folder, String group, Ends ends) {
+      ActorSystem<?> system,
+      NodeOptions.Place place,
+      NodeFolder folder,
+      String group,
+      Optional<GroupIdentity> known,
+      Ends ends) {
     this.ends = ends;
     this.place = place;
     this.folder = folder;
@@ -97,7 +104,13 @@ public final class NodeCluster implements AutoCloseable {
     this.format = new GroupFormat(place.node(), () -> order.membership());
     this.formats = new FormatsFile(folder, format);
     this.service = new ReplicaService(replica.replica(), format, this::learnAddress, ends::removed);
+    // Before the first response: empty nodes would form a new group with one that seems empty.
+    known.ifPresent(this::found);
     this.link = new MemberLink(system, place.node(), group, directory, service);
+    this.formation =
+        new Formation(link, replica(), place, new PeerReach(system.settings().config()));
+    this.epochs = new EpochWatch(service, place.peers().addresses().size());
+    parts.add("epochs", epochs);
     this.announcer =
         new MemberAnnouncer(
             replica.replica(),
@@ -120,10 +133,19 @@ public final class NodeCluster implements AutoCloseable {
     void behind(ReplicaId leader);
   }
 
-  /** Starts responding to other nodes. */
+  /**
+   * Starts responding to other nodes.
+   *
+   * @param known the folder's history; empty if it has none
+   */
   public static NodeCluster start(
-      ActorSystem<?> system, NodeOptions.Place place, NodeFolder folder, String group, Ends ends) {
-    return new NodeCluster(system, place, folder, group, ends);
+      ActorSystem<?> system,
+      NodeOptions.Place place,
+      NodeFolder folder,
+      String group,
+      Optional<GroupIdentity> known,
+      Ends ends) {
+    return new NodeCluster(system, place, folder, group, known, ends);
   }
 
   private void learnAddress(int node, String address) {
@@ -198,36 +220,34 @@ public final class NodeCluster implements AutoCloseable {
   /**
    * The group of this node; joins or forms one if the folder has none.
    *
-   * @param known reads the folder's history; empty if there is none
    * @param create durably starts a new history
+   * @throws TallystickException as {@link Formation#await} and {@link EpochWatch#check}
    */
-  public GroupIdentity form(
-      Supplier<Optional<GroupIdentity>> known,
-      Supplier<GroupIdentity> create,
-      StartProgress progress) {
-    Optional<GroupIdentity> here = known.get();
-    if (here.isEmpty()) {
+  public GroupIdentity form(Supplier<GroupIdentity> create, StartProgress progress) {
+    if (identity == null) {
       Founding founding =
-          new Formation(link, replica.replica(), place.join(), place.peers().addresses().keySet())
-              .await(
-                  members -> {
-                    // Store the members first: other nodes may learn of the group as soon as it
-                    // exists, and it must then know its members.
-                    replica = replica.in(members, folder);
-                    return new Founding(create.get(), members);
-                  },
-                  progress::step,
-                  FORM_MS_MAX);
+          formation.await(
+              members -> {
+                // Store the members first: other nodes may learn of the group as soon as it
+                // exists, and it must then know its members.
+                replica = replica.in(members, folder);
+                return new Founding(create.get(), members);
+              },
+              progress::step,
+              FORM_MS_MAX);
       replica = replica.in(founding.members(), folder);
       founding.identity().write(FileAccess.standard(), folder.identity());
-      here = Optional.of(founding.identity());
+      found(founding.identity());
     }
-    identity = here.get();
-    service.founded(new Founding(identity, members()));
-    EpochWatch epochs = new EpochWatch(identity, folder, this::peers, service);
-    parts.add("epochs", epochs);
-    epochs.start(ends::differs);
+    // Before this replica votes.
+    epochs.check(formation.answersOfRunning());
+    epochs.start(this::peers, ends::differs);
     return identity;
+  }
+
+  private void found(GroupIdentity group) {
+    identity = group;
+    service.founded(new Founding(group, members()));
   }
 
   /** The leader may have joined after this node's list of peers was written. */
@@ -322,6 +342,7 @@ public final class NodeCluster implements AutoCloseable {
    * compares its batches with theirs, and forwards bodies to the leader.
    *
    * @return the entry point for bodies
+   * @throws TallystickException as {@link EpochWatch#check}
    */
   public Intake open(
       ActorSystem<?> system,
@@ -329,6 +350,10 @@ public final class NodeCluster implements AutoCloseable {
       Ordering ordering,
       Pipelines pipelines,
       LocalStore store) {
+    if (identity.recovery().isPresent()) {
+      // Only the open log shows which of two recoveries continues.
+      epochs.check(formation.answersOfRunning());
+    }
     formats.search(store.store());
     service.opened(pipelines, store.store());
     ordering.onBehind((leader, start) -> ends.behind(leader));

@@ -4,15 +4,20 @@ import akka.actor.ActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.ssl.PeerSubjectVerifier;
 import com.typesafe.config.Config;
+import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.config.tls.MutualTls;
 import io.tallystick.config.tls.RenewedContext;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import scala.Option;
 
 /**
@@ -25,6 +30,9 @@ import scala.Option;
 public final class RemotingTls implements SSLEngineProvider {
   private static final String SETTINGS = "akka.remote.artery.ssl.rotating-keys-engine";
 
+  /** How long to wait for a server to refuse this node's certificate, ms. */
+  private static final int REFUSAL_MS = 300;
+
   private final Config settings;
   private final LongSupplier nanoTime;
   private RenewedContext<MutualTls> files;
@@ -35,24 +43,65 @@ public final class RemotingTls implements SSLEngineProvider {
   }
 
   RemotingTls(ActorSystem system, LongSupplier nanoTime) {
-    this.settings = system.settings().config().getConfig(SETTINGS);
+    this(system.settings().config(), nanoTime);
+  }
+
+  private RemotingTls(Config system, LongSupplier nanoTime) {
+    this.settings = system.getConfig(SETTINGS);
     this.nanoTime = nanoTime;
+  }
+
+  /** Empty unless this class provides the TLS of an actor system with these settings. */
+  static Optional<RemotingTls> of(Config system) {
+    Config artery = system.getConfig("akka.remote.artery");
+    return artery.getString("transport").equals("tls-tcp")
+            && artery.getString("ssl.ssl-engine-provider").equals(RemotingTls.class.getName())
+        ? Optional.of(new RemotingTls(system, System::nanoTime))
+        : Optional.empty();
   }
 
   /** The expiry of a node's certificate for remoting; empty unless this class provides its TLS. */
   public static Optional<CertificateExpiry> expiry(Config system) {
-    Config artery = system.getConfig("akka.remote.artery");
-    if (!artery.getString("transport").equals("tls-tcp")
-        || !artery.getString("ssl.ssl-engine-provider").equals(RemotingTls.class.getName())) {
+    return of(system)
+        .map(
+            tls ->
+                new CertificateExpiry(
+                    tls.path("cert-file"),
+                    tls.path("key-file"),
+                    Optional.of(tls.path("ca-cert-file")),
+                    System::nanoTime));
+  }
+
+  /**
+   * Makes a handshake as remoting does, and closes the socket.
+   *
+   * @param connected has a read timeout
+   * @return why the two nodes cannot connect; empty if TLS is not the cause
+   */
+  Optional<String> obstacle(Socket connected, NodeAddress at) {
+    try (SSLSocket socket =
+        (SSLSocket)
+            current()
+                .context()
+                .getSocketFactory()
+                .createSocket(connected, at.host(), at.port(), true)) {
+      socket.startHandshake();
+      if (verifyServerSession(at.host(), socket.getSession()).isDefined()) {
+        return Optional.of(
+            "its certificate shares no name with this node's; all nodes require one shared name");
+      }
+      // In TLS 1.3 a server refuses the client's certificate only after the client's handshake.
+      socket.setSoTimeout(REFUSAL_MS);
+      socket.getInputStream().read();
       return Optional.empty();
+    } catch (SocketTimeoutException quiet) {
+      return Optional.empty();
+    } catch (IOException failed) {
+      return Optional.of(
+          "the TLS handshake fails ("
+              + failed.getMessage()
+              + "); both nodes require TLS, and each other's CA in ca.crt");
     }
-    Config files = system.getConfig(SETTINGS);
-    return Optional.of(
-        new CertificateExpiry(
-            Path.of(files.getString("cert-file")),
-            Path.of(files.getString("key-file")),
-            Optional.of(Path.of(files.getString("ca-cert-file"))),
-            System::nanoTime));
   }
 
   /** The current files, or the last usable ones. */

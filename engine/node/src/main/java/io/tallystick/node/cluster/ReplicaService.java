@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +43,10 @@ final class ReplicaService implements MemberService, AutoCloseable {
   private final GroupFormat format;
   private final Map<Integer, Heard> heard = new ConcurrentHashMap<>();
   private final Map<Integer, String> commits = new ConcurrentHashMap<>();
-  private final Set<Integer> outdated = ConcurrentHashMap.newKeySet();
+
+  /** The replicas that have shown this node's history, by node. */
+  private final Map<Integer, ReplicaId> confirmed = new ConcurrentHashMap<>();
+
   private final MemberClocks clocks = new MemberClocks();
   private final MemberHeaps heaps = new MemberHeaps();
   private final JournalReach journalReach = new JournalReach();
@@ -53,6 +55,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
   private final Runnable onRemoved;
   private final ThreadPoolExecutor reads;
   private volatile Optional<Founding> founding = Optional.empty();
+  private volatile long orderedMs;
   private volatile Ordering ordering;
   private volatile Opened opened;
   private volatile Acts acts;
@@ -96,6 +99,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
   }
 
   void ordered(Ordering newOrdering) {
+    orderedMs = System.currentTimeMillis();
     ordering = newOrdering;
   }
 
@@ -114,7 +118,8 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   @Override
   public MemberMessage.IAm whoAmI(long request) {
-    OrderingStatus status = ordering == null ? OrderingStatus.OPENING : ordering.status();
+    Optional<Ordering> log = Optional.ofNullable(ordering);
+    OrderingStatus status = log.map(Ordering::status).orElse(OrderingStatus.OPENING);
     boolean open = opened != null;
     return new MemberMessage.IAm(
         replica.node(),
@@ -122,7 +127,11 @@ final class ReplicaService implements MemberService, AutoCloseable {
         replica,
         founding,
         open ? status.firstIndex() : 0,
-        open && status.role() == Role.LEADER);
+        open && status.role() == Role.LEADER,
+        log.map(
+            one ->
+                new MemberMessage.GroupView(
+                    one.membership().voters().size(), status.leader() != null, orderedMs)));
   }
 
   @Override
@@ -221,21 +230,23 @@ final class ReplicaService implements MemberService, AutoCloseable {
   }
 
   /**
-   * Notes whether a node runs in an earlier epoch, which released versions do not notice
-   * themselves. Its leader's removals and checkpoints are then ignored.
-   *
-   * @return whether it is newly outdated
+   * Notes whether a replica has this node's history. Only such a replica is admitted, and only its
+   * removals and checkpoints count: two recoveries of one epoch would accept each other's entries.
    */
-  boolean markOutdated(int node, boolean isOutdated) {
-    if (!isOutdated) {
-      outdated.remove(node);
-    }
-    return isOutdated && outdated.add(node);
+  void confirm(ReplicaId other, boolean hasOwnHistory) {
+    confirmed.compute(other.node(), (node, former) -> hasOwnHistory ? other : null);
+  }
+
+  /** Those of {@link #present} that have this node's history. */
+  List<MemberMessage.Hello> presentAndConfirmed() {
+    return present().stream()
+        .filter(hello -> hello.replica().equals(confirmed.get(hello.from())))
+        .toList();
   }
 
   @Override
   public void removed(MemberMessage.Removed removed) {
-    if (removed.replica().equals(replica) && !outdated.contains(removed.from())) {
+    if (removed.replica().equals(replica) && confirmed.containsKey(removed.from())) {
       onRemoved.run();
     }
   }
@@ -299,7 +310,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   @Override
   public void signed(MemberMessage.LogCheckpoint checkpoint) {
-    if (!outdated.contains(checkpoint.from())) {
+    if (confirmed.containsKey(checkpoint.from())) {
       onCheckpoint.accept(checkpoint.note());
     }
   }

@@ -57,7 +57,7 @@ public final class DataFolders {
   }
 
   /** Refuses a folder in which a recovery was interrupted. */
-  public static void requireNoRecovery(NodeFolder folder) {
+  private static void requireNoRecovery(NodeFolder folder) {
     if (Files.exists(folder.recoveryMark())) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
@@ -65,6 +65,18 @@ public final class DataFolders {
           "A recovery of "
               + folder.root()
               + " was interrupted. Run the same command again, or recover");
+    }
+  }
+
+  /** Refuses the folder of a drill as the source or target of a recovery. */
+  public static void requireNoDrill(NodeFolder folder) {
+    if (folder.isDrill()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "drill_folder",
+          folder.root()
+              + " is the folder of a drill. It may contain test payments, so no recovery uses it."
+              + " Name another folder");
     }
   }
 
@@ -102,7 +114,7 @@ public final class DataFolders {
   }
 
   private static void requireCurrent(GroupIdentity identity, String groupName, NodeFolder folder) {
-    new EpochFiles(folder).requireNotSuperseded(identity);
+    new EpochFiles(folder).requireNotFenced(identity);
     if (!identity.name().equals(groupName)) {
       throw TallystickException.of(
           ErrorKind.INVALID,

@@ -70,8 +70,11 @@ public final class NodeCassandra implements AutoCloseable {
     Optional<JournalSettings> named = ExternalCassandra.settings(choice, configuration);
     if (named.isPresent()) {
       JournalSettings external = named.get().withPositionFile(position);
-      boolean exclusive = options.place().isAlone();
-      return new NodeCassandra(null, () -> external, position, at(folder, exclusive), steps);
+      WriterPlace place =
+          options.place().isAlone()
+              ? new WriterPlace(at(folder), true)
+              : WriterPlace.inCluster(at(folder));
+      return new NodeCassandra(null, () -> external, position, place, steps);
     }
     return switch (choice.mode()) {
       case NONE, EXTERNAL -> null;
@@ -85,21 +88,21 @@ public final class NodeCassandra implements AutoCloseable {
                 JournalSettings.at(child.contactPoint(), CassandraChild.DATACENTER)
                     .withPositionFile(position),
             position,
-            at(folder, false),
+            new WriterPlace(at(folder), false),
             steps);
       }
     };
   }
 
   /** Identified by machine and folder, which distinguishes a restarted node from a copy. */
-  private static WriterPlace at(NodeFolder folder, boolean exclusive) {
+  private static String at(NodeFolder folder) {
     String machine;
     try {
       machine = InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException nameless) {
       machine = "localhost";
     }
-    return new WriterPlace(machine + ":" + folder.root().toAbsolutePath().normalize(), exclusive);
+    return machine + ":" + folder.root().toAbsolutePath().normalize();
   }
 
   /** Reports each phase once, however often it is signalled, and none after the wait has ended. */

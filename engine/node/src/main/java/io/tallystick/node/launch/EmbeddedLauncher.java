@@ -8,6 +8,7 @@ import io.tallystick.base.process.CassandraJava;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.EpochConsent;
 import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
@@ -25,12 +26,15 @@ import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
 import io.tallystick.node.archive.NewArchive;
 import io.tallystick.node.cluster.PeerProbe;
+import io.tallystick.node.cluster.PeerReach;
 import io.tallystick.node.offline.ArchiveVerify;
 import io.tallystick.node.offline.OfflineVerify;
 import io.tallystick.node.recovery.ArchiveRestore;
+import io.tallystick.node.recovery.Drill;
 import io.tallystick.node.recovery.NamedRecovery;
 import io.tallystick.node.recovery.Rebuild;
 import io.tallystick.node.recovery.Recovery;
+import io.tallystick.node.recovery.Surroundings;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.DataFolderLock;
@@ -39,6 +43,7 @@ import io.tallystick.pipeline.WallClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -62,6 +67,16 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   @Override
   public RunningNode start(NodeOptions options, StartProgress progress) {
+    if (options.place().role() == NodeRole.LEDGER && new NodeFolder(options.data()).isDrill()) {
+      progress.step(
+          "the folder is a drill's: the node runs alone on loopback, without Cassandra, archive or witnesses");
+      return start(Drill.confine(options), Drill.configuration(options), progress);
+    }
+    return start(options, NodeConfiguration.of(options.config(), options.settings()), progress);
+  }
+
+  private RunningNode start(
+      NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
     if (options.clean() && options.cassandra().mode() == CassandraChoice.Mode.EXTERNAL) {
       throw TallystickException.of(
           ErrorKind.INVALID,
@@ -69,7 +84,6 @@ public final class EmbeddedLauncher implements NodeLauncher {
           "--clean cannot delete the journal in an external Cassandra; delete that yourself, or"
               + " omit --clean");
     }
-    NodeConfiguration configuration = NodeConfiguration.of(options.config(), options.settings());
     requireCredentials(configuration.settings());
     NodeOptions.Place place = options.place();
     NodeSystem.requireTls(place, configuration);
@@ -214,8 +228,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
   public RestoreReport restore(RestoreOptions options, VerifyProgress progress) {
     return NamedRecovery.run(
         options.data(),
-        options.config(),
-        progress,
+        around(NodeConfiguration.of(options.config()), options.consent(), progress),
         recovery -> new ArchiveRestore(recovery).restore(options));
   }
 
@@ -223,20 +236,30 @@ public final class EmbeddedLauncher implements NodeLauncher {
   public RecoveryReport recover(RecoverOptions options, VerifyProgress progress) {
     NodeOptions node = options.node();
     NodeConfiguration configuration = NodeConfiguration.of(node.config(), node.settings());
-    return new Recovery(options, configuration, () -> peers(node.place(), configuration), progress)
-        .run();
+    return new Recovery(options, around(configuration, options.consent(), progress)).run();
+  }
+
+  private Surroundings around(
+      NodeConfiguration configuration, EpochConsent consent, VerifyProgress progress) {
+    return new Surroundings(
+        configuration, () -> peers(consent.place(), configuration), wallNanos, progress);
   }
 
   private static List<PeerProbe.Peer> peers(
       NodeOptions.Place place, NodeConfiguration configuration) {
+    if (place.isAlone()) {
+      return List.of();
+    }
+    PeerReach reach = new PeerReach(NodeSystem.settings(place, configuration));
     Set<Integer> listening = PeerProbe.listening(place);
     if (listening.isEmpty()) {
-      return List.of();
+      return PeerProbe.peers(place, Map.of(), reach);
     }
     NodeSystem.requireTls(place, configuration);
     ActorSystem<Void> system = NodeSystem.start(place, configuration);
     try {
-      return PeerProbe.ask(system, place, listening, configuration.settings().group().name());
+      String group = configuration.settings().group().name();
+      return PeerProbe.peers(place, PeerProbe.ask(system, place, listening, group), reach);
     } finally {
       NodeSystem.stop(system);
     }
@@ -257,17 +280,15 @@ public final class EmbeddedLauncher implements NodeLauncher {
   public RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress) {
     return NamedRecovery.run(
         options.data(),
-        options.config(),
-        progress,
-        recovery -> new Rebuild(recovery).fromSurvivor(options.cassandra()));
+        around(NodeConfiguration.of(options.config()), options.consent(), progress),
+        recovery -> new Rebuild(recovery).fromSurvivor(options));
   }
 
   @Override
   public RebuildReport rebuild(RebuildOptions options, VerifyProgress progress) {
     return NamedRecovery.run(
         options.data(),
-        options.config(),
-        progress,
-        recovery -> new Rebuild(recovery).fromJournal(options.cassandra()));
+        around(NodeConfiguration.of(options.config()), options.consent(), progress),
+        recovery -> new Rebuild(recovery).fromJournal(options));
   }
 }

@@ -21,6 +21,7 @@ import io.tallystick.node.journal.NodeCassandra;
 import io.tallystick.node.journal.RestoredFolder;
 import io.tallystick.node.journal.WriteBehind;
 import io.tallystick.node.publiclog.LogLink;
+import io.tallystick.node.recovery.Drill;
 import io.tallystick.node.store.CapacityWatch;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LocalStore;
@@ -36,7 +37,6 @@ import io.tallystick.pipeline.WallClock;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.settlement.Intake;
 import java.net.URI;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -109,6 +109,7 @@ public final class LocalNode implements RunningNode {
     } catch (RuntimeException | Error problem) {
       // Even an interrupted thread must wait until everything started has stopped.
       boolean interrupted = Thread.interrupted();
+      node.end.fenceIfEnded(problem);
       node.teardown.run();
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -122,9 +123,9 @@ public final class LocalNode implements RunningNode {
       DataFolders.clean(folder);
     }
     teardown.add("data folder lock", DataFolderLock.take(folder.root()));
-    DataFolders.requireNoRecovery(folder);
+    Optional<GroupIdentity> known = DataFolders.known(folder, settings.group().name());
     NodeArchive archive = NodeArchive.lock(settings, folder, teardown);
-    boolean history = Files.exists(folder.identity());
+    boolean history = known.isPresent();
     NodeCassandra cassandra =
         NodeCassandra.start(options, configuration, folder, history, progress);
     if (cassandra != null) {
@@ -133,8 +134,8 @@ public final class LocalNode implements RunningNode {
     RestoredFolder.complete(folder, cassandra, progress);
     ActorSystem<Void> system = NodeSystem.start(options.place(), configuration);
     teardown.add("actor system", () -> NodeSystem.stop(system));
-    NodeCluster cluster = options.place().isAlone() ? null : cluster(system);
-    GroupIdentity identity = identity(cluster, cassandra);
+    NodeCluster cluster = options.place().isAlone() ? null : cluster(system, known);
+    GroupIdentity identity = identity(cluster, known, cassandra);
     progress.step("opening the local store");
     LocalStore store = LocalStore.open(folder, settings, identity, end::failed);
     teardown.add("local store", store);
@@ -149,7 +150,7 @@ public final class LocalNode implements RunningNode {
     GroupFormat format = cluster == null ? GroupFormat.alone() : cluster.format();
     Pipelines pipelines = pipelines(identity, store, ordering, format, restored);
     progress.step("applying the log");
-    GroupComponents components = components(cluster, system, ordering, pipelines, store);
+    GroupComponents components = components(cluster, system, identity, ordering, pipelines, store);
     firstOperator(cluster, pipelines, components);
     JournalFollower journal = journal(cluster, cassandra, identity, store, ordering, pipelines);
     teardown.add("write-behind", new WriteBehind(store.store()));
@@ -161,6 +162,7 @@ public final class LocalNode implements RunningNode {
         cluster,
         new ReplicaParts(
             system, identity, store, ordering, pipelines, components, journal, cassandra, archive));
+    end.requireNoFailure();
     started.complete(null);
   }
 
@@ -179,9 +181,9 @@ public final class LocalNode implements RunningNode {
         settings.log().publication(), folder, identity, options.place().isAlone(), progress);
   }
 
-  private NodeCluster cluster(ActorSystem<Void> system) {
+  private NodeCluster cluster(ActorSystem<Void> system, Optional<GroupIdentity> known) {
     NodeCluster cluster =
-        NodeCluster.start(system, options.place(), folder, settings.group().name(), end);
+        NodeCluster.start(system, options.place(), folder, settings.group().name(), known, end);
     teardown.add("cluster", cluster);
     return cluster;
   }
@@ -189,6 +191,7 @@ public final class LocalNode implements RunningNode {
   private GroupComponents components(
       NodeCluster cluster,
       ActorSystem<Void> system,
+      GroupIdentity identity,
       Ordering ordering,
       Pipelines pipelines,
       LocalStore store) {
@@ -197,7 +200,9 @@ public final class LocalNode implements RunningNode {
       return new GroupComponents(
           NodeOrdering.ONLY,
           GroupFormat.alone(),
-          pipelines.intake(),
+          folder.isDrill()
+              ? Drill.withPayOutsHeld(pipelines.intake(), identity.epoch())
+              : pipelines.intake(),
           NodeMembers.alone(ordering),
           LogLink.NONE,
           registry -> {});
@@ -225,11 +230,11 @@ public final class LocalNode implements RunningNode {
     }
   }
 
-  private GroupIdentity identity(NodeCluster cluster, NodeCassandra cassandra) {
-    String name = settings.group().name();
-    Supplier<Optional<GroupIdentity>> known = () -> DataFolders.known(folder, name);
-    Supplier<GroupIdentity> create = () -> DataFolders.create(folder, name, cassandra);
-    return cluster == null ? known.get().orElseGet(create) : cluster.form(known, create, progress);
+  private GroupIdentity identity(
+      NodeCluster cluster, Optional<GroupIdentity> known, NodeCassandra cassandra) {
+    Supplier<GroupIdentity> create =
+        () -> DataFolders.create(folder, settings.group().name(), cassandra);
+    return cluster == null ? known.orElseGet(create) : cluster.form(create, progress);
   }
 
   private Ordering order(

@@ -4,11 +4,16 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.cluster.NodeCluster;
+import io.tallystick.node.store.EpochFiles;
+import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.ordering.members.RemovalNotice;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.journal.HistoryVerdict;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +26,7 @@ final class NodeEnd implements NodeCluster.Ends {
 
   private final NodeFolder folder;
   private final RemovalNotice removal = new RemovalNotice();
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private final CompletableFuture<Integer> code = new CompletableFuture<>();
 
   NodeEnd(NodeFolder folder) {
@@ -42,6 +48,8 @@ final class NodeEnd implements NodeCluster.Ends {
 
   /** An essential part of the node failed. */
   void failed(Throwable problem) {
+    fenceIfEnded(problem);
+    failure.compareAndSet(null, problem);
     if (problem instanceof TallystickException known && known.kind() == ErrorKind.DAMAGED) {
       // The message identifies the damaged bytes; a stack trace would add nothing.
       LOG.error("stopping the node: {}", problem.getMessage());
@@ -49,6 +57,30 @@ final class NodeEnd implements NodeCluster.Ends {
       LOG.error("stopping the node: {}", problem.getMessage(), problem);
     }
     code.complete(NodeExit.of(problem));
+  }
+
+  /**
+   * Fences the folder if a failure proves a later epoch, so that no restart settles in this one.
+   */
+  void fenceIfEnded(Throwable problem) {
+    if (problem instanceof TallystickException known
+        && known.code().equals(HistoryVerdict.LATER_EPOCH)) {
+      try {
+        GroupIdentity.read(FileAccess.standard(), folder.identity())
+            .ifPresent(new EpochFiles(folder)::fence);
+      } catch (TallystickException unwritable) {
+        LOG.error(
+            "the folder could not be fenced, so do not start it again: {}",
+            unwritable.getMessage());
+      }
+    }
+  }
+
+  /** Throws what has already made the node fail, so that its start does not report success. */
+  void requireNoFailure() {
+    if (failure.get() instanceof TallystickException known) {
+      throw known;
+    }
   }
 
   /** The other nodes removed this one, and its guarded accounts have moved to them. */
@@ -64,7 +96,7 @@ final class NodeEnd implements NodeCluster.Ends {
   public void removed() {
     if (removal.heard(System.nanoTime())) {
       LOG.error(
-          "this replica was removed from the group; to add it again, empty {} and use node add",
+          "this replica was removed from the group; to add it again, move {} away, keep it, and use node add",
           folder.root());
       code.complete(NodeExit.REMOVED);
     }

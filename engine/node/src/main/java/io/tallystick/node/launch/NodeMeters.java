@@ -155,6 +155,11 @@ final class NodeMeters {
         "tallystick.pay.outs.held",
         "1 from a recovery until an operator confirms it",
         () -> status.holdsPayOuts() ? 1 : 0);
+    gauge(
+        registry,
+        "tallystick.raft.voters.expected",
+        "nodes in the list of peers that were not removed",
+        status::votersExpected);
   }
 
   static void bind(MeterRegistry registry, String use, CertificateExpiry expiry) {

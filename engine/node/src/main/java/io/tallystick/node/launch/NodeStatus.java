@@ -9,6 +9,7 @@ import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.journal.NodeCassandra;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LocalStore;
+import io.tallystick.node.store.NodeFolder;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.members.GroupFormat;
@@ -24,9 +25,11 @@ import io.tallystick.settlement.RecoveryState;
 import io.tallystick.settlement.Views.StatusRow;
 import java.io.File;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Assembles the node's status from memory. Never blocks. */
@@ -39,6 +42,8 @@ final class NodeStatus implements AutoCloseable {
   private final ReplicaLag lag;
   private final GroupIdentity identity;
   private final File folder;
+  private final boolean isDrill;
+  private final Set<Integer> listed;
   private final LocalStore store;
   private final Ordering ordering;
   private final GroupFormat format;
@@ -48,11 +53,13 @@ final class NodeStatus implements AutoCloseable {
   private final Admission admission;
   private final Supplier<ArchiveStatus> archive;
 
-  NodeStatus(NodeOptions.Place place, File folder, ReplicaParts parts, Admission admission) {
+  NodeStatus(NodeOptions.Place place, NodeFolder folder, ReplicaParts parts, Admission admission) {
     this.node = place.node();
     this.replica = parts.group().replica();
     this.members = parts.group().members();
-    this.folder = folder;
+    this.folder = folder.root().toFile();
+    this.isDrill = folder.isDrill();
+    this.listed = place.isAlone() ? Set.of(node) : place.peers().addresses().keySet();
     this.identity = parts.identity();
     this.store = parts.store();
     this.ordering = parts.ordering();
@@ -101,7 +108,13 @@ final class NodeStatus implements AutoCloseable {
         format.waitsFor(),
         members.commits(),
         pipelines.holdShares(),
-        Optional.of(new RecoveryState(holdsPayOuts(), this::backup)));
+        Optional.of(
+            new RecoveryState(
+                holdsPayOuts(),
+                isDrill,
+                ordering.membership().voters().size(),
+                votersExpected(),
+                this::backup)));
   }
 
   /** Follows {@link Restores}, as of the last applied batch. */
@@ -110,6 +123,16 @@ final class NodeStatus implements AutoCloseable {
     LedgerView confirmation = pipelines.directory().byCode(Restores.ledgerCode(epoch));
     return Restores.lastRestore(epoch) > 0
         && (confirmation == null || confirmation.number() != Restores.ledgerNumber(epoch));
+  }
+
+  /** A recovered node is its group's only voter until the other listed nodes have joined. */
+  int votersExpected() {
+    Set<Integer> expected = new HashSet<>(listed);
+    ordering
+        .membershipWithDepartures()
+        .departed()
+        .forEach(removed -> expected.remove(removed.node()));
+    return expected.size();
   }
 
   private RecoveryState.Backup backup() {

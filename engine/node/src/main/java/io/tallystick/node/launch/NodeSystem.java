@@ -53,9 +53,7 @@ public final class NodeSystem {
     if (place.address() == null || place.isAlone()) {
       return;
     }
-    Config artery =
-        all(configuration, remoting(place, configuration.settings()))
-            .getConfig("akka.remote.artery");
+    Config artery = settings(place, configuration).getConfig("akka.remote.artery");
     String bound = artery.getString("bind.hostname");
     String host = bound.isEmpty() ? artery.getString("canonical.hostname") : bound;
     if (!artery.getString("transport").equals("tls-tcp") && !isOfThisMachineAlone(host)) {
@@ -67,6 +65,11 @@ public final class NodeSystem {
               + ", which other machines can reach, and without TLS it requires no credentials: include"
               + " classpath(\"tallystick-tls.conf\") in the file for --config");
     }
+  }
+
+  /** Those with which {@link #start} would create the system. */
+  static Config settings(NodeOptions.Place place, NodeConfiguration configuration) {
+    return all(configuration, remoting(place, configuration.settings()));
   }
 
   private static boolean isOfThisMachineAlone(String host) {

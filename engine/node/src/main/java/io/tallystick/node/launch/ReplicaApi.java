@@ -59,7 +59,7 @@ final class ReplicaApi {
       CompletableFuture<Void> started,
       Runnable downed) {
     Pipelines pipelines = parts.pipelines();
-    NodeStatus status = new NodeStatus(options.place(), folder.root().toFile(), parts, admission);
+    NodeStatus status = new NodeStatus(options.place(), folder, parts, admission);
     teardown.add("status", status);
     EngineQueries queries = queries(status);
     bindMeters(status);

@@ -51,7 +51,8 @@ public final class ArchiveRestore {
     requireIntact(found, archive);
     KeptHistory kept = NamedRecovery.keep(found, archive);
     kept.warnings().forEach(run::note);
-    NewEpoch epoch = run.epoch(found, kept, true);
+    NewEpoch epoch =
+        run.epoch(found, kept, true, Optional.of(options.consent()).filter(any -> writes));
     Discards discards = kept.discards();
     BatchHead head = kept.sealed();
     if (writes) {
@@ -59,8 +60,7 @@ public final class ArchiveRestore {
           epoch.begin(
               new NewEpoch.Terms(false, true, false, epoch.canKeepSegments(), true),
               discards,
-              run.space(),
-              () -> {});
+              run.space());
     }
     return new RestoreReport(
         writes,

@@ -31,6 +31,7 @@ final class EpochPlan {
   private final NewEpoch epoch;
   private final NewEpoch.Terms terms;
   private final NewSettings chosen;
+  private final Fences fences;
   private final boolean continuesArchive;
 
   EpochPlan(RecoverOptions options, NodeSettings settings, Examination found, KeptHistory kept) {
@@ -57,6 +58,8 @@ final class EpochPlan {
             (continuesArchive || !hasColdFiles) && epoch.canKeepSegments(),
             !epoch.keepsAllSigned() || !hasKeys);
     this.chosen = chooseSettings(isChild);
+    this.fences =
+        new Fences(sources.folders(), kept.sealed().groupId(), options.node().place().node());
   }
 
   private boolean canContinueArchive() {
@@ -64,6 +67,7 @@ final class EpochPlan {
     Optional<Source> archive = sources.named(PackSource.ARCHIVE);
     return archive.isPresent()
         && sources.archives().stream()
+            .filter(PackSource::isOwn)
             .allMatch(
                 packs ->
                     List.of(PackSource.ARCHIVE, PackSource.COPY).contains(packs.name())
@@ -85,7 +89,7 @@ final class EpochPlan {
                 EpochNames.keyspace(settings.cassandra().keyspace(), number),
                 EpochNames.keyspace(settings.cassandra().entityKeyspace(), number));
     boolean isArchiveUsed =
-        !sources.archives().isEmpty()
+        sources.archives().stream().anyMatch(PackSource::isOwn)
             || options.ignored().contains(PackSource.ARCHIVE)
             || options.ignored().contains(PackSource.COPY);
     boolean moves = isArchiveUsed && !continuesArchive;
@@ -110,13 +114,7 @@ final class EpochPlan {
 
   RecoveryReport run(List<String> obstacles) {
     Discards discards = kept.discards();
-    List<String> warnings = new ArrayList<>(kept.warnings());
-    warnings.addAll(kept.logNotes());
-    sources.absent().stream()
-        .filter(absent -> absent.name().equals(PackSource.ARCHIVE) && absent.problem().isEmpty())
-        .forEach(
-            absent ->
-                warnings.add("Nothing was read in " + absent.place() + ". Is its disk mounted?"));
+    List<String> warnings = found.warnings(kept);
     // Before the sources are closed or moved.
     List<RecoveryReport.Examined> rows = found.rows();
     List<String> changes = changes();
@@ -124,17 +122,14 @@ final class EpochPlan {
     if (applies) {
       changes.addAll(apply(discards));
     }
+    changes.addAll(fences.changes());
+    warnings.addAll(fences.warnings());
     return new RecoveryReport(
         RecoveryReport.Action.NEW_EPOCH,
         applies,
         rows,
-        Optional.of(
-            new RecoveryReport.Kept(
-                kept.height(),
-                kept.timeNs(),
-                epoch.number(),
-                kept.parts(),
-                discards.report(kept.isDiscardListComplete()))),
+        found.peerRows(),
+        Optional.of(kept.report(epoch.number(), discards)),
         warnings,
         changes,
         chosen.lines(),
@@ -155,7 +150,7 @@ final class EpochPlan {
         chosen.archive().ifPresent(NewArchive::allow);
       }
       NewEpoch writer = new NewEpoch(found, kept, next, epoch.number());
-      writer.begin(terms, discards, space, chosen::write);
+      writer.begin(terms, discards, space, chosen::write, fences::write);
       notes.addAll(writer.notes());
     }
     return notes;
@@ -196,10 +191,10 @@ final class EpochPlan {
             + ", without --archive, and then the programs.";
     if (!options.node().place().isAlone()) {
       start +=
-          chosen.changesGroup()
-              ? " Copy that folder to the other nodes, include its group.conf at the end of their"
-                  + " settings, and start them with empty data folders and archives."
-              : " Start the other nodes with empty data folders and archives.";
+          (chosen.changesGroup()
+                  ? " Copy that folder to the other nodes, and include its group.conf at the end of their settings."
+                  : "")
+              + " Then, on each other node, run recover --apply with its own options and start it as that says.";
     }
     return List.of(
         start

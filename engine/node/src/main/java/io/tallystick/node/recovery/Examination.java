@@ -5,6 +5,7 @@ import io.tallystick.batch.BatchHead;
 import io.tallystick.node.RecoveryReport;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.VerifyProgress;
+import io.tallystick.node.cluster.PeerProbe;
 import io.tallystick.node.journal.DataFolders;
 import io.tallystick.node.offline.ArchiveBatches;
 import io.tallystick.node.store.GroupIdentity;
@@ -19,21 +20,22 @@ final class Examination {
   private final NodeFolder data;
   private final Sources sources;
   private final RestoreOptions.Until until;
-  private final VerifyProgress progress;
+  private final Surroundings around;
   private final Survey survey;
   private final Logs logs;
+  private Optional<List<PeerProbe.Peer>> peers = Optional.empty();
   private Optional<Boolean> hasIntactSegments = Optional.empty();
 
   /**
    * @param logs those of the folders that no node uses
    */
-  Examination(Sources sources, Logs logs, RestoreOptions.Until until, VerifyProgress progress) {
+  Examination(Sources sources, Logs logs, RestoreOptions.Until until, Surroundings around) {
     this.data = sources.own().folder();
     this.sources = sources;
     this.logs = logs;
     this.until = until;
-    this.progress = progress;
-    this.survey = Survey.of(sources.all(), until, SetAside.unfinishedEpoch(data), progress);
+    this.around = around;
+    this.survey = Survey.of(sources.all(), until, SetAside.unfinishedEpoch(data), progress());
   }
 
   NodeFolder data() {
@@ -57,7 +59,30 @@ final class Examination {
   }
 
   VerifyProgress progress() {
-    return progress;
+    return around.progress();
+  }
+
+  long nowNs() {
+    return around.wallNanos().getAsLong();
+  }
+
+  /** Asks once, and only now: reading the sources can take hours, in which a node may return. */
+  List<PeerProbe.Peer> peers() {
+    peers = peers.or(() -> Optional.of(around.peers().get()));
+    return peers.get();
+  }
+
+  /** A row of the plan for each node that was asked. */
+  List<RecoveryReport.Peer> peerRows() {
+    return peers.orElse(List.of()).stream()
+        .map(
+            peer ->
+                new RecoveryReport.Peer(
+                    peer.node(),
+                    peer.address().toString(),
+                    peer.answer().isPresent(),
+                    peer.state()))
+        .toList();
   }
 
   /** Whether the data folder's segments can be used as they are. */
@@ -66,7 +91,8 @@ final class Examination {
       FolderSource own = sources.own();
       hasIntactSegments =
           Optional.of(
-              survey.damage(own).isEmpty() && own.hasIntactSegments(survey.height(own), progress));
+              survey.damage(own).isEmpty()
+                  && own.hasIntactSegments(survey.height(own), progress()));
     }
     return hasIntactSegments.get();
   }
@@ -93,6 +119,19 @@ final class Examination {
             .map(log -> survey.tip(own).filter(tip -> log.endsBefore(tip.head())).isPresent())
             .orElse(height > identity.restoredHeight() || logs.damage(own).isPresent());
     return lacksLog ? Optional.of("its log is damaged or incomplete") : Optional.empty();
+  }
+
+  /** What an operator must know before a history is kept. */
+  List<String> warnings(KeptHistory kept) {
+    List<String> warnings = new ArrayList<>(kept.warnings());
+    warnings.addAll(kept.logNotes());
+    sources
+        .absent(PackSource.ARCHIVE)
+        .filter(absent -> absent.problem().isEmpty())
+        .ifPresent(
+            absent ->
+                warnings.add("Nothing was read in " + absent.place() + ". Is its disk mounted?"));
+    return warnings;
   }
 
   /** A row of the plan for each source. */

@@ -15,10 +15,12 @@ import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.offline.OfflineVerify;
 import io.tallystick.node.publiclog.RestoredLog;
 import io.tallystick.node.store.BalanceEntriesReplay;
+import io.tallystick.node.store.EpochFiles;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.LogFolders;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.node.store.OldHistory;
+import io.tallystick.node.store.ReplicaFile;
 import io.tallystick.persistence.checkpoint.CheckpointStore;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.journal.HistoryRow;
@@ -28,6 +30,7 @@ import io.tallystick.pipeline.commit.SegmentFamilies;
 import io.tallystick.pipeline.commit.SegmentSubtrees;
 import io.tallystick.protocol.Id;
 import io.tallystick.restore.StoreBatchSource;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +106,18 @@ final class FolderSource implements Source {
     return identity;
   }
 
+  /**
+   * The cluster's node that it belongs to; empty for a single node's, and if that is unreadable.
+   */
+  Optional<Integer> node() {
+    return unlessDamaged(() -> ReplicaFile.read(folder)).map(file -> file.replica().node());
+  }
+
+  /** Whether its node or a recovery has recorded that a later epoch began. */
+  boolean isFenced() {
+    return unlessDamaged(() -> identity.filter(new EpochFiles(folder)::isFenced)).isPresent();
+  }
+
   Optional<SealedBatchStore> store() {
     return store;
   }
@@ -158,6 +173,17 @@ final class FolderSource implements Source {
   @Override
   public List<HistoryRow> epochStarts() {
     return identity.map(JournalFollower::historyOf).stream().toList();
+  }
+
+  @Override
+  public Optional<Long> recoveredNs() {
+    return identity.flatMap(GroupIdentity::recovery).map(GroupIdentity.RecoveryStamp::timeNs);
+  }
+
+  @Override
+  public boolean isOfCluster() {
+    // A node that only waited for its cluster to form has that file too.
+    return Files.exists(folder.replica()) && (identity.isPresent() || hasSegments);
   }
 
   @Override

@@ -117,6 +117,11 @@ final class JournalSource implements Source {
   }
 
   @Override
+  public boolean isOfCluster() {
+    return !rows.isEmpty() && WriterLease.wasInCluster(session, settings, rows);
+  }
+
+  @Override
   public long statedHeight() {
     return statedHeight;
   }

@@ -117,6 +117,13 @@ final class KeptHistory {
     return tail.kept() > 0 ? tail.keptNs() : sealed().stampNs();
   }
 
+  /** The newest stamp of any batch or entry that was read, kept or not. */
+  long newestStampNs() {
+    return survey.lines().stream()
+        .mapToLong(any -> any.head().stampNs())
+        .reduce(tail.lastNs(), Math::max);
+  }
+
   /** Passes on the log's entries that follow the sealed batches. */
   void forEachEntry(Consumer<LogEntry> kept) {
     log.ifPresent(from -> tailOf(from, kept));
@@ -135,13 +142,14 @@ final class KeptHistory {
     return !dropped().isEmpty() || tail.discarded() > 0;
   }
 
-  /** Lines of earlier epochs are not among them: a recovery has discarded those before. */
+  /** Of earlier epochs, only lines that no recovery has discarded before are among them. */
   private List<Dropped> dropped() {
     List<Line> rivals = new ArrayList<>(List.of(line));
     survey.lines().stream()
         .filter(other -> !other.equals(line) && other.head().epoch() >= line.head().epoch())
         .filter(other -> other.head().groupId().equals(line.head().groupId()))
         .forEach(rivals::add);
+    rivals.addAll(survey.outliving(line));
     List<Dropped> dropped = new ArrayList<>();
     for (int i = 0; i < rivals.size(); i++) {
       Line rival = rivals.get(i);
@@ -181,9 +189,11 @@ final class KeptHistory {
     return lists;
   }
 
-  /** The lines of earlier epochs with batches that the kept one lacks. */
+  /** The lines of earlier epochs with batches that an earlier recovery has left out. */
   private List<Line> ended() {
+    List<Line> outliving = survey.outliving(line);
     return survey.lines().stream()
+        .filter(other -> !outliving.contains(other))
         .filter(other -> other.head().epoch() < line.head().epoch())
         .filter(other -> other.sharedWith(line) < other.head().height())
         .toList();
@@ -217,8 +227,13 @@ final class KeptHistory {
         .toList();
   }
 
+  RecoveryReport.Kept report(long newEpoch, Discards discards) {
+    return new RecoveryReport.Kept(
+        height(), timeNs(), newEpoch, parts(), discards.report(isDiscardListComplete()));
+  }
+
   /** What each source contributes, in order. */
-  List<RecoveryReport.Part> parts() {
+  private List<RecoveryReport.Part> parts() {
     List<RecoveryReport.Part> parts = new ArrayList<>();
     List<Line.Stretch> stretches = line.stretches();
     long end = sealed().height();

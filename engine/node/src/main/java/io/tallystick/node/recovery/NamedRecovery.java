@@ -7,10 +7,10 @@ import io.tallystick.batch.BatchHead;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.EpochConsent;
 import io.tallystick.node.RebuildReport;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.Teardown;
-import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.archive.RestoreSpace;
 import io.tallystick.node.journal.DataFolders;
 import io.tallystick.node.store.NodeFolder;
@@ -34,26 +34,23 @@ public final class NamedRecovery {
   private final Teardown open = new Teardown();
   private final NodeFolder data;
   private final NodeConfiguration configuration;
-  private final VerifyProgress progress;
+  private final Surroundings around;
   private final List<String> notes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
   private final RestoreSpace space;
 
-  private NamedRecovery(Path data, NodeConfiguration configuration, VerifyProgress progress) {
+  private NamedRecovery(Path data, Surroundings around) {
     this.data = new NodeFolder(data);
-    this.configuration = configuration;
-    this.progress = progress;
+    this.configuration = around.configuration();
+    this.around = around;
     this.space = RestoreSpace.of(this.data, configuration.settings(), notes);
   }
 
   /** Runs one of the commands, and closes all that it has opened. */
-  public static <T> T run(
-      Path data,
-      Optional<Path> config,
-      VerifyProgress progress,
-      Function<NamedRecovery, T> command) {
-    NamedRecovery recovery = new NamedRecovery(data, NodeConfiguration.of(config), progress);
+  public static <T> T run(Path data, Surroundings around, Function<NamedRecovery, T> command) {
+    DataFolders.requireNoDrill(new NodeFolder(data));
+    NamedRecovery recovery = new NamedRecovery(data, around);
     try {
       return command.apply(recovery);
     } catch (DriverException problem) {
@@ -113,7 +110,7 @@ public final class NamedRecovery {
     if (readsLogs) {
       sources.folders().forEach(folder -> logs.add(folder, configuration.settings()));
     }
-    return new Examination(sources, logs, until, progress);
+    return new Examination(sources, logs, until, around);
   }
 
   static KeptHistory keep(Examination found, Source source) {
@@ -125,8 +122,14 @@ public final class NamedRecovery {
     return new KeptHistory(found, lines.get(0));
   }
 
-  /** The next epoch, after a check of the configured sources that the command does not read. */
-  NewEpoch epoch(Examination found, KeptHistory kept, boolean checksJournal) {
+  /**
+   * The next epoch, after a check of the configured sources that the command does not read.
+   *
+   * @param consent empty if the epoch is only planned
+   * @throws TallystickException UNPROCESSABLE, {@code epoch_refused}
+   */
+  NewEpoch epoch(
+      Examination found, KeptHistory kept, boolean checksJournal, Optional<EpochConsent> consent) {
     try (Sources others = new Sources(configuration, RestoreOptions.Until.END, Set.of())) {
       others.addConfiguredArchives(UnaryOperator.identity());
       if (checksJournal && !configuration.settings().cassandra().contactPoints().isEmpty()) {
@@ -134,6 +137,9 @@ public final class NamedRecovery {
       }
       others.addSuccessors();
       found.sources().archives().forEach(others::addSuccessorOf);
+      consent
+          .map(given -> EpochGuard.of(given, found, kept, List.of(found.sources(), others)))
+          .ifPresent(NamedRecovery::requireNoObstacle);
       BatchHead end = kept.line().head();
       long height = end.height() + kept.tail().kept();
       for (Source other : others.all()) {
@@ -150,6 +156,22 @@ public final class NamedRecovery {
       long newest = Math.max(found.sources().epoch(), others.epoch());
       return new NewEpoch(
           found, kept, configuration.settings(), NewEpoch.numberAfter(newest, kept));
+    }
+  }
+
+  private static void requireNoObstacle(EpochGuard guard) {
+    List<String> sentences = new ArrayList<>(guard.obstacles());
+    if (!sentences.isEmpty()) {
+      guard
+          .peers()
+          .forEach(
+              peer ->
+                  sentences.add(
+                      "Node %d at %s: %s.".formatted(peer.node(), peer.address(), peer.state())));
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "epoch_refused",
+          "No epoch was begun. " + String.join(" ", sentences));
     }
   }
 

@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -120,22 +121,24 @@ final class NewEpoch {
     return kept.contains(sources.own()) && found.hasIntactSegments();
   }
 
+  /** For a recovery that chooses no settings and fences nothing. */
+  BatchHead begin(Terms terms, Discards discards, RestoreSpace space) {
+    return begin(terms, discards, space, () -> {}, () -> {});
+  }
+
   /**
    * @param space keeps the segments that are written within store.hot-bytes
    * @param prepare runs once the history is durable, and before any node can start on it
+   * @param follow runs once the epoch is durable; a crash before its end requires a repeat
    * @return the end of the history
    */
-  BatchHead begin(Terms terms, Discards discards, RestoreSpace space, Runnable prepare) {
+  BatchHead begin(
+      Terms terms, Discards discards, RestoreSpace space, Runnable prepare, Runnable follow) {
     // A node limits its own folder once it runs.
     boolean isLimited = !terms.keepsSegments() || Files.exists(data.recoveryMark());
-    String groupName =
-        Stream.concat(
-                Stream.of(kept.line().witness()), sources.all().stream().filter(kept::contains))
-            .flatMap(source -> source.groupName().stream())
-            .findFirst()
-            .orElse(settings.group().name());
+    String groupName = groupName();
     Map<Long, Discards> earlier = earlierDiscards();
-    aside.begin(sources.own(), number, terms.keepsSegments());
+    UUID recovery = aside.begin(sources.own(), number, terms.keepsSegments());
     if (terms.keepsSegments()) {
       sources.own().close();
     }
@@ -144,9 +147,18 @@ final class NewEpoch {
             GroupIdentity.create(groupName, kept.sealed().groupId()),
             Optional.of(space).filter(any -> isLimited));
     BatchHead head = end.chain().head();
+    // What is discarded here must not count as later than this recovery, whatever the clocks were.
+    GroupIdentity.RecoveryStamp stamp =
+        new GroupIdentity.RecoveryStamp(recovery, Math.max(found.nowNs(), kept.newestStampNs()));
     GroupIdentity identity =
         new GroupIdentity(
-            groupName, head.groupId(), number, head.height(), head.hash().toBytes(), head.term());
+            groupName,
+            head.groupId(),
+            number,
+            head.height(),
+            head.hash().toBytes(),
+            head.term(),
+            Optional.of(stamp));
     sources.folders().stream().filter(folder -> !folder.isOwn()).forEach(this::copyDiscarded);
     earlier.forEach((epoch, list) -> list.payOuts().write(data, epoch));
     discards.payOuts().write(data, number);
@@ -164,8 +176,17 @@ final class NewEpoch {
       aside.move(data.cassandra());
     }
     identity.write(FileAccess.standard(), data.identity());
+    follow.run();
     aside.finish();
     return head;
+  }
+
+  private String groupName() {
+    return Stream.concat(
+            Stream.of(kept.line().witness()), sources.all().stream().filter(kept::contains))
+        .flatMap(source -> source.groupName().stream())
+        .findFirst()
+        .orElse(settings.group().name());
   }
 
   /** A history that has ended must not keep the current one from being recovered. */
@@ -281,6 +302,7 @@ final class NewEpoch {
             checkpoints,
             configured,
             head.recordCount())
+        .filter(origin -> !data.isDrill())
         .ifPresent(origin -> notes.add("The public log " + origin + " has ended."));
   }
 

@@ -39,7 +39,7 @@ record NewSettings(
     return folder.resolve("node.conf");
   }
 
-  private static String line(String setting, Object value) {
+  static String line(String setting, Object value) {
     return "tallystick." + setting + " = " + ConfigUtil.quoteString(value.toString());
   }
 

@@ -7,7 +7,9 @@ import io.tallystick.batch.verify.SealedBatchSource;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.archive.NodeArchive;
+import io.tallystick.node.archive.WriterNote;
 import io.tallystick.node.offline.ArchiveBatches;
+import io.tallystick.persistence.archive.Pack;
 import io.tallystick.persistence.archive.PackHead;
 import io.tallystick.persistence.archive.PackSequence;
 import io.tallystick.persistence.archive.PackStore;
@@ -19,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** An archive, or its copy in S3. The first reading also collects policies and the checkpoint. */
 final class PackSource implements Source {
@@ -29,6 +33,9 @@ final class PackSource implements Source {
   private final PackStore store;
   private final RestoreOptions.Until until;
   private final Optional<PackHead> newest;
+  private final WriterNote note;
+  private final long openedNanos = System.nanoTime();
+  private final long packsAtOpening;
 
   private final Map<Id, ArchivedGuard> guards = new HashMap<>();
   private Optional<byte[]> checkpoint = Optional.empty();
@@ -43,7 +50,29 @@ final class PackSource implements Source {
     this.name = name;
     this.store = store;
     this.until = until;
-    this.newest = new PackSequence(store, BatchLinks.settings()).newestHead();
+    PackSequence packs = new PackSequence(store, BatchLinks.settings());
+    Optional<Pack> last = packs.newestPack();
+    this.newest = last.map(Pack::head);
+    this.note = WriterNote.in(last.map(Pack::attachments).orElse(Map.of()));
+    this.packsAtOpening = packs.newest();
+  }
+
+  /** Whether it is the node's own archive or copy, or one that a recovery began within them. */
+  boolean isOwn() {
+    return name.startsWith(ARCHIVE) || name.startsWith(COPY);
+  }
+
+  /**
+   * Whether a pack has been added since it was opened. S3 has no lock that would show a writer.
+   *
+   * @param watchMs the least time since the opening; waits for the rest
+   */
+  boolean hasGrown(long watchMs) {
+    long untilNanos = openedNanos + TimeUnit.MILLISECONDS.toNanos(watchMs);
+    while (System.nanoTime() - untilNanos < 0 && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(untilNanos - System.nanoTime());
+    }
+    return store.newest() > packsAtOpening;
   }
 
   PackStore store() {
@@ -73,6 +102,16 @@ final class PackSource implements Source {
   @Override
   public List<HistoryRow> epochStarts() {
     return List.of();
+  }
+
+  @Override
+  public Optional<Long> recoveredNs() {
+    return note.recoveredNs();
+  }
+
+  @Override
+  public boolean isOfCluster() {
+    return note.isOfCluster();
   }
 
   @Override

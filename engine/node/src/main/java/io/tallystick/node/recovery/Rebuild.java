@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.node.CassandraChoice;
+import io.tallystick.node.RebuildOptions;
 import io.tallystick.node.RebuildReport;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.journal.DataFolders;
@@ -28,13 +29,13 @@ public final class Rebuild {
   }
 
   /** Fills an empty folder from the journal. */
-  public RebuildReport fromJournal(CassandraChoice cassandra) {
+  public RebuildReport fromJournal(RebuildOptions options) {
     Sources sources = run.sources(RestoreOptions.Until.END);
     run.lockEmpty();
     JournalSource journal =
         journal(
             sources,
-            cassandra,
+            options.cassandra(),
             "there is no Cassandra in " + data.cassandra() + "; set --cassandra HOST:PORT");
     if (journal.newest().isEmpty()) {
       throw TallystickException.of(
@@ -51,13 +52,12 @@ public final class Rebuild {
               throw journalDamaged(damage.toString());
             });
     KeptHistory kept = NamedRecovery.keep(found, journal);
-    NewEpoch epoch = run.epoch(found, kept, false);
+    NewEpoch epoch = run.epoch(found, kept, false, Optional.of(options.consent()));
     BatchHead head =
         epoch.begin(
             new NewEpoch.Terms(true, false, false, epoch.canKeepSegments(), false),
             kept.discards(),
-            run.space(),
-            () -> {});
+            run.space());
     run.note(
         "Batches after height "
             + head.height()
@@ -69,7 +69,8 @@ public final class Rebuild {
   }
 
   /** Continues the only folder that a group has left, with its log and the journal. */
-  public RebuildReport fromSurvivor(CassandraChoice cassandra) {
+  public RebuildReport fromSurvivor(RebuildOptions options) {
+    CassandraChoice cassandra = options.cassandra();
     if (!Files.exists(data.identity()) && !Files.exists(data.recoveryMark())) {
       throw TallystickException.of(
           ErrorKind.NOT_FOUND,
@@ -96,13 +97,13 @@ public final class Rebuild {
     }
     Examination found = run.examine(sources, RestoreOptions.Until.END, true);
     KeptHistory kept = survivingHistory(found, old);
-    NewEpoch epoch = run.epoch(found, kept, false);
+    NewEpoch epoch = run.epoch(found, kept, false, Optional.of(options.consent()));
     boolean endsOrigin = !epoch.keepsAllSigned();
     NewEpoch.Terms terms =
         new NewEpoch.Terms(
             epoch.canContinueJournal(), false, false, epoch.canKeepSegments(), endsOrigin);
     describeSurvivor(found, kept);
-    BatchHead head = epoch.begin(terms, kept.discards(), run.space(), () -> {});
+    BatchHead head = epoch.begin(terms, kept.discards(), run.space());
     if (endsOrigin && !run.settings().log().publication().origin().isEmpty()) {
       run.note(
           "Lost nodes may have signed missing records: begin a new origin with log key new DIR --origin NAME.");
@@ -171,7 +172,7 @@ public final class Rebuild {
     run.note(
         "Programs pay nothing out until you confirm: docs/guides/recovery.md, Resume pay-outs.");
     run.note(
-        "This node is the only member now. Start it, then the others with empty folders; never start their old folders.");
+        "This node is the only member now. Start it, and run recover --apply on each other node before you start that one.");
   }
 
   private JournalSource journal(Sources sources, CassandraChoice cassandra, String ifMissing) {

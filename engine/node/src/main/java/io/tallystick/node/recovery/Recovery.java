@@ -3,81 +3,102 @@ package io.tallystick.node.recovery;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.config.NodeConfiguration;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.NodeSettings;
 import io.tallystick.node.RecoverOptions;
 import io.tallystick.node.RecoveryReport;
 import io.tallystick.node.Teardown;
-import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.archive.RestoreSpace;
-import io.tallystick.node.cluster.PeerProbe;
-import io.tallystick.node.store.GroupIdentity;
+import io.tallystick.node.cluster.NewestEpoch;
+import io.tallystick.node.journal.DataFolders;
 import io.tallystick.node.store.NodeFolder;
+import io.tallystick.persistence.childprocess.RunningChild;
 import io.tallystick.persistence.file.DataFolderLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** {@code recover}: decides between a repair and a new epoch, and refuses to guess. */
+/**
+ * {@code recover}: repairs a node, begins an epoch, or runs a drill. In a cluster the options
+ * choose among these jobs, never the silence of other nodes.
+ */
 public final class Recovery {
   private final RecoverOptions options;
-  private final NodeConfiguration configuration;
+  private final Surroundings around;
+  private final NodeSettings settings;
   private final NodeFolder data;
-  private final Supplier<List<PeerProbe.Peer>> peers;
-  private final VerifyProgress progress;
 
-  /**
-   * @param peers asks the other nodes; called only while this node is stopped
-   */
-  public Recovery(
-      RecoverOptions options,
-      NodeConfiguration configuration,
-      Supplier<List<PeerProbe.Peer>> peers,
-      VerifyProgress progress) {
+  /** Whether the options allow more than a repair. */
+  private final boolean mayFill;
+
+  public Recovery(RecoverOptions options, Surroundings around) {
     this.options = options;
-    this.configuration = configuration;
+    this.around = around;
+    this.settings = around.configuration().settings();
     this.data = new NodeFolder(options.node().data());
-    this.peers = peers;
-    this.progress = progress;
+    this.mayFill =
+        options.isDrill() || options.consent().isGiven() || options.node().place().isAlone();
   }
 
   public RecoveryReport run() {
+    if (options.isDrill()) {
+      Drill.requireScratch(data);
+    } else {
+      DataFolders.requireNoDrill(data);
+    }
     Teardown open = new Teardown();
     try {
-      boolean isRunning = !lock(data, options.applies(), open);
-      NodeOptions.Place place = options.node().place();
-      List<PeerProbe.Peer> running = isRunning || place.isAlone() ? List.of() : peers.get();
-      Sources sources = new Sources(configuration, options.until(), options.ignored());
-      open.add("sources", sources);
-      sources.addOwn(data);
-      for (Path root : options.from()) {
-        sources.addFolder(stopped(new NodeFolder(root)));
-      }
-      // A folder that is filled from S3 keeps the downloads for its second reading.
-      boolean isFilled = options.applies() && running.isEmpty() && !Files.exists(data.identity());
-      RestoreSpace downloads = RestoreSpace.of(data, configuration.settings(), new ArrayList<>());
-      open.add("downloads", downloads);
-      sources.addConfiguredArchives(store -> isFilled ? downloads.reading(store, false) : store);
-      sources.addJournal(
-          options.node().cassandra(),
-          sources.folders().stream().map(FolderSource::folder).toList());
-      sources.addSuccessors();
+      boolean isRunning =
+          !lock(data, options.applies() && (mayFill || Repair.hasFiles(data)), open);
+      Sources sources = sources(open);
       Logs logs = new Logs(isRunning ? Optional.empty() : Optional.of(data));
       open.add("logs", logs);
       if (!isRunning) {
-        sources.folders().forEach(folder -> logs.add(folder, configuration.settings()));
+        // The log of a running node changes while it is copied.
+        sources.folders().stream()
+            .filter(folder -> folder.isOwn() || !DataFolderLock.isHeld(folder.folder().root()))
+            .forEach(folder -> logs.add(folder, settings));
       }
-      Examination found = new Examination(sources, logs, options.until(), progress);
-      return isRunning ? besideNode(found) : decide(found, running);
+      Examination found = new Examination(sources, logs, options.until(), around);
+      return isRunning ? besideNode(found) : decide(found);
     } catch (DriverException problem) {
       throw Sources.unreadable(problem);
     } finally {
       open.run();
     }
+  }
+
+  private Sources sources(Teardown open) {
+    Sources sources = new Sources(around.configuration(), options.until(), options.ignored());
+    open.add("sources", sources);
+    sources.addOwn(data);
+    for (Path root : options.from()) {
+      sources.addFolder(usable(new NodeFolder(root)));
+    }
+    // A folder that is filled from S3 keeps the downloads for its second reading.
+    boolean isFilled = options.applies() && mayFill && !Files.exists(data.identity());
+    NodeSettings target =
+        options.isDrill() ? Drill.configuration(options.node()).settings() : settings;
+    RestoreSpace downloads = RestoreSpace.of(data, target, new ArrayList<>());
+    open.add("downloads", downloads);
+    sources.addConfiguredArchives(store -> isFilled ? downloads.reading(store, false) : store);
+    options.archives().forEach(sources::addFurtherArchive);
+    // Starting a child Cassandra writes into its folder, which a drill must not do.
+    sources.addJournal(
+        options.node().cassandra(),
+        sources.folders().stream()
+            .map(FolderSource::folder)
+            .filter(
+                folder ->
+                    !options.isDrill()
+                        || folder.equals(data)
+                        || RunningChild.contactPoint(folder.cassandra()).isPresent())
+            .toList());
+    sources.addSuccessors();
+    return sources;
   }
 
   /** False if a node uses the folder. A plan creates no folder and no lock file. */
@@ -95,7 +116,7 @@ public final class Recovery {
     }
   }
 
-  private NodeFolder stopped(NodeFolder folder) {
+  private NodeFolder usable(NodeFolder folder) {
     if (Stream.of(folder.identity(), folder.segments(), folder.cassandra())
         .noneMatch(Files::exists)) {
       throw TallystickException.of(
@@ -103,47 +124,61 @@ public final class Recovery {
           "no_history",
           "--other-data " + folder.root() + " is no data folder of a node. Is its disk mounted?");
     }
-    Path lock = folder.root().resolve(DataFolderLock.LOCK_FILE);
-    if (!folder.equals(data) && Files.isWritable(lock)) {
-      DataFolderLock.take(folder.root()).close();
+    DataFolders.requireNoDrill(folder);
+    if (!options.isDrill() && !folder.equals(data)) {
+      DataFolderLock.requireFree(folder.root());
     }
     return folder;
   }
 
-  private boolean asksForEpoch() {
-    return options.until().goesBack() || options.keep().isPresent();
+  /** Whether the options choose another history than the folder's. */
+  private boolean choosesHistory() {
+    return options.until().goesBack() || options.keep().isPresent() || options.isDrill();
   }
 
   private RecoveryReport besideNode(Examination found) {
-    return asksForEpoch()
+    return choosesHistory() || options.consent().isGiven()
         ? undecided(
             found,
-            List.of(
-                "The node is running. --until and --keep-source require that all nodes are stopped."))
+            "The node is running. --new-epoch, --until and --keep-source require that all nodes are stopped.")
         : new Repair(found, options.applies()).besideNode();
   }
 
-  private RecoveryReport decide(Examination found, List<PeerProbe.Peer> running) {
-    NodeOptions.Place place = options.node().place();
-    Optional<GroupIdentity> group = PeerProbe.majority(running, place.peers().addresses().size());
-    if (group.isPresent() && !asksForEpoch()) {
-      return new Repair(found, options.applies()).ofReplica(group.get());
+  private RecoveryReport decide(Examination found) {
+    boolean onlyRepairs = !mayFill && !choosesHistory();
+    if (onlyRepairs) {
+      NewestEpoch running =
+          new NewestEpoch(found.peers().stream().flatMap(peer -> peer.answer().stream()).toList());
+      if (running.isMajority(options.node().place().peers().addresses().size())) {
+        return new Repair(found, options.applies())
+            .ofReplica(running.founding().orElseThrow().identity());
+      }
     }
     List<Line> candidates = candidates(found);
     if (candidates.size() != 1) {
-      return undecided(found, List.of(noChoice(candidates)));
+      return undecided(found, onlyRepairs ? noMajority(found) : noChoice(candidates));
     }
     KeptHistory kept = new KeptHistory(found, candidates.get(0));
-    if (!asksForEpoch() && isOnlyMemberWithAll(found, kept)) {
+    if (!choosesHistory() && isOnlyMemberWithAll(found, kept)) {
       return new Repair(found, options.applies()).ofOnlyMember(kept);
     }
-    List<String> obstacles = obstacles(found, running);
-    Line line = kept.line();
-    if (found.survey().isPresumed(line)
-        && !options.keep().equals(Optional.of(line.witness().name()))) {
-      obstacles.add(unknownStart(line));
+    if (onlyRepairs) {
+      return undecided(found, noMajority(found));
     }
-    return new EpochPlan(options, configuration.settings(), found, kept).run(obstacles);
+    List<String> obstacles = doubts(found, kept);
+    if (options.isDrill()) {
+      return new DrillPlan(options, found, kept).run(obstacles);
+    }
+    obstacles.addAll(
+        EpochGuard.of(options.consent(), found, kept, List.of(found.sources())).obstacles());
+    return new EpochPlan(options, settings, found, kept).run(obstacles);
+  }
+
+  private static String noMajority(Examination found) {
+    return "No majority of the nodes answers, and a repair requires one. Silent nodes may be running:"
+        + " start them or correct the network, and repeat this command."
+        + (found.ownFault().isEmpty() ? " This folder is intact, so its node can be started." : "")
+        + " Only if most nodes have lost their folders, read the plan of recover --new-epoch.";
   }
 
   /** A new archive is filled from the first batch on, and may not have caught up. */
@@ -156,7 +191,12 @@ public final class Recovery {
 
   private List<Line> candidates(Examination found) {
     if (options.keep().isEmpty()) {
-      return found.survey().newest();
+      List<Line> newest = found.survey().newest();
+      return Stream.concat(
+              newest.stream(),
+              newest.stream().flatMap(line -> found.survey().outliving(line).stream()))
+          .distinct()
+          .toList();
     }
     String name = options.keep().get();
     Sources sources = found.sources();
@@ -195,8 +235,12 @@ public final class Recovery {
         candidates.stream()
             .map(
                 line ->
-                    "--keep-source %s (to height %d)"
-                        .formatted(line.witness().name(), line.head().height()))
+                    "--keep-source %s (epoch %d, to height %d, %s)"
+                        .formatted(
+                            line.witness().name(),
+                            line.head().epoch(),
+                            line.head().height(),
+                            Instant.ofEpochSecond(0, line.head().stampNs())))
             .toList();
     return (shared == 0
             ? "The sources have different ledgers."
@@ -218,7 +262,8 @@ public final class Recovery {
         && found.ownFault().isEmpty();
   }
 
-  private List<String> obstacles(Examination found, List<PeerProbe.Peer> running) {
+  /** Signs that a source which was not read has more than the kept history. */
+  private List<String> doubts(Examination found, KeptHistory kept) {
     List<String> obstacles = new ArrayList<>();
     for (Sources.Absent absent : found.sources().absent()) {
       if (absent.problem().isPresent()) {
@@ -232,34 +277,38 @@ public final class Recovery {
           "The archive is empty or missing, but this ledger had one, which may have a longer history."
               + " Mount its disk, or give it up with --ignore archive.");
     }
-    for (PeerProbe.Peer peer : running) {
-      obstacles.add(
-          "Node %d is running. Stop it, and name its folder with --other-data: it may have later batches."
-              .formatted(peer.node()));
+    Line line = kept.line();
+    if (found.survey().isPresumed(line)
+        && !options.keep().equals(Optional.of(line.witness().name()))) {
+      obstacles.add(unknownStart(line));
     }
-    if (options.node().place().isAlone()) {
-      if (Files.exists(data.replica())) {
-        obstacles.add(
-            "The folder belongs to a cluster. Give --node and --peers, so that its other nodes are asked first.");
-      } else if (!options.usesChild(configuration.settings())
-          && found.sources().journals().stream().anyMatch(JournalSource::isWritten)) {
-        obstacles.add(
-            "A running node writes the journal. Stop it, or give --node and --peers of its cluster.");
-      }
-    }
+    found.sources().folders().stream()
+        .filter(
+            folder ->
+                options.keep().isEmpty()
+                    && folder.isFenced()
+                    && folder.epoch() == found.sources().epoch())
+        .findFirst()
+        .ifPresent(
+            folder ->
+                obstacles.add(
+                    ("%s is fenced, so a later epoch has begun, but no source has it. Name a folder or archive"
+                            + " of that epoch, or give the epoch up with --keep-source %s.")
+                        .formatted(folder.name(), line.witness().name())));
     return obstacles;
   }
 
-  private static RecoveryReport undecided(Examination found, List<String> obstacles) {
+  private static RecoveryReport undecided(Examination found, String obstacle) {
     return new RecoveryReport(
         RecoveryReport.Action.NONE,
         false,
         found.rows(),
+        found.peerRows(),
         Optional.empty(),
         List.of(),
         List.of(),
         List.of(),
         List.of(),
-        obstacles);
+        List.of(obstacle));
   }
 }

@@ -1,15 +1,19 @@
 package io.tallystick.node.recovery;
 
+import io.tallystick.batch.BatchHead;
 import io.tallystick.node.RecoveryReport;
+import io.tallystick.node.archive.EpochArchives;
 import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.node.store.SegmentUnits;
 import io.tallystick.persistence.journal.UnitRewriter;
 import io.tallystick.persistence.journal.UnitSource;
+import io.tallystick.protocol.Restores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +26,20 @@ final class Repair {
   private final boolean applies;
   private final List<String> changes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<String> settings = new ArrayList<>();
   private final List<String> steps = new ArrayList<>();
+  private final List<String> obstacles = new ArrayList<>();
 
   Repair(Examination found, boolean applies) {
     this.found = found;
     this.own = found.sources().own();
     this.applies = applies;
+  }
+
+  /** Whether a repair would have anything to set aside. */
+  static boolean hasFiles(NodeFolder data) {
+    return Stream.of(data.identity(), data.segments(), data.log(), data.recoveryMark())
+        .anyMatch(Files::exists);
   }
 
   /** For a folder whose node runs. */
@@ -42,10 +54,10 @@ final class Repair {
   RecoveryReport ofOnlyMember(KeptHistory kept) {
     repairJournal();
     warnings.addAll(kept.warnings());
-    Path settings = NewSettings.nodeFile(NewSettings.folder(found.data(), own.epoch()));
+    Path chosen = NewSettings.nodeFile(NewSettings.folder(found.data(), own.epoch()));
     steps.add(
         "The data folder is intact, and no source has more. Start the node"
-            + (Files.exists(settings) ? " with the settings of " + settings : "")
+            + (Files.exists(chosen) ? " with the settings of " + chosen : "")
             + ". If the folder is an old copy, or the node refuses it, repeat this command with"
             + " --keep-source data.");
     return report();
@@ -58,13 +70,21 @@ final class Repair {
    */
   RecoveryReport ofReplica(GroupIdentity group) {
     NodeFolder data = found.data();
-    Optional<String> fault = found.ownFault().or(() -> otherHistory(group));
-    boolean hasFiles =
-        Stream.of(data.identity(), data.segments(), data.log(), data.recoveryMark())
-            .anyMatch(Files::exists);
+    Optional<BatchHead> end = found.survey().tip(own).map(Survey.Tip::head);
+    Optional<String> rival = rivalHistory(own.identity(), end, group);
+    if (rival.isPresent()) {
+      obstacles.add(
+          ("%s has %s, and may be the only copy of acknowledged transfers, so recover does not set it aside."
+                  + " See Two recoveries in docs/guides/recovery.md.")
+              .formatted(data.root(), rival.get()));
+      return report();
+    }
+    end.filter(head -> head.epoch() < group.epoch())
+        .ifPresent(head -> warnIfLonger("The data folder", head.height(), group));
+    Optional<String> fault = earlierEpoch(group).or(found::ownFault).or(this::contradictsJournal);
     if (fault.isEmpty()) {
       repairJournal();
-    } else if (hasFiles) {
+    } else if (hasFiles(data)) {
       SetAside aside = new SetAside(data);
       changes.add(
           "The data folder cannot be used: "
@@ -78,16 +98,89 @@ final class Repair {
         aside.finish();
       }
     }
+    replaceEndedArchives(group);
     steps.add(
-        "A majority of the group is running, so nothing is lost. Start this node"
+        "A majority of the group is running"
+            + (warnings.isEmpty() ? ", so nothing is lost" : "")
+            + ". Start this node"
+            + (settings.isEmpty()
+                ? ""
+                : " with the settings above added to its own, and without --archive")
             + (fault.isEmpty() ? "." : "; it copies the history from the others."));
     return report();
   }
 
-  private Optional<String> otherHistory(GroupIdentity group) {
-    if (!own.epochStarts().contains(JournalFollower.historyOf(group))) {
-      return Optional.of("it is not of the running group's epoch " + group.epoch());
+  /**
+   * A history that the running group neither has nor has knowingly ended. Pure.
+   *
+   * @param own the folder's identity, if that is readable
+   * @param end its last verified batch
+   */
+  static Optional<String> rivalHistory(
+      Optional<GroupIdentity> own, Optional<BatchHead> end, GroupIdentity group) {
+    if (own.map(GroupIdentity::id)
+        .or(() -> end.map(BatchHead::groupId))
+        .filter(id -> !id.equals(group.id()))
+        .isPresent()) {
+      return Optional.of("another ledger than the running nodes");
     }
+    long epoch = own.map(GroupIdentity::epoch).or(() -> end.map(BatchHead::epoch)).orElse(0L);
+    boolean isOtherRecovery =
+        epoch == group.epoch()
+            && own.filter(
+                    its ->
+                        its.conflictsWith(group)
+                            || !Arrays.equals(its.restoredHash(), group.restoredHash()))
+                .isPresent();
+    String running = ", but the running nodes are in " + group.epochName();
+    if (epoch > group.epoch() || isOtherRecovery) {
+      return Optional.of(own.map(GroupIdentity::epochName).orElse("epoch " + epoch) + running);
+    }
+    long recoveredNs =
+        group.recovery().map(GroupIdentity.RecoveryStamp::timeNs).orElse(Long.MAX_VALUE);
+    return end.filter(head -> head.epoch() < group.epoch() && head.stampNs() > recoveredNs)
+        .map(
+            head -> "batches that epoch " + head.epoch() + " settled after the recovery" + running);
+  }
+
+  private void warnIfLonger(String source, long height, GroupIdentity group) {
+    if (height > group.restoredHeight()) {
+      warnings.add(
+          "%s reaches height %d, but epoch %d began after height %d. Keep it: the cluster lacks its later batches."
+              .formatted(source, height, group.epoch(), group.restoredHeight()));
+    }
+  }
+
+  /** An archive can continue only if all of it is part of the running history. */
+  private void replaceEndedArchives(GroupIdentity group) {
+    List<PackSource> configured =
+        found.sources().archives().stream()
+            .filter(packs -> List.of(PackSource.ARCHIVE, PackSource.COPY).contains(packs.name()))
+            .toList();
+    List<PackSource> ended =
+        configured.stream()
+            .filter(packs -> packs.epoch() < group.epoch())
+            .filter(
+                packs ->
+                    packs.statedHeight() > group.restoredHeight()
+                        || Restores.nextEpoch(packs.epoch()) < group.epoch())
+            .toList();
+    if (!ended.isEmpty()) {
+      warnIfLonger("The archive " + ended.get(0).place(), ended.get(0).statedHeight(), group);
+      for (PackSource packs : configured) {
+        String setting = packs.name().equals(PackSource.COPY) ? "archive.copy" : "archive.folder";
+        settings.add(NewSettings.line(setting, EpochArchives.place(packs.place(), group.epoch())));
+      }
+    }
+  }
+
+  private Optional<String> earlierEpoch(GroupIdentity group) {
+    return own.identity()
+        .filter(its -> its.epoch() < group.epoch())
+        .map(its -> "it is not of the running group's epoch " + group.epoch());
+  }
+
+  private Optional<String> contradictsJournal() {
     Optional<Survey.Tip> tip = found.survey().tip(own);
     return found
         .sources()
@@ -143,11 +236,12 @@ final class Repair {
         changes.isEmpty() ? RecoveryReport.Action.NONE : RecoveryReport.Action.REPAIR,
         applies && !changes.isEmpty(),
         found.rows(),
+        found.peerRows(),
         Optional.empty(),
         warnings,
         changes,
-        List.of(),
+        settings,
         steps,
-        List.of());
+        obstacles);
   }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,20 @@ final class SetAside {
   private final NodeFolder data;
   private final int number;
 
-  private record Mark(int firstNumber, long epoch) {}
+  private static final int MARK_BYTES = Integer.BYTES + 3 * Long.BYTES;
+
+  /**
+   * @param recovery random; a repeated recovery keeps it
+   */
+  private record Mark(int firstNumber, long epoch, UUID recovery) {
+    /** The marks of releases up to 0.5.0 end before the id. */
+    static Mark read(ByteBuffer bytes) {
+      return new Mark(
+          bytes.getInt(),
+          bytes.getLong(),
+          bytes.hasRemaining() ? new UUID(bytes.getLong(), bytes.getLong()) : UUID.randomUUID());
+    }
+  }
 
   SetAside(NodeFolder data) {
     this.data = data;
@@ -51,7 +65,7 @@ final class SetAside {
   private static Optional<Mark> mark(NodeFolder data) {
     return ChecksummedFile.read(FileAccess.standard(), data.recoveryMark())
         .map(ByteBuffer::wrap)
-        .map(bytes -> new Mark(bytes.getInt(), bytes.getLong()));
+        .map(Mark::read);
   }
 
   /** The epoch that an interrupted recovery was beginning; {@link Long#MAX_VALUE} if none. */
@@ -73,11 +87,15 @@ final class SetAside {
    *
    * @param epoch the one that begins; {@link Long#MAX_VALUE} for none
    * @param keepsSegments whether the batches, and what is derived from them alone, stay
+   * @return the recovery's id
    */
-  void begin(FolderSource own, long epoch, boolean keepsSegments) {
-    Mark mark = mark(data).orElse(new Mark(number, epoch));
-    ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Long.BYTES);
+  UUID begin(FolderSource own, long epoch, boolean keepsSegments) {
+    Mark mark = mark(data).orElse(new Mark(number, epoch, UUID.randomUUID()));
+    ByteBuffer bytes = ByteBuffer.allocate(MARK_BYTES);
     bytes.putInt(mark.firstNumber()).putLong(Math.min(epoch, mark.epoch()));
+    bytes
+        .putLong(mark.recovery().getMostSignificantBits())
+        .putLong(mark.recovery().getLeastSignificantBits());
     ChecksummedFile.write(files, data.recoveryMark(), bytes.array());
     copy(data.identity());
     copy(data.replica());
@@ -95,6 +113,7 @@ final class SetAside {
       own.readSegmentsIn(folder());
     }
     List.of(data.identity(), data.replica(), data.rebuildMark()).forEach(DataFolders::remove);
+    return mark.recovery();
   }
 
   private void copy(Path file) {

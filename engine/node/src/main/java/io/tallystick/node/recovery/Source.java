@@ -24,6 +24,14 @@ interface Source {
   /** The epochs of which it records where they began. */
   List<HistoryRow> epochStarts();
 
+  /** When the recovery that began {@link #epoch} ran, if the source records that. */
+  default Optional<Long> recoveredNs() {
+    return Optional.empty();
+  }
+
+  /** Whether it shows that its last writer was a node of a cluster. */
+  boolean isOfCluster();
+
   /** The height that it must reach if it is intact; unverified. */
   long statedHeight();
 

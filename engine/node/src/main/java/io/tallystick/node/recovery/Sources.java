@@ -15,6 +15,7 @@ import io.tallystick.node.journal.VerifyJournal;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.archive.KnownArchive;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
@@ -36,6 +37,12 @@ final class Sources implements AutoCloseable {
    * @param problem empty if it is missing, empty or ignored, rather than out of reach
    */
   record Absent(String name, String place, String why, Optional<TallystickException> problem) {}
+
+  /** Time that a node may take to copy a pack to S3, ms. */
+  private static final long COPY_MS = 2_000;
+
+  /** The longest watch for a writer of a copy, whatever {@code archive.interval} is, ms. */
+  private static final long WATCH_MS_MAX = 30_000;
 
   private final NodeConfiguration configuration;
   private final NodeSettings settings;
@@ -95,6 +102,21 @@ final class Sources implements AutoCloseable {
               () -> absent.add(new Absent(name, address, "no packs", Optional.empty())));
     } catch (TallystickException problem) {
       absent.add(new Absent(name, address, problem.getMessage(), Optional.of(problem)));
+    }
+  }
+
+  /**
+   * Adds another node's archive or copy under its address, and what has replaced it.
+   *
+   * @throws TallystickException if it has no packs, or cannot be read
+   */
+  void addFurtherArchive(String address) {
+    if (archives.stream().noneMatch(known -> known.place().equals(address))) {
+      PackSource packs =
+          packsAt(address, address, UnaryOperator.identity())
+              .orElseThrow(() -> ArchiveSource.missing(address));
+      archives.add(packs);
+      addSuccessorOf(packs);
     }
   }
 
@@ -188,7 +210,7 @@ final class Sources implements AutoCloseable {
         .ifPresent(
             later ->
                 addArchive(
-                    former.name() + '-' + later.epoch(),
+                    former.isOwn() ? former.name() + '-' + later.epoch() : later.address(),
                     later.address(),
                     UnaryOperator.identity()));
   }
@@ -211,10 +233,42 @@ final class Sources implements AutoCloseable {
             && absent(PackSource.ARCHIVE).filter(one -> one.problem().isEmpty()).isPresent()
             && archives.stream().noneMatch(one -> one.name().startsWith(PackSource.ARCHIVE));
     return isEmpty
-        && (!archives.isEmpty()
+        && (archives.stream().anyMatch(PackSource::isOwn)
             || folders.stream()
                 .map(one -> KnownArchive.addressOf(one.folder().segments(), FileAccess.standard()))
                 .anyMatch(Optional::isPresent));
+  }
+
+  /**
+   * The places that a running node writes. Takes a few seconds. The lock of a dead process is
+   * released, and its lease is not renewed, so neither counts.
+   */
+  List<String> written() {
+    long watchMs = Math.min(WATCH_MS_MAX, settings.archive().intervalMs() + COPY_MS);
+    List<String> places = new ArrayList<>();
+    journals.stream()
+        .filter(JournalSource::isWritten)
+        .forEach(journal -> places.add("the journal in " + journal.place()));
+    // Also an archive that is ignored or empty: a new epoch would write into its folder.
+    Stream.concat(
+            settings.archive().folder().map(Path::toString).stream(),
+            archives.stream().map(PackSource::place))
+        .filter(place -> !place.contains("://"))
+        .map(place -> Path.of(place).toAbsolutePath().normalize())
+        .distinct()
+        .filter(DataFolderLock::isHeld)
+        .forEach(folder -> places.add("the archive " + folder));
+    archives.stream()
+        .filter(packs -> packs.place().contains("://") && packs.hasGrown(watchMs))
+        .forEach(packs -> places.add("the copy " + packs.place()));
+    return places;
+  }
+
+  /** Whether a source that is not known to be of an earlier epoch was written by a cluster. */
+  boolean showCluster(long epoch) {
+    return all().stream()
+        .filter(source -> source.epoch() == 0 || source.epoch() >= epoch)
+        .anyMatch(Source::isOfCluster);
   }
 
   /** The cheapest to read first. */

@@ -36,6 +36,7 @@ final class Survey {
   private final List<Line> lines = new ArrayList<>();
   private final List<Start> starts = new ArrayList<>();
   private final List<Line> presumed = new ArrayList<>();
+  private final EpochTimes times = new EpochTimes();
 
   /** A source's last verified batch. */
   record Tip(Line line, BatchHead head) {
@@ -272,6 +273,7 @@ final class Survey {
       return;
     }
     BatchHead head = result.state().head();
+    times.sawBatch(head);
     Line line = lineFor(continued, head, reading.source);
     line.extend(result.state(), until.includes(head.height(), head.stampNs()), reading.source);
     Tip tip = new Tip(line, head);
@@ -354,7 +356,26 @@ final class Survey {
         .toList();
   }
 
-  /** The same among the lines that have all of a source's batches. */
+  /**
+   * The lines of earlier epochs that went on settling after the recovery that began this line's
+   * epoch. That recovery cannot have discarded them knowingly.
+   */
+  List<Line> outliving(Line later) {
+    BatchHead end = later.head();
+    List<Source> witnesses =
+        readings.stream()
+            .filter(reading -> reading.tip.filter(tip -> tip.isIn(later)).isPresent())
+            .map(reading -> reading.source)
+            .toList();
+    long beganNs = times.beganNs(end, witnesses);
+    return lines.stream()
+        .filter(line -> line.head().groupId().equals(end.groupId()))
+        .filter(line -> line.head().epoch() < end.epoch() && line.head().stampNs() > beganNs)
+        .filter(line -> line.sharedWith(later) < line.head().height())
+        .toList();
+  }
+
+  /** {@link #newest} among the lines that have all of a source's batches. */
   List<Line> newestWith(Source source) {
     Optional<Tip> tip = tip(source);
     List<Line> found =

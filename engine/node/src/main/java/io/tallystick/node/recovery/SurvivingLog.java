@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -137,6 +138,13 @@ final class SurvivingLog implements AutoCloseable {
 
   GroupIdentity identity() {
     return identity;
+  }
+
+  /** The nodes that could vote at the end of the log. */
+  List<Integer> voters() {
+    return log.recoveredMemberships().lastEntry().getValue().voters().stream()
+        .map(ReplicaId::node)
+        .toList();
   }
 
   /** Whether its last payload entry is older than a batch that was made from this log. */

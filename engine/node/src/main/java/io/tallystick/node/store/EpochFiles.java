@@ -1,9 +1,9 @@
 package io.tallystick.node.store;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.journal.HistoryVerdict;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,30 +46,26 @@ public final class EpochFiles {
     return (identity.id() + " " + identity.epoch()).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Records that the group has continued in a later epoch; durable on return. */
-  public void markSuperseded(GroupIdentity identity) {
+  /**
+   * Keeps every node from starting on the folder in this epoch; durable on return. Requires proof
+   * that the group has continued in a later one.
+   */
+  public void fence(GroupIdentity identity) {
     ChecksummedFile.write(files, mark(), markOf(identity));
+  }
+
+  public boolean isFenced(GroupIdentity identity) {
+    return ChecksummedFile.read(files, mark())
+        .filter(found -> Arrays.equals(found, markOf(identity)))
+        .isPresent();
   }
 
   /**
    * @throws TallystickException DAMAGED, {@code history_newer_epoch}
    */
-  public void requireNotSuperseded(GroupIdentity identity) {
-    if (ChecksummedFile.read(files, mark())
-        .filter(found -> Arrays.equals(found, markOf(identity)))
-        .isPresent()) {
-      throw superseded(identity);
+  public void requireNotFenced(GroupIdentity identity) {
+    if (isFenced(identity)) {
+      throw HistoryVerdict.laterEpoch(folder.root() + " is fenced in epoch " + identity.epoch());
     }
-  }
-
-  public TallystickException superseded(GroupIdentity identity) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "history_newer_epoch",
-        "the group has continued in a later epoch than this folder's, "
-            + identity.epoch()
-            + ". Move "
-            + folder.root()
-            + " away and start the node with an empty folder. Keep the old one: it may contain transfers that the new epoch lacks");
   }
 }

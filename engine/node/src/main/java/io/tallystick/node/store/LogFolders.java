@@ -94,9 +94,9 @@ public final class LogFolders {
               + ", but batches up to height "
               + storedHeight
               + " are stored: this replica's acknowledgements and votes are lost with its log. Restore"
-              + " the log, or empty the whole folder "
+              + " the log, or run recover --apply with this node's options: while a majority runs, it sets the files of "
               + root
-              + " and start the node: it copies everything from the others and then regains its vote");
+              + " aside, and the node then copies everything from the others");
     }
   }
 

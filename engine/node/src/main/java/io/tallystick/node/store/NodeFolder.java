@@ -1,5 +1,6 @@
 package io.tallystick.node.store;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Layout of a node's data folder. */
@@ -20,6 +21,15 @@ public record NodeFolder(Path root) {
   /** Exists while a recovery changes the folder. */
   public Path recoveryMark() {
     return root.resolve("recovery-under-way");
+  }
+
+  /** Written before anything else into the folder of {@code recover --drill}; never removed. */
+  public Path drillMark() {
+    return root.resolve("drill");
+  }
+
+  public boolean isDrill() {
+    return Files.exists(drillMark());
   }
 
   /** The replica of a cluster stored in this folder. */

@@ -23,12 +23,14 @@ class MemberMessageCodecTest {
   private static final Membership MEMBERS =
       Membership.ofVoters(List.of(new ReplicaId(1, 5), REPLICA)).withLearner(new ReplicaId(4, 1));
   private static final Founding FOUNDING =
-      new Founding(new GroupIdentity("main", new UUID(1, 2), 2, 99, new byte[32], 7), MEMBERS);
+      new Founding(
+          new GroupIdentity("main", new UUID(1, 2), 2, 99, new byte[32], 7, Optional.empty()),
+          MEMBERS);
 
   static Stream<MemberMessage> messages() {
     return Stream.of(
         new MemberMessage.WhoAreYou(1, 77),
-        new MemberMessage.IAm(3, 77, REPLICA, Optional.empty(), 0, false),
+        new MemberMessage.IAm(3, 77, REPLICA, Optional.empty(), 0, false, Optional.empty()),
         new MemberMessage.WantStart(3, 78),
         new MemberMessage.StartAt(1, 78, new LogStart(12, 3, MEMBERS), 9),
         new MemberMessage.WantBatches(3, 79, 8, 1 << 20),
@@ -53,7 +55,8 @@ class MemberMessageCodecTest {
 
   @Test
   void aGroupIsReadAsItWasWritten() {
-    MemberMessage.IAm sent = new MemberMessage.IAm(3, 77, REPLICA, Optional.of(FOUNDING), 12, true);
+    MemberMessage.IAm sent =
+        new MemberMessage.IAm(3, 77, REPLICA, Optional.of(FOUNDING), 12, true, Optional.empty());
     MemberMessage.IAm read =
         (MemberMessage.IAm) MemberMessageCodec.decode(MemberMessageCodec.encode(sent));
     Founding founding = read.founding().orElseThrow();
@@ -62,6 +65,29 @@ class MemberMessageCodecTest {
     assertThat(founding.identity()).usingRecursiveComparison().isEqualTo(FOUNDING.identity());
     assertThat(read.leads()).isTrue();
     assertThat(read.logFirstIndex()).isEqualTo(12);
+  }
+
+  /** Releases up to 0.5.0 refuse a message with bytes left over. */
+  @Test
+  void theRecoveryAndTheViewAreSentOnlyToANodeThatAsksForThem() {
+    GroupIdentity.RecoveryStamp stamp = new GroupIdentity.RecoveryStamp(new UUID(5, 6), 1_000);
+    Optional<Founding> recovered =
+        Optional.of(new Founding(FOUNDING.identity().with(stamp), MEMBERS));
+    Optional<MemberMessage.GroupView> view = Optional.of(new MemberMessage.GroupView(3, true, 44));
+    MemberMessage.IAm full =
+        new MemberMessage.IAm(
+            3, 77 | MemberMessage.WhoAreYou.IN_FULL, REPLICA, recovered, 12, true, view);
+
+    assertThat(MemberMessageCodec.decode(MemberMessageCodec.encode(full)))
+        .usingRecursiveComparison()
+        .isEqualTo(full);
+    assertThat(
+            MemberMessageCodec.encode(
+                new MemberMessage.IAm(3, 77, REPLICA, recovered, 12, true, view)))
+        .isEqualTo(
+            MemberMessageCodec.encode(
+                new MemberMessage.IAm(
+                    3, 77, REPLICA, Optional.of(FOUNDING), 12, true, Optional.empty())));
   }
 
   @Test

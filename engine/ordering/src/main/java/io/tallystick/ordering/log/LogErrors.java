@@ -63,8 +63,8 @@ final class LogErrors {
             + index
             + ": "
             + what
-            + ". Acknowledged entries may be affected: restore the file from a copy. In a cluster, you"
-            + " can empty the whole data folder instead, but never only the log");
+            + ". Acknowledged entries may be affected: restore the file from a copy, or run"
+            + " recover with the node's options. Never remove only the log");
   }
 
   /** The newest files are missing, which cannot be repaired. */
@@ -80,8 +80,7 @@ final class LogErrors {
             + Segment.fileName(newest)
             + " was in use. These files contained settled transfers, or acknowledgements to other"
             + " nodes. Do not change the data folder, and restore the files. If that is"
-            + " impossible: in a cluster, empty the whole data folder and start the node,"
-            + " which copies everything from the others; with a single node, run recover");
+            + " impossible, run recover with the node's options");
   }
 
   /** An unknown format, whose content must not be mistaken for damage. */

@@ -1,0 +1,48 @@
+package io.tallystick.cli.command.recovery;
+
+import io.tallystick.node.EpochConsent;
+import io.tallystick.node.NodeOptions;
+import io.tallystick.node.NodeRole;
+import java.util.HashSet;
+import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options with which an operator ends a cluster's epoch. */
+final class EpochOption {
+  @Option(
+      names = "--new-epoch",
+      description =
+          "End the cluster's epoch, and continue with this node alone. All nodes must be stopped. Requires --node and --peers; a single node needs none of these.")
+  boolean isGiven;
+
+  @Option(
+      names = "--give-up",
+      paramLabel = "N",
+      split = ",",
+      description =
+          "With --new-epoch: the nodes whose folders are lost for good. Acknowledged transfers that only they have are lost.")
+  Set<Integer> givenUp = new HashSet<>();
+
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec spec;
+
+  EpochConsent consent(NodeOptions.Place place) {
+    if (place.role() == NodeRole.GATEWAY) {
+      throw usage("a gateway stores nothing; run this command on a ledger node");
+    }
+    if (!givenUp.isEmpty() && (!isGiven || place.isAlone())) {
+      throw usage("--give-up requires --new-epoch, --node and --peers");
+    }
+    if (givenUp.contains(place.node())) {
+      throw usage("--give-up takes other nodes, but --node is " + place.node());
+    }
+    return new EpochConsent(place, isGiven, givenUp);
+  }
+
+  private ParameterException usage(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+}

@@ -1,0 +1,74 @@
+package io.tallystick.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorSystem;
+import com.typesafe.config.ConfigFactory;
+import io.tallystick.cluster.membership.NodeAddress;
+import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.tls.DevCertificates;
+import io.tallystick.node.NodeOptions;
+import io.tallystick.node.NodePeers;
+import io.tallystick.node.NodeRole;
+import io.tallystick.node.launch.NodeSystem;
+import io.tallystick.system.FreePorts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Why a real remoting port with TLS does not answer a node with these files. */
+class PeerReachTest {
+  @TempDir static Path folder;
+
+  private static NodeAddress address;
+  private static ActorSystem<Void> peer;
+
+  private static NodeConfiguration with(String certificate, String authority) throws Exception {
+    return NodeConfiguration.ofFile(
+        Files.writeString(
+            Files.createTempFile(folder, "node", ".conf"),
+            """
+            include classpath("tallystick-tls.conf")
+            tallystick-tls.folder = "%s"
+            akka.remote.artery.ssl.rotating-keys-engine.ca-cert-file = "%s/ca.crt"
+            """
+                .formatted(folder.resolve(certificate), folder.resolve(authority))));
+  }
+
+  @BeforeAll
+  static void listen() throws Exception {
+    DevCertificates.withShortKeys().make(folder.resolve("ours"), 2, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("foreign"), 1, List.of());
+    address = new NodeAddress("127.0.0.1", FreePorts.next());
+    NodePeers peers = NodePeers.parse("1=127.0.0.1:" + FreePorts.next() + ",2=" + address);
+    peer =
+        NodeSystem.start(
+            new NodeOptions.Place(2, NodeRole.LEDGER, peers, false, null),
+            with("ours/node-2", "ours"));
+  }
+
+  @AfterAll
+  static void stop() {
+    NodeSystem.stop(peer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ours/node-1,    ours,    'it accepts connections, but does not respond'",
+    "ours/client,    ours,    its certificate shares no name",
+    "foreign/node-1, foreign, the TLS handshake fails"
+  })
+  void theCauseIsNamed(String certificate, String authority, String reason) throws Exception {
+    PeerReach.Silence silence =
+        new PeerReach(ConfigFactory.load(with(certificate, authority).libraries()))
+            .silence(address);
+
+    assertThat(silence.isListening()).isTrue();
+    assertThat(silence.reason()).contains(reason);
+  }
+}
