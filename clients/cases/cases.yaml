@@ -13,6 +13,7 @@
 #   retry        seconds for retries; 0 by default
 #   timeout      seconds for a response
 #   key          maker (default), approver, second (of the treasury), stranger, operator, rfc-8032 or none
+#   key_mode     permissions that the participant's key file gets before the step
 #   server       proxy (default), nowhere, or tls: a node that requires client certificates
 #   tls          the client's TLS folder: none (default), ca, client, or operator
 #   proxy        the proxy's actions, one for each request; it passes later requests on
@@ -45,6 +46,17 @@
       returns:
         Content-Digest: 'sha-256=:/rlcYLkWRPlMppOAf/3xChk2F02MFFm6tyajJdw5U/4=:'
         Signature: 'sig1=:OgqwBg/X8IqdLJ6M0eBzAilw1/xCa044f+ZMh4cSziISYypZJmsZNZQ9M2xb3nz6j88W73m0C00zdGsFwOWiDQ==:'
+
+- name: besides its owner, only the group may read a key file
+  steps:
+    - {key_mode: r--------, call: account, with: {id: shop}, returns: &key-accepted {id: shop}}
+    - {key_mode: r--r-----, call: account, with: {id: shop}, returns: *key-accepted}
+    - {key_mode: rw-r-----, call: account, with: {id: shop}, returns: *key-accepted}
+    - {key_mode: rw-rw----, call: account, with: {id: shop}, fails: &key-exposed {kind: NothingEntered, code: key_file_exposed}}
+    - {key_mode: rw---x---, call: account, with: {id: shop}, fails: *key-exposed}
+    - {key_mode: r--r--r--, call: account, with: {id: shop}, fails: *key-exposed}
+    - {key_mode: rw-----w-, call: account, with: {id: shop}, fails: *key-exposed}
+    - {key_mode: rw------x, call: account, with: {id: shop}, fails: *key-exposed}
 
 - name: internal ids
   steps:

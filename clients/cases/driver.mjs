@@ -60,10 +60,10 @@ function tlsOptions(folder) {
 }
 
 async function run(step) {
-  const key = step.key && await tallystick.readKeyFile(step.key);
-  const options = { key, tls: step.tls && tlsOptions(step.tls), retryForMs: step.retry * 1000, timeoutMs: step.timeout * 1000 };
+  const options = { tls: step.tls && tlsOptions(step.tls), retryForMs: step.retry * 1000, timeoutMs: step.timeout * 1000 };
   try {
-    return { returns: await calls(new tallystick.Client(step.url, options), key)[step.call](step.with) ?? null };
+    const key = step.key && await tallystick.readKeyFile(step.key);
+    return { returns: await calls(new tallystick.Client(step.url, { ...options, key }), key)[step.call](step.with) ?? null };
   } catch (failure) {
     if (!(failure instanceof tallystick.TallystickError)) throw failure;
     return { fails: { ...failure, kind: failure.name, message: failure.message } };

@@ -87,13 +87,13 @@ def tls_context(folder: Path) -> ssl.SSLContext:
 
 
 def run(step: dict[str, Any]) -> object:
-    key = Key.from_file(step["key"]) if "key" in step else None
     tls = tls_context(Path(step["tls"])) if "tls" in step else None
-    with Client(step["url"], key=key, tls=tls, retry_for=step["retry"], timeout=step["timeout"]) as client:
-        try:
+    try:
+        key = Key.from_file(step["key"]) if "key" in step else None
+        with Client(step["url"], key=key, tls=tls, retry_for=step["retry"], timeout=step["timeout"]) as client:
             return {"returns": call(step["call"], client, key, step.get("with", {}))}
-        except TallystickError as failure:
-            return {"fails": {"kind": type(failure).__name__, **vars(failure)}}
+    except TallystickError as failure:
+        return {"fails": {"kind": type(failure).__name__, **vars(failure)}}
 
 
 def as_json(value: object) -> object:

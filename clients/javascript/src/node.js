@@ -30,14 +30,18 @@ export class Client extends PortableClient {
   }
 }
 
+// The group may read: Kubernetes mounts a secret as root's file, for the pod's group.
+const EXPOSING_MODE_BITS = 0o037;
+
 /**
- * Reads a private key file that only its owner can access.
+ * Reads a private key file. Besides its owner, only its group may read it.
  *
  * @param {string | URL} path
  */
 export async function readKeyFile(path) {
-  if (platform !== 'win32' && (await stat(path)).mode & 0o077) {
-    throw new NothingEntered('key_file_exposed', `Only its owner may have access to a private key: run chmod 600 ${path}`);
+  if (platform !== 'win32' && (await stat(path)).mode & EXPOSING_MODE_BITS) {
+    const remedy = `The group may only read a private key, and others may have no access: run chmod 600 ${path}`;
+    throw new NothingEntered('key_file_exposed', remedy);
   }
   return readKey(await readFile(path, 'utf8'));
 }

@@ -13,6 +13,9 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat,
 
 from ._errors import NothingEntered
 
+# The group may read: Kubernetes mounts a secret as root's file, for the pod's group.
+_EXPOSING_MODE_BITS = 0o037
+
 
 class Key:
     """A participant's private key. Its repr shows only the id."""
@@ -24,10 +27,10 @@ class Key:
 
     @classmethod
     def from_file(cls, path: str | os.PathLike[str]) -> "Key":
-        """Reads a file of `tallystick key create` or OpenSSL that only its owner can access."""
+        """Reads a file of `tallystick key create` or OpenSSL. Besides its owner, only its group may read it."""
         file = Path(path)
-        if os.name == "posix" and file.stat().st_mode & 0o077:
-            remedy = f"Only its owner may have access to a private key: run chmod 600 {file}"
+        if os.name == "posix" and file.stat().st_mode & _EXPOSING_MODE_BITS:
+            remedy = f"The group may only read a private key, and others may have no access: run chmod 600 {file}"
             raise NothingEntered("key_file_exposed", remedy)
         return cls.from_pem(file.read_bytes())
 

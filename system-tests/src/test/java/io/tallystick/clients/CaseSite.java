@@ -13,9 +13,11 @@ import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.SignedClient;
 import io.tallystick.system.TestNode;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -113,7 +115,7 @@ final class CaseSite implements AutoCloseable {
   }
 
   /** A step as drivers take it: with defaults, and with addresses and paths for names. */
-  JsonNode resolve(JsonNode written, Bank bank) {
+  JsonNode resolve(JsonNode written, Bank bank) throws IOException {
     ObjectNode step = written.deepCopy();
     step.put("retry", written.path("retry").asInt(0));
     step.put("timeout", written.path("timeout").asInt(60));
@@ -123,6 +125,10 @@ final class CaseSite implements AutoCloseable {
       case "none" -> step.remove("key");
       case "maker", "approver", "second" -> step.put("key", bank.key(key).toString());
       default -> step.put("key", folder.resolve(key + ".pem").toString());
+    }
+    if (written.has("key_mode")) {
+      Files.setPosixFilePermissions(
+          bank.key(key), PosixFilePermissions.fromString(written.get("key_mode").asText()));
     }
     if (written.has("tls")) {
       step.put("tls", folder.resolve("tls").resolve(written.get("tls").asText()).toString());

@@ -36,8 +36,7 @@ import java.util.function.Function;
 final class JavaDriver implements Driver {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  @Override
-  public JsonNode call(JsonNode step) throws IOException {
+  private static LedgerClient connect(JsonNode step) throws IOException {
     ClientOptions options =
         ClientOptions.of(step.get("url").asText())
             .retryFor(Duration.ofSeconds(step.get("retry").asInt()))
@@ -48,8 +47,13 @@ final class JavaDriver implements Driver {
     if (step.has("tls")) {
       options = options.over(ClientTls.of(Path.of(step.get("tls").asText())));
     }
+    return LedgerClient.connect(options);
+  }
+
+  @Override
+  public JsonNode call(JsonNode step) throws IOException {
     ObjectNode outcome = JSON.createObjectNode();
-    try (LedgerClient client = LedgerClient.connect(options)) {
+    try (LedgerClient client = connect(step)) {
       outcome.set("returns", JSON.valueToTree(call(client, step)));
     } catch (TallystickException failure) {
       boolean isUnknown = failure.kind() == ErrorKind.OUTCOME_UNKNOWN;

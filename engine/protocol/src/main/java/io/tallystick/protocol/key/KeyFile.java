@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads and writes private keys in PKCS#8 PEM files (RFC 5958, RFC 8410), the format of {@code
- * openssl genpkey -algorithm ed25519}. Only the owner may have access to such a file.
+ * openssl genpkey -algorithm ed25519}. Besides its owner, only its group may read such a file.
  */
 public final class KeyFile {
   private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
@@ -49,6 +49,10 @@ public final class KeyFile {
 
   private static final EnumSet<PosixFilePermission> OWNER_ONLY =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
+  /** The group may read: Kubernetes mounts a secret as root's file, for the pod's group. */
+  private static final Set<PosixFilePermission> ALLOWED =
+      Set.copyOf(PosixFilePermissions.fromString("rwxr-----"));
 
   private KeyFile() {}
 
@@ -85,25 +89,21 @@ public final class KeyFile {
   /**
    * Reads a key.
    *
-   * @throws TallystickException {@code key_file_missing}, {@code key_file_exposed} (others can read
-   *     the file) or {@code key_file_malformed} (INVALID)
+   * @throws TallystickException {@code key_file_missing}, {@code key_file_exposed} (the group can
+   *     do more than read the file, or others have any access) or {@code key_file_malformed}
+   *     (INVALID)
    */
   public static SigningKey read(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw refused("key_file_malformed", file, "it is a folder", null);
     }
     try {
-      if (isPosix(file)) {
-        Set<PosixFilePermission> others = EnumSet.complementOf(OWNER_ONLY);
-        others.retainAll(Files.getPosixFilePermissions(file));
-        others.remove(PosixFilePermission.OWNER_EXECUTE);
-        if (!others.isEmpty()) {
-          throw refused(
-              "key_file_exposed",
-              file,
-              "only its owner may have access to a private key: run chmod 600 " + file,
-              null);
-        }
+      if (isPosix(file) && !ALLOWED.containsAll(Files.getPosixFilePermissions(file))) {
+        throw refused(
+            "key_file_exposed",
+            file,
+            "its group may only read it, and others may have no access: run chmod 600 " + file,
+            null);
       }
       return readShared(file);
     } catch (NoSuchFileException e) {

@@ -15,6 +15,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyFileTest {
   @TempDir Path folder;
@@ -41,16 +43,30 @@ class KeyFileTest {
     assertThat(KeyFile.read(file).id()).isEqualTo(key.id());
   }
 
-  @Test
-  void aKeyThatOthersCanReadIsRefused() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "r--------, true",
+    "rwx------, true",
+    "r--r-----, true",
+    "rw-r-----, true",
+    "rw-rw----, false",
+    "rw---x---, false",
+    "rw----r--, false",
+    "rw-----w-, false",
+    "rw------x, false"
+  })
+  void besidesItsOwnerOnlyTheGroupMayReadAKey(String mode, boolean isAccepted) throws IOException {
     Path file = folder.resolve("key.pem");
-    KeyFile.write(file, SigningKey.generate());
-    for (String open : new String[] {"rw-r-----", "rw-rw----", "rw----r--", "rw-----w-"}) {
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(open));
-      refused("key_file_exposed", file);
+    SigningKey key = SigningKey.generate();
+    KeyFile.write(file, key);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+    // Kubernetes mounts each file of a secret behind a link, whose own mode does not count.
+    Path link = Files.createSymbolicLink(folder.resolve("link.pem"), file);
+    if (isAccepted) {
+      assertThat(KeyFile.read(link).id()).isEqualTo(key.id());
+    } else {
+      refused("key_file_exposed", link);
     }
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
-    assertThat(KeyFile.read(file)).isNotNull();
   }
 
   @Test
