@@ -117,10 +117,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The archive or its copy is missing, damaged or cannot be written; status gives the reason.
+      # The limit on requests can stretch a pass over a large copy to months, so that time is allowed in addition.
       - alert: TallystickArchiveNotVerified
         expr: |
           tallystick_archive_verified_age_seconds > 30 * 86400
-          or tallystick_archive_copy_verified_age_seconds > 30 * 86400
+          or (tallystick_archive_copy_verified_age_seconds > 30 * 86400
+            unless tallystick_archive_copy_verified_age_seconds - tallystick_archive_copy_pass_seconds <= 30 * 86400)
         labels: {severity: warning}
         annotations:
           summary: The archive or its copy has not been reread for 30 days. See docs/guides/backup.md.

@@ -332,7 +332,8 @@ tests:
     input_series:
       - {series: 'tallystick_archive_verified_age_seconds{job="t",instance="a"}', values: 2592001x40}
       - {series: 'tallystick_archive_verified_age_seconds{job="t",instance="b"}', values: 5x40}
-      - {series: 'tallystick_archive_copy_verified_age_seconds{job="t",instance="b"}', values: 2592001x40}
+      - {series: 'tallystick_archive_copy_verified_age_seconds{job="t",instance="b"}', values: 2592101x40}
+      - {series: 'tallystick_archive_copy_pass_seconds{job="t",instance="b"}', values: 100x40}
     alert_rule_test:
       - alertname: TallystickArchiveNotVerified
         eval_time: 30m
@@ -347,6 +348,8 @@ tests:
     input_series:
       - {series: 'tallystick_archive_verified_age_seconds{job="t",instance="a"}', values: 2591000x40}
       - {series: 'tallystick_archive_copy_verified_age_seconds{job="t",instance="a"}', values: 2591000x40}
+      - {series: 'tallystick_archive_copy_verified_age_seconds{job="t",instance="b"}', values: 9000000x40}
+      - {series: 'tallystick_archive_copy_pass_seconds{job="t",instance="b"}', values: 8000000x40}
     alert_rule_test:
       - {alertname: TallystickArchiveNotVerified, eval_time: 30m, exp_alerts: []}
 

@@ -19,6 +19,7 @@ final class ArchiveSettings {
         given(folder).filter(any -> isFolder).map(name -> Path.of(name).toAbsolutePath()),
         read.durationMs("archive.interval", 100, 3_600_000),
         read.bytes("archive.verify-bytes-per-second", 1 << 10, 1L << 40),
+        read.number("archive.verify-requests-per-day", 1_000, 100_000_000),
         given(read.text("archive.copy", "(s3://.+)?", "s3://BUCKET/PREFIX")),
         new NodeSettings.S3(
             read.text("archive.s3.endpoint"),

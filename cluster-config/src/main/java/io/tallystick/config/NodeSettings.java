@@ -222,12 +222,14 @@ public record NodeSettings(
    *
    * @param folder empty for no archive
    * @param intervalMs longest time between packs while anything changes
+   * @param verifyRequestsPerDay limit on the requests to the copy for rereading and for retries
    * @param copy {@code s3://bucket/prefix}; empty for no copy
    */
   public record Archive(
       Optional<Path> folder,
       long intervalMs,
       long verifyBytesPerSecond,
+      long verifyRequestsPerDay,
       Optional<String> copy,
       S3 s3) {}
 

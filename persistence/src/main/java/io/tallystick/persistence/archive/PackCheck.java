@@ -13,16 +13,16 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Rereads all packs of an archive or its copy in passes, at a limited rate, so that damage is
- * repaired while there is still something to repair it from. A start begins a pass, or continues an
- * interrupted one. A pack that cannot be repaired stops the pass until it can. One thread takes
- * steps; any may read {@link #verifiedAtMs}.
+ * Rereads all packs of an archive or its copy in passes, with limited bytes and requests, so that
+ * damage is repaired while there is still something to repair it from. A start begins a pass, or
+ * continues an interrupted one. A pack that cannot be repaired stops the pass until it can. One
+ * thread takes steps; any may read {@link #verifiedAtMs}.
  */
 public final class PackCheck {
-  /** A smaller pack counts as this size, which limits the requests a second. */
+  /** A smaller pack counts as this size, which limits the reads a second. */
   private static final int PACK_BYTES_MIN = 128 << 10;
 
-  /** The rest after a pass, as a multiple of the time that the rate allowed for it. */
+  /** The rest after a pass, as a multiple of the time that the limits allowed for it. */
   private static final int REST_FACTOR = 9;
 
   private static final long REST_MS_MIN = Duration.ofSeconds(10).toMillis();
@@ -35,6 +35,7 @@ public final class PackCheck {
   private final Path file;
   private final FileAccess files;
   private final long bytesPerSecond;
+  private final RequestBudget.Share requests;
   private final InstantSource clock;
   private volatile Progress progress;
 
@@ -71,11 +72,17 @@ public final class PackCheck {
    * @param file keeps the progress through restarts
    */
   public PackCheck(
-      Target target, Path file, FileAccess files, long bytesPerSecond, InstantSource clock) {
+      Target target,
+      Path file,
+      FileAccess files,
+      long bytesPerSecond,
+      RequestBudget budget,
+      InstantSource clock) {
     this.target = target;
     this.file = file;
     this.files = files;
     this.bytesPerSecond = bytesPerSecond;
+    this.requests = budget.newShare();
     this.clock = clock;
     this.savedMs = clock.millis();
     this.progress = read().orElse(new Progress(1, 0, ""));
@@ -114,17 +121,17 @@ public final class PackCheck {
     if (!progress.targetId().equals(target.id())) {
       endPass(new Progress(1, 0, target.id()), nowMs);
     }
-    // The second condition covers a clock that was set back.
-    if (nowMs < dueMs && dueMs - nowMs <= REST_MS_MAX) {
+    // The comparison with the longest rest covers a clock that was set back.
+    if ((nowMs < dueMs && dueMs - nowMs <= REST_MS_MAX) || !requests.isDue()) {
       return false;
     }
     last = last == 0 ? newest : last;
     long number = Math.min(progress.next(), last);
-    Reread read = reread(number);
+    // Repairs are not slowed down: until they are done, nothing can be restored.
+    Reread read = requests.attempt(() -> reread(number), Reread::wasRepaired);
     long bytes = Math.max(PACK_BYTES_MIN, read.whole().bytes().length);
     double costMs = (double) bytes * MS_PER_SECOND / bytesPerSecond;
-    passMs += costMs;
-    // Repairs are not slowed down: until they are done, nothing can be restored.
+    passMs += Math.max(costMs, (double) requests.lastCostMs());
     dueMs = Math.max(Math.min(dueMs, nowMs), nowMs - MS_PER_SECOND);
     dueMs += read.wasRepaired() ? 0 : costMs;
     if (number == last) {

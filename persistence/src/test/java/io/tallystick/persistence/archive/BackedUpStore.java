@@ -62,7 +62,12 @@ final class BackedUpStore implements PackRepair.Owner, AutoCloseable {
   }
 
   PackCheck check(String name, PackCheck.Target target) {
-    return new PackCheck(target, segments.resolve(name), FILES, BYTES_PER_SECOND, () -> now);
+    return check(name, target, new RequestBudget(1, () -> 0, () -> now));
+  }
+
+  PackCheck check(String name, PackCheck.Target target, RequestBudget budget) {
+    return new PackCheck(
+        target, segments.resolve(name), FILES, BYTES_PER_SECOND, budget, () -> now);
   }
 
   /** One whole pass over the folder, and one over the copy. */

@@ -24,7 +24,7 @@ final class ArchiveMeters {
     this.startedMs = clock.millis();
   }
 
-  void bind(LongSupplier repairs) {
+  void bind(LongSupplier repairs, LongSupplier copyPassMs) {
     Gauge.builder("tallystick.policies.lost", () -> status.get().lostPolicies().size())
         .register(registry);
     if (status.get().archive().isEmpty()) {
@@ -42,6 +42,7 @@ final class ArchiveMeters {
       Supplier<ArchiveStatus.Place> copy = () -> status.get().copy().orElseThrow();
       seconds("tallystick.archive.copy.age", () -> copy.get().ageMs());
       seconds("tallystick.archive.copy.verified.age", () -> verifiedAgeMs(copy.get()));
+      seconds("tallystick.archive.copy.pass", copyPassMs);
     }
   }
 

@@ -105,7 +105,9 @@ public final class NodeArchive {
       Pipelines pipelines, EntityJournal policies, PublicLog log, MeterRegistry registry) {
     archive.ifPresent(running -> running.attach(new LedgerClaims(pipelines), policies, log));
     new ArchiveMeters(registry, this::status, InstantSource.system())
-        .bind(() -> archive.map(RunningArchive::repairs).orElse(0L));
+        .bind(
+            () -> archive.map(RunningArchive::repairs).orElse(0L),
+            () -> archive.map(RunningArchive::copyPassMs).orElse(0L));
   }
 
   /** Never waits for the archive. Requires {@link #start}. */

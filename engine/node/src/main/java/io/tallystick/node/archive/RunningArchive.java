@@ -20,6 +20,7 @@ import io.tallystick.persistence.archive.PackHead;
 import io.tallystick.persistence.archive.PackRepair;
 import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.archive.PackWriter;
+import io.tallystick.persistence.archive.RequestBudget;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.journal.HistoryVerdict;
 import io.tallystick.persistence.segment.BatchStoreSettings;
@@ -63,6 +64,7 @@ final class RunningArchive {
   private SealedBatchStore store;
   private PackWriter writer;
   private Packing packing;
+  private RequestBudget budget;
   private Optional<PackCopy> copy = Optional.empty();
 
   /** The chores for the folder, or those for the copy. */
@@ -78,7 +80,7 @@ final class RunningArchive {
 
     void check(String name, PackCheck.Target target) {
       long rate = settings.archive().verifyBytesPerSecond();
-      check = new PackCheck(target, data.segments().resolve(name), files, rate, clock);
+      check = new PackCheck(target, data.segments().resolve(name), files, rate, budget, clock);
       teardown.add(name + " progress", check::save);
       run(name, CHECKS, isEnding -> !isEnding.getAsBoolean() && check.step());
     }
@@ -142,10 +144,15 @@ final class RunningArchive {
             PackWriter.Sizes.STANDARD);
     requireCurrentStore(isAlone);
     store.families().resumeWith(folder.root());
-    Optional<PackStore> bucket =
+    Optional<S3Packs> bucket =
         settings.archive().copy().map(address -> S3Packs.open(address, settings.archive().s3()));
     bucket.ifPresent(client -> teardown.add("S3 client", client));
-    PackRepair repair = new PackRepair(writer, bucket, known, owner);
+    budget =
+        new RequestBudget(
+            settings.archive().verifyRequestsPerDay(),
+            () -> bucket.map(S3Packs::requestsOfThisThread).orElse(0L),
+            clock);
+    PackRepair repair = new PackRepair(writer, bucket.map(PackStore.class::cast), known, owner);
     // Stopped in reverse order, so the copy also gets the last pack.
     copy = repair.copy();
     copy.ifPresent(this::startCopy);
@@ -197,14 +204,21 @@ final class RunningArchive {
     }
   }
 
+  /** Only the retry of a failed upload waits for the budget, and not when the node stops. */
   private void startCopy(PackCopy packs) {
+    RequestBudget.Share uploads = budget.newShare();
     onCopy.run(
         "archive-copy",
         COPY,
         isEnding ->
             archivedHeight().isPresent()
-                && packs.copyNext(writer.newest().map(PackHead::number).orElse(0L)));
+                && (isEnding.getAsBoolean() || uploads.isDue())
+                && uploads.attempt(() -> packs.copyNext(newestPack()), success -> true));
     onCopy.check("archive-copy-check", packs.target());
+  }
+
+  private long newestPack() {
+    return writer.newest().map(PackHead::number).orElse(0L);
   }
 
   private void startDeletions() {
@@ -241,6 +255,11 @@ final class RunningArchive {
 
   long repairs() {
     return owner.repairs();
+  }
+
+  /** The least time that a pass over the copy takes, at one request for each pack. */
+  long copyPassMs() {
+    return budget.msFor(newestPack());
   }
 
   ArchiveStatus.Place folderStatus() {

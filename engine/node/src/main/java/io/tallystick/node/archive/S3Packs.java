@@ -61,14 +61,15 @@ public final class S3Packs implements PackStore {
   /** A year of packs in an hour is 876 a second; at 30 ms a request, this allows 2,133. */
   private static final int PARALLEL_READS = 64;
 
+  private final RequestCount requests = new RequestCount();
   private final S3Client client;
   private final String bucket;
 
   /** Empty, or ends with a slash. */
   private final String prefix;
 
-  private S3Packs(S3Client client, String bucket, String prefix) {
-    this.client = client;
+  private S3Packs(NodeSettings.S3 settings, String bucket, String prefix) {
+    this.client = client(settings, requests);
     this.bucket = bucket;
     this.prefix = prefix;
   }
@@ -97,8 +98,7 @@ public final class S3Packs implements PackStore {
         settings.endpoint().isEmpty() || ENDPOINT.matcher(settings.endpoint()).matches(),
         "archive.s3.endpoint (AWS_ENDPOINT_URL) must be a URL such as https://s3.example.com");
     String path = parts.group(2);
-    return new S3Packs(
-        client(settings), parts.group(1), path.isEmpty() ? "" : path.substring(1) + '/');
+    return new S3Packs(settings, parts.group(1), path.isEmpty() ? "" : path.substring(1) + '/');
   }
 
   private static void require(boolean holds, String otherwise) {
@@ -122,7 +122,7 @@ public final class S3Packs implements PackStore {
     return StaticCredentialsProvider.create(credentials);
   }
 
-  private static S3Client client(NodeSettings.S3 settings) {
+  private static S3Client client(NodeSettings.S3 settings, RequestCount requests) {
     // The JDK's client keeps only five idle connections to a host, and has no other way to say
     // more.
     System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(PARALLEL_READS));
@@ -137,13 +137,20 @@ public final class S3Packs implements PackStore {
             .region(Region.of(settings.region()))
             // The mode "auto", which the environment could select, asks the metadata service.
             .defaultsMode(DefaultsMode.STANDARD)
-            .overrideConfiguration(override -> override.defaultProfileFile(noProfiles))
+            .overrideConfiguration(
+                override ->
+                    override.defaultProfileFile(noProfiles).addExecutionInterceptor(requests))
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
     if (!settings.endpoint().isEmpty()) {
       builder.endpointOverride(URI.create(settings.endpoint())).forcePathStyle(true);
     }
     return builder.build();
+  }
+
+  /** How many requests of the calling thread the store has answered. */
+  long requestsOfThisThread() {
+    return requests.ofThisThread();
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,6 +75,8 @@ class S3AccessTest {
     String step = script.isEmpty() ? "whole" : script.remove();
     if (step.equals("denied")) {
       exchange.sendResponseHeaders(403, -1);
+    } else if (step.equals("error")) {
+      exchange.sendResponseHeaders(500, -1);
     } else {
       exchange.sendResponseHeaders(200, PACK.length);
       exchange.getResponseBody().write(PACK, 0, step.equals("cut") ? 5 : PACK.length);
@@ -100,6 +103,23 @@ class S3AccessTest {
     NodeSettings.S3 settings =
         new NodeSettings.S3(endpoint(), "us-east-1", key, key, "", usesChain);
     return new ArchiveSource(S3Packs.open("s3://bucket/ledger", settings), pauses::add);
+  }
+
+  @Test
+  void everyAnsweredRequestCountsForItsThread() {
+    NodeSettings.S3 settings = new NodeSettings.S3(endpoint(), "us-east-1", "k", "s", "", false);
+    script.addAll(List.of("error", "whole", "denied"));
+    try (S3Packs packs = S3Packs.open("s3://bucket/ledger", settings)) {
+      assertThat(packs.read(1)).isPresent();
+      assertThat(packs.requestsOfThisThread()).as("with the SDK's retry").isEqualTo(2);
+      assertThatThrownBy(() -> packs.add(2, PACK)).hasMessageContaining("is unavailable");
+      assertThat(packs.requestsOfThisThread()).isEqualTo(signers.size()).isEqualTo(3);
+      assertThat(
+              CompletableFuture.supplyAsync(
+                      packs::requestsOfThisThread, task -> new Thread(task).start())
+                  .join())
+          .isZero();
+    }
   }
 
   @ParameterizedTest(name = "{0}")
