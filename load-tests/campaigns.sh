@@ -11,5 +11,6 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
 # The checks keep every transfer in memory. One collector thread and two compiler threads: the clients must not take
 # resources from the nodes.
-campaigns=(java -Xms256m -Xmx3g -XX:+UseSerialGC -XX:CICompilerCount=2
+# shellcheck disable=SC2207 # options are split at spaces
+campaigns=(java $(java_options -Xms256m -Xmx3g -XX:+UseSerialGC -XX:CICompilerCount=2)
   -cp "$jar:$root/load-tests/target/*:$root/load-tests/target/lib/*" io.tallystick.campaign.Campaigns)

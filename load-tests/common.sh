@@ -7,6 +7,11 @@ here="$root/$module"
 # The lock of ./tallystick, which builds some of the same jars.
 lock="$root/target/launcher.lock"
 
+# For the JVM options and java_options.
+# shellcheck source=/dev/null
+source "$root/dist/src/main/launcher/commands.sh"
+clear_java_variables
+
 # Measurements have their own warm-up.
 export TALLYSTICK_WARM_UP="${TALLYSTICK_WARM_UP:-off}"
 
@@ -87,7 +92,4 @@ class_path="$jar:$here/target/lib/*"
 # From Java 24 on, libraries' use of JNI and sun.misc.Unsafe causes warnings. Earlier versions accept this spelling, too.
 release_options=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow)
 
-# One collector thread and two compiler threads: the driver must not take resources from the server. Its memory is
-# allocated at the start: a collection that needs new pages takes 90 ms, which would count as the server's time.
-driver=(java "${release_options[@]}" -Xms256m -Xmx512m -XX:+AlwaysPreTouch -XX:+UseSerialGC -XX:CICompilerCount=2
-  -cp "$class_path" io.tallystick.load.LoadDriver)
+driver=(java "${release_options[@]}" $(java_options "$driver_options") -cp "$class_path" io.tallystick.load.LoadDriver)

@@ -37,8 +37,10 @@ version_of_java() {
   "$1" -version 2>&1 | sed -n 's/.*version "\([0-9][0-9]*\).*/\1/p' | head -n 1
 }
 
-# Sets java and release_options. The argument names what to install if there is none: a JDK or a runtime.
+# Sets java and release_options, and prepares the environment for them. The argument names what to install if there is
+# no Java: a JDK or a runtime.
 find_java() {
+  clear_java_variables
   if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then
     java=$JAVA_HOME/bin/java
     version=$(version_of_home "$JAVA_HOME" || version_of_java "$java")
@@ -101,42 +103,11 @@ file_heap="-XX:+UseSerialGC -Xmn128m -Xms384m"
 brief_options="-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable"
 keeper_options="-Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"
 client_options="-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable"
-
-# The number of MiB in a heap option such as -Xmx400m or -Xmx2g; nothing if it has none.
-heap_mib() {
-  amount=${1#-Xm?}
-  digits=${amount%[kKmMgGtT]}
-  case $digits in '' | *[!0-9]*) return ;; esac
-  case $amount in
-    *[kK]) echo $((digits / 1024)) ;;
-    *[mM]) echo "$digits" ;;
-    *[gG]) echo $((digits * 1024)) ;;
-    *[tT]) echo $((digits * 1024 * 1024)) ;;
-    *) echo $((digits / 1048576)) ;;
-  esac
-}
-
-# Java refuses an initial heap above the maximum. If the configured maximum is below our initial heap, or that of a
-# cluster's nodes, the whole maximum is allocated at the start.
-smaller_first_heap() {
-  first=512
-  most=2048
-  for word in ${TALLYSTICK_JAVA_OPTS:-}; do
-    case $word in
-      -Xms*) first=$(heap_mib "$word") ;;
-      -Xmx*) most=$(heap_mib "$word") ;;
-    esac
-  done
-  if [ "${first:-0}" -gt "${most:-2048}" ]; then printf -- '-Xms%sm' "$most"; fi
-}
-
-# Prints heap or collector options unless the user has set any: Java refuses two collectors, and sizes that conflict.
-unless_user_sets_heap() {
-  case "${TALLYSTICK_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
-    *GC* | *-Xm* | *HeapSize*) ;;
-    *) printf '%s' "$1" ;;
-  esac
-}
+# One collector thread and two compiler threads: the load driver must not take resources from the server. Its memory is
+# allocated at the start: a collection that needs new pages takes 90 ms, which would count as the server's time.
+driver_options="-Xms256m -Xmx512m -XX:+AlwaysPreTouch -XX:+UseSerialGC -XX:CICompilerCount=2"
+# Gatling accesses the internals of Java's strings.
+gatling_options="-Xmx1g -XX:+UseG1GC --add-opens=java.base/java.lang=ALL-UNNAMED"
 
 # Opens a nameless pipe as descriptor 9. It fails without a writable temporary folder.
 open_pipe() {
@@ -171,6 +142,127 @@ client_jars() {
   done
 }
 
+# --- the user's options --------------------------------------------------------------------------
+
+# One rule for every JVM: an option of TALLYSTICK_JAVA_OPTS displaces each default that it replaces or contradicts.
+# Java itself takes the last value of most options. The heap and the collector are the exceptions: Java refuses two
+# collectors or an initial size above the maximum, and ignores a share of the memory if there is a fixed size.
+
+# Sets subject to what an option decides; it is empty unless that is the heap or the collector.
+classify() {
+  case $1 in
+    *[\"\']*) subject= ;; # Part of another option's quoted value.
+    -Xmx* | -XX:MaxHeapSize=*) subject=maximum ;;
+    -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:SoftMaxHeapSize=* | -XX:OldSize=*) subject=initial ;;
+    -Xmn* | -XX:NewSize=* | -XX:MaxNewSize=* | -XX:NewRatio=*) subject=young ;;
+    -XX:MaxRAM* | -XX:MinRAM* | -XX:InitialRAM* | -XX:ErgoHeapSizeLimit=*) subject=share ;;
+    -XX:+AggressiveHeap) subject=all ;;
+    -XX:+UseG1GC | -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC | -XX:+UseEpsilonGC)
+      subject=collector
+      ;;
+    -XX:-UseG1GC | -XX:-UseSerialGC | -XX:-UseParallelGC) subject=excluded ;;
+    *) subject= ;;
+  esac
+}
+
+# The size in an option such as -Xmx400m or -XX:NewSize=1g; 0 if it is malformed, which Java then reports.
+bytes_of() {
+  amount=${1#-Xm?}
+  amount=${amount#*=}
+  digits=${amount%[kKmMgGtT]}
+  case $digits in '' | 0* | *[!0-9]*) digits=0 ;; esac
+  case $amount in
+    *[kK]) echo $((digits << 10)) ;;
+    *[mM]) echo $((digits << 20)) ;;
+    *[gG]) echo $((digits << 30)) ;;
+    *[tT]) echo $((digits << 40)) ;;
+    *) echo "$digits" ;;
+  esac
+}
+
+# Whether the second option replaces or contradicts the first.
+is_displaced_by() {
+  classify "$1"
+  [ -n "$subject" ] || return 1
+  first=$subject
+  classify "$2"
+  case $first:$subject in
+    *: | excluded:excluded) false ;;
+    collector:excluded | excluded:collector) [ "${1#-XX:?}" = "${2#-XX:?}" ] ;;
+    # A young generation is sized for one heap and one collector.
+    "$subject:$subject" | all:* | *:all | young:*) true ;;
+    maximum:share | initial:share | share:maximum) true ;;
+    initial:maximum) [ "$(bytes_of "$1")" -gt "$(bytes_of "$2")" ] ;;
+    maximum:initial | maximum:young | initial:young) [ "$(bytes_of "$1")" -lt "$(bytes_of "$2")" ] ;;
+    *) false ;;
+  esac
+}
+
+# Prints the options of the first list that the second does not displace, then the second list.
+overlay() (
+  for weak in $1; do
+    for strong in $2; do
+      if is_displaced_by "$weak" "$strong"; then continue 2; fi
+    done
+    printf '%s ' "$weak"
+  done
+  printf '%s' "$2"
+)
+
+# Prints the options of a JVM, given its defaults.
+java_options() (
+  merged=$(overlay "$*" "${TALLYSTICK_JAVA_OPTS:-}")
+  subjects=
+  for word in $merged; do
+    classify "$word"
+    subjects="$subjects $subject"
+  done
+  case $subjects in
+    *collector* | *all*) ;;
+    # Java does not look for another collector if its own choice is excluded.
+    *excluded*)
+      for other in G1 Serial Parallel; do
+        case $merged in *"-XX:-Use${other}GC"*) continue ;; esac
+        printf -- '-XX:+Use%sGC ' "$other"
+        break
+      done
+      ;;
+  esac
+  printf '%s' "$merged"
+)
+
+# Moves the heap and collector options out of an environment variable, into taken.
+take_from() {
+  taken=
+  rest=
+  given=
+  eval "given=\${$1:-}"
+  for word in $given; do
+    classify "$word"
+    if [ -n "$subject" ]; then taken="${taken:+$taken }$word"; else rest="${rest:+$rest }$word"; fi
+  done
+  [ -n "$taken" ] || return 0
+  if [ -n "$rest" ]; then export "$1=$rest"; else unset "$1"; fi
+}
+
+# Every JVM reads Java's own variables, the child Cassandra too, so their heap and collector options are removed. Java
+# ranks _JAVA_OPTIONS above the command line, so its options still displace the defaults. Sets ignored_options.
+clear_java_variables() {
+  ignored_options=
+  [ -n "${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" ] || return 0
+  for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS; do
+    take_from "$variable"
+    [ -z "$taken" ] || ignored_options="${ignored_options:+$ignored_options, }$taken in $variable"
+  done
+  take_from _JAVA_OPTIONS
+  TALLYSTICK_JAVA_OPTS=$(overlay "$taken" "${TALLYSTICK_JAVA_OPTS:-}")
+  export TALLYSTICK_JAVA_OPTS
+  for word in $taken; do
+    case " $TALLYSTICK_JAVA_OPTS " in *" $word "*) continue ;; esac
+    ignored_options="${ignored_options:+$ignored_options, }$word in _JAVA_OPTIONS"
+  done
+}
+
 # --- running -------------------------------------------------------------------------------------
 
 # Runs a program of a module beside the engine. Arguments: its folder, its main class, its arguments.
@@ -178,26 +270,31 @@ run_program() {
   class_path=$(program_class_path "$1")
   main=$2
   shift 2
-  # shellcheck disable=SC2086
-  exec "$java" $release_options $program_options ${TALLYSTICK_JAVA_OPTS:-} "-Dtallystick.home=$home" \
+  # shellcheck disable=SC2046,SC2086
+  exec "$java" $release_options $(java_options "$program_options") "-Dtallystick.home=$home" \
     -cp "$class_path" "$main" "$@"
 }
 
 # Each pattern lists a command's current spelling, then those of earlier releases. Patterns with a dash match an
 # option before the verb, which is then unknown here: they choose what suits all of the noun's commands.
 run_command() {
-  heap=
   on_out_of_memory=
   command=${1:-}
   case $command in cluster | tls | transfer | ledger | receipt | log | approval) command="$command ${2:-}" ;; esac
   case $command in
+    start | demo | "cluster start" | "cluster demo" | "cluster restart" | "cluster rolling-restart")
+      [ -z "$ignored_options" ] ||
+        say "ignoring $ignored_options: set a node's heap and collector in TALLYSTICK_JAVA_OPTS."
+      ;;
+  esac
+  case $command in
     cards)
       shift
       case "${1:-} ${2:-}" in
-        "file import" | "file submit") program_options="$program_options $lean_compiler $(unless_user_sets_heap "$file_heap")" ;;
+        "file import" | "file submit") program_options="$program_options $lean_compiler $file_heap" ;;
         demo* | serve* | "window report" | report*) ;;
         "acceptor key") program_options=$brief_options ;;
-        "acceptor "*) program_options="$program_options $lean_compiler $(unless_user_sets_heap "$acceptor_heap")" ;;
+        "acceptor "*) program_options="$program_options $lean_compiler $acceptor_heap" ;;
         "card import" | "card load") ;;
         -* | "file -"* | "card -"* | "window -"*) ;;
         *) program_options="$brief_options $(archive_option "$cards_archive")" ;;
@@ -207,7 +304,7 @@ run_command() {
     fx)
       shift
       case "${1:-} ${2:-}" in
-        "trade import" | capture*) program_options="$program_options $lean_compiler $(unless_user_sets_heap "$file_heap")" ;;
+        "trade import" | capture*) program_options="$program_options $lean_compiler $file_heap" ;;
         serve*) program_options="$program_options $lean_compiler" ;;
         demo* | "value-date settle" | settle* | queue*) ;;
         -* | "trade -"* | "value-date -"*) ;;
@@ -217,11 +314,9 @@ run_command() {
       ;;
     load-test | load)
       shift
-      # One collector thread, two compiler threads, and all memory allocated at the start: the driver must not take
-      # resources from the server.
-      # shellcheck disable=SC2086
-      exec "$java" $release_options -Xms256m -Xmx512m -XX:+AlwaysPreTouch -XX:+UseSerialGC -XX:CICompilerCount=2 \
-        ${TALLYSTICK_JAVA_OPTS:-} -cp "$(load_class_path)" io.tallystick.load.LoadDriver --root "$home" "$@"
+      # shellcheck disable=SC2046,SC2086
+      exec "$java" $release_options $(java_options "$driver_options") -cp "$(load_class_path)" \
+        io.tallystick.load.LoadDriver --root "$home" "$@"
       ;;
     queue | lsm)
       shift
@@ -229,7 +324,8 @@ run_command() {
       ;;
     start | demo)
       options="$server_options $(huge_pages) $(archive_option "$server_archive") -Xlog:cds=off"
-      heap=$(smaller_first_heap)
+      # The heap that cluster start gives its nodes. One option at a time: --heap may be below their initial size.
+      for size in ${TALLYSTICK_CLUSTER_HEAP:-}; do options=$(overlay "$options" "$size"); done
       # The JVM's own exit has the fixed code 3, which invites a retry. So the JVM writes to a pipe instead, and
       # OutOfMemoryExit halts it with 12. No shell stays in between: signals must reach the JVM.
       if open_pipe 2>/dev/null; then
@@ -291,7 +387,7 @@ run_command() {
       class_path=$(client_class_path)
       ;;
   esac
-  # shellcheck disable=SC2086
-  exec "$java" $release_options $options ${on_out_of_memory:+"$on_out_of_memory"} ${TALLYSTICK_JAVA_OPTS:-} $heap \
+  # shellcheck disable=SC2046,SC2086
+  exec "$java" $release_options ${on_out_of_memory:+"$on_out_of_memory"} $(java_options "$options") \
     -Djdk.console=java.base "-Dtallystick.home=$home" -cp "$class_path" io.tallystick.cli.Main "$@"
 }

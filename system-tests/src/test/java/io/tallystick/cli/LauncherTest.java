@@ -164,21 +164,6 @@ final class LauncherTest {
     assertThat(builds()).isEqualTo(1);
   }
 
-  /** Java refuses an initial heap above the maximum. */
-  @Test
-  void aSmallLargestHeapIsAlsoTheFirstOne() throws Exception {
-    assertThat(started("-Xmx400m")).contains("-Xmx400m -Xms400m ");
-    assertThat(started("-Xms256m -Xmx200m")).contains("-Xmx200m -Xms200m ");
-    assertThat(started("-Xms200m -Xmx400m")).doesNotContain("-Xms400m");
-    assertThat(started("-Xmx4g")).doesNotContain("-Xms4").contains("-Xms512m");
-  }
-
-  private String started(String options) throws IOException, InterruptedException {
-    ProcessBuilder start = launcher(project.resolve("tallystick"), "start");
-    start.environment().put("TALLYSTICK_JAVA_OPTS", options);
-    return finish(start).output();
-  }
-
   @Test
   void changedNewMovedAndRemovedSourcesAreBuiltAnewButTouchedOnesAreNot() throws Exception {
     run("status");

@@ -73,9 +73,7 @@ public final class ClusterControl {
               + ".");
     }
     Process process =
-        launcher
-            .get()
-            .withJavaOptions(List.of(file.javaOptions()))
+        ClusterPlan.forNodes(launcher.get(), file.javaOptions())
             .startDetached(folder.nodeLog(number), CommandLines.node(folder, file, node));
     started.put(number, process);
     ProcessNote note = ProcessNote.of(process.toHandle());

@@ -2,6 +2,7 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Launcher;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.node.CassandraChoice;
 import java.util.ArrayList;
@@ -84,6 +85,17 @@ public record ClusterPlan(
       return heap.isEmpty() && javaOptions.isEmpty() ? before : jvm(heap.orElse(HEAP_DEFAULT));
     }
     return jvm(heap.orElse(was.group(1)), javaOptions.isEmpty() ? was.group(2) : javaOptions);
+  }
+
+  /**
+   * A launcher for nodes with the JVM options of a cluster's file. The cluster's heap is passed
+   * apart from the user's options, so that they override it like any other default.
+   */
+  static Launcher forNodes(Launcher launcher, String stored) {
+    Matcher parts = JVM.matcher(stored);
+    return parts.matches()
+        ? launcher.withClusterHeap(jvm(parts.group(1), "")).withJavaOptions(List.of(parts.group(2)))
+        : launcher.withJavaOptions(List.of(stored));
   }
 
   private static ClusterFile.Cassandra cassandra(CassandraChoice choice, ClusterPorts ports) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Launcher;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.node.CassandraChoice;
 import java.nio.file.Files;
@@ -42,6 +43,13 @@ final class ClusterFileTest {
     assertThat(again(file, Optional.empty(), "")).isEqualTo("-Xms256m -Xmx800m -Da=b");
     assertThat(again(file, Optional.of("2g"), "")).isEqualTo("-Xms256m -Xmx2g -Da=b");
     assertThat(again(file, Optional.empty(), "-Dc=d -De")).isEqualTo("-Xms256m -Xmx800m -Dc=d -De");
+  }
+
+  @Test
+  void nodesGetTheClustersHeapApartFromTheUsersOptions() {
+    assertThat(ClusterPlan.forNodes(Launcher.in(root), PLAN.newFile().javaOptions()).environment())
+        .containsEntry("TALLYSTICK_CLUSTER_HEAP", "-Xms256m -Xmx800m")
+        .containsEntry("TALLYSTICK_JAVA_OPTS", "-Da=b");
   }
 
   private String again(ClusterFile file, Optional<String> heap, String javaOptions) {

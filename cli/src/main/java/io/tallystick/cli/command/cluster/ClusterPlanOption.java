@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 
 /** Options of the cluster to start; shared with the demonstration. */
 final class ClusterPlanOption {
-  /** Further JVM options of each node, appended to the cluster's own. */
+  /** Further JVM options of each node, which override the cluster's own. */
   private static final String NODE_OPTIONS_VARIABLE = "TALLYSTICK_JAVA_OPTS";
 
   @Option(

@@ -25,8 +25,11 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
   /** Set by the script: the folder that contains it. */
   private static final String HOME_PROPERTY = "tallystick.home";
 
-  /** The script passes these options to the JVM after its own. */
+  /** These options override the script's own. */
   private static final String JAVA_OPTIONS = "TALLYSTICK_JAVA_OPTS";
+
+  /** The script uses these options instead of a node's default heap. */
+  private static final String CLUSTER_HEAP = "TALLYSTICK_CLUSTER_HEAP";
 
   /**
    * Gives a process its own session if the system has {@code setsid}. Elsewhere the shell ignores
@@ -106,6 +109,13 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
     List<String> words = new ArrayList<>(prefix);
     words.addAll(1, options);
     return new Launcher(words, environment, folder);
+  }
+
+  /** Sets the default heap of the nodes that the script starts; JVM options override it. */
+  public Launcher withClusterHeap(String options) {
+    Map<String, String> more = new HashMap<>(environment);
+    more.put(CLUSTER_HEAP, options);
+    return new Launcher(prefix, more, folder);
   }
 
   /** For temporary nodes, which must start quickly. Earlier releases ignore the variable. */
