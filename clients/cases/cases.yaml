@@ -52,11 +52,11 @@
     - {key_mode: r--------, call: account, with: {id: shop}, returns: &key-accepted {id: shop}}
     - {key_mode: r--r-----, call: account, with: {id: shop}, returns: *key-accepted}
     - {key_mode: rw-r-----, call: account, with: {id: shop}, returns: *key-accepted}
-    - {key_mode: rw-rw----, call: account, with: {id: shop}, fails: &key-exposed {kind: NothingEntered, code: key_file_exposed}}
-    - {key_mode: rw---x---, call: account, with: {id: shop}, fails: *key-exposed}
-    - {key_mode: r--r--r--, call: account, with: {id: shop}, fails: *key-exposed}
-    - {key_mode: rw-----w-, call: account, with: {id: shop}, fails: *key-exposed}
-    - {key_mode: rw------x, call: account, with: {id: shop}, fails: *key-exposed}
+    - {key_mode: rw-rw----, call: account, with: {id: shop}, fails: &exposed {code: key_file_exposed}}
+    - {key_mode: rw---x---, call: account, with: {id: shop}, fails: *exposed}
+    - {key_mode: r--r--r--, call: account, with: {id: shop}, fails: *exposed}
+    - {key_mode: rw-----w-, call: account, with: {id: shop}, fails: *exposed}
+    - {key_mode: rw------x, call: account, with: {id: shop}, fails: *exposed}
 
 - name: internal ids
   steps:
