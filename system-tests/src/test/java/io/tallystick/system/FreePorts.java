@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * Ports for servers whose address must be known before they listen, or that restart on the same
@@ -40,6 +41,15 @@ public final class FreePorts {
       }
     }
     throw new IllegalStateException("found no " + count + " free ports in a row");
+  }
+
+  /** Skips the test unless this machine can listen on a loopback address, such as {@code ::1}. */
+  public static void assumeAddress(String address) {
+    try {
+      new ServerSocket(0, 1, InetAddress.getByName(address)).close();
+    } catch (IOException missing) {
+      Assumptions.abort("skipped: this machine cannot listen on " + address);
+    }
   }
 
   private static boolean reserve(int first, int count) {

@@ -10,6 +10,7 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import com.typesafe.config.ConfigFactory;
 import io.tallystick.cluster.wire.OwnAddress;
+import io.tallystick.system.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,23 +21,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes, each with its own view of the leader. */
 final class ClusterMembershipTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
 
+  private static final String IPV4 = "127.0.0.1";
+  private static final String IPV6 = "::1";
+
   private final List<Node> all = new ArrayList<>();
-  private final Node first = start(0);
-  private final Node second = start(0);
-  private final Node third = start(0);
+  private final Node first = start(IPV4, 0);
+  private final Node second = start(IPV4, 0);
 
   private static final class Node {
     private final ActorSystem<Void> system;
     private final Address address;
+    private final NodeAddress inPeers;
     private final CountDownLatch downed = new CountDownLatch(1);
     private final AtomicInteger looks = new AtomicInteger();
 
@@ -45,7 +52,7 @@ final class ClusterMembershipTest {
 
     private volatile Optional<Address> leader = Optional.empty();
 
-    Node(int port) {
+    Node(String host, int port) {
       system =
           ActorSystem.create(
               Behaviors.empty(),
@@ -54,7 +61,7 @@ final class ClusterMembershipTest {
                       """
                     akka.loglevel = WARNING
                     akka.actor.provider = cluster
-                    akka.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
+                    akka.remote.artery.canonical { hostname = "%s", port = %d }
                     akka.cluster.jmx.multi-mbeans-in-same-jvm = on
                     akka.cluster.seed-node-timeout = 250ms
                     akka.cluster.gossip-interval = 50ms
@@ -63,18 +70,19 @@ final class ClusterMembershipTest {
                     akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                     akka.coordinated-shutdown.exit-jvm = off
                     """
-                          .formatted(port))
+                          .formatted(host, port))
                   .withFallback(ConfigFactory.load()));
       address = OwnAddress.of(system);
+      inPeers = new NodeAddress(host, address.getPort().orElseThrow());
     }
 
     void join(Node... peers) {
+      join(Stream.of(peers).map(peer -> peer.inPeers).toList());
+    }
+
+    void join(List<NodeAddress> peers) {
       SortedMap<Integer, NodeAddress> addresses = new TreeMap<>();
-      for (Node peer : peers) {
-        addresses.put(
-            addresses.size() + 1,
-            new NodeAddress("127.0.0.1", peer.address.getPort().orElseThrow()));
-      }
+      peers.forEach(peer -> addresses.put(addresses.size() + 1, peer));
       ClusterMembership.join(
           system,
           addresses,
@@ -116,8 +124,8 @@ final class ClusterMembershipTest {
     }
   }
 
-  private Node start(int port) {
-    Node node = new Node(port);
+  private Node start(String host, int port) {
+    Node node = new Node(host, port);
     all.add(node);
     return node;
   }
@@ -136,10 +144,15 @@ final class ClusterMembershipTest {
   }
 
   private void joinBoth() {
-    led(Optional.of(first.address));
-    first.join(first, second);
-    second.join(first, second);
-    Awaitility.await().atMost(PATIENCE).until(() -> first.members() == 2 && second.isUp());
+    joinBoth(first, second);
+  }
+
+  private static void joinBoth(Node leader, Node follower) {
+    for (Node node : List.of(leader, follower)) {
+      node.leader = Optional.of(leader.address);
+      node.join(leader, follower);
+    }
+    Awaitility.await().atMost(PATIENCE).until(() -> leader.members() == 2 && follower.isUp());
   }
 
   private void giveUpTheSecond() {
@@ -200,6 +213,7 @@ final class ClusterMembershipTest {
 
   @Test
   void whoWasLetInByANodeThatToldNobodyOfItIsNotLeftOutside() throws Exception {
+    Node third = start(IPV4, 0);
     joinBoth();
     third.leader = Optional.of(second.address);
     third.join(first, second, third);
@@ -212,17 +226,28 @@ final class ClusterMembershipTest {
     Awaitility.await().atMost(PATIENCE).until(() -> third.isUp() || !third.goesOn());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {IPV4, IPV6})
+  void aRestartedNodeHasItsPredecessorRemovedWithoutAskingALeader(String host) throws Exception {
+    FreePorts.assumeAddress(host);
+    Node survivor = start(host, 0);
+    Node lost = start(host, 0);
+    joinBoth(survivor, lost);
+    lost.system.terminate();
+    lost.system.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    survivor.awaitLooks();
+    assertThat(survivor.members()).isEqualTo(2);
+    Node restarted = start(host, lost.inPeers.port());
+    restarted.join(survivor, restarted);
+    Awaitility.await().atMost(PATIENCE).until(() -> survivor.members() == 1);
+    assertThat(survivor.goesOn()).isTrue();
+  }
+
   @Test
-  void aRestartedNodeHasItsPredecessorRemovedWithoutAskingALeader() throws Exception {
-    joinBoth();
-    second.system.terminate();
-    second.system.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
-    first.awaitLooks();
-    assertThat(first.members()).isEqualTo(2);
-    Node restarted = start(second.address.getPort().orElseThrow());
-    restarted.join(first, restarted);
-    Awaitility.await().atMost(PATIENCE).until(() -> first.members() == 1);
-    assertThat(first.goesOn()).isTrue();
+  void aPeerWhoseHostAkkaCannotParseDoesNotPreventTheCluster() {
+    first.leader = Optional.of(first.address);
+    first.join(List.of(first.inPeers, new NodeAddress("node_2", 1)));
+    Awaitility.await().atMost(PATIENCE).until(first::isUp);
   }
 
   @Test

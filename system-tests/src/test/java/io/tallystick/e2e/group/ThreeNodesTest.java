@@ -186,6 +186,8 @@ class ThreeNodesTest {
       String elsewhere = "{\"node\":%d,\"address\":\"127.0.0.1:1\"}";
       assertThat(SignedClient.code(asked.post(MEMBERS, elsewhere.formatted(follower))))
           .isEqualTo("422 node_address_differs");
+      assertThat(SignedClient.code(asked.post(MEMBERS, "{\"node\":4,\"address\":\"node_4:1\"}")))
+          .isEqualTo("400 address_malformed");
       assertThat(remove(asked, lost)).startsWith("200");
       awaitMembers(asked, 2);
     }

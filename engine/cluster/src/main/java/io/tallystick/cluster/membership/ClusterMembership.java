@@ -19,6 +19,7 @@ import akka.cluster.typed.SelfRemoved;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.UniqueAddress;
+import io.tallystick.ordering.transport.AkkaAddresses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,9 @@ public final class ClusterMembership {
     this.cluster = Cluster.get(context.getSystem());
     this.peers =
         peers.values().stream()
-            .map(at -> new Address("akka", context.getSystem().name(), at.host(), at.port()))
+            .map(at -> AkkaAddresses.of(context.getSystem().name(), at.host(), at.port()))
+            // Akka refuses a whole list of seed nodes if it cannot use one of them.
+            .filter(AkkaAddresses::isUsable)
             .toList();
     this.leader = leader;
     this.lookInterval = lookInterval;

@@ -2,6 +2,7 @@ package io.tallystick.cluster.membership;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.transport.AkkaAddresses;
 import java.util.Objects;
 
 /**
@@ -31,15 +32,36 @@ public record NodeAddress(String host, int port) {
     String bare = bracketed ? host.substring(1, host.length() - 1) : host;
     boolean hostOk = bracketed ? bare.matches("[0-9A-Fa-f:.%]+") : bare.matches("[A-Za-z0-9._-]+");
     if (!hostOk || !port.matches("[0-9]{1,5}") || outside(Integer.parseInt(port))) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "address_malformed",
+      throw malformed(
           field,
           text,
-          TallystickException.NO_ROW,
           "must be HOST:PORT such as 10.0.0.5:25520, with a port from 1 to " + PORT_MAX);
     }
     return new NodeAddress(bare, Integer.parseInt(port));
+  }
+
+  /**
+   * Like {@link #parse}, but also refuses a host that other nodes could not send to. A list of
+   * peers may contain such a host, so that the remaining nodes still start.
+   *
+   * @throws TallystickException INVALID, {@code address_malformed}
+   */
+  public static NodeAddress parseUsable(String field, String text) {
+    NodeAddress address = parse(field, text);
+    if (!AkkaAddresses.isUsable(AkkaAddresses.of("any", address.host(), address.port()))) {
+      throw malformed(
+          field,
+          text,
+          "must have an IP address, or a host name of letters, digits, hyphens and dots such as"
+              + " node-4.example.com. Restart the new node with such a host in --peers, and add it"
+              + " under that host");
+    }
+    return address;
+  }
+
+  private static TallystickException malformed(String field, String text, String rule) {
+    return TallystickException.field(
+        ErrorKind.INVALID, "address_malformed", field, text, TallystickException.NO_ROW, rule);
   }
 
   private static boolean outside(int port) {

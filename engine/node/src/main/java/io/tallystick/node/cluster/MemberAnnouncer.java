@@ -196,7 +196,7 @@ final class MemberAnnouncer implements AutoCloseable {
   }
 
   private CompletionStage<Void> invite(int node, String address) {
-    String place = NodeAddress.parse("address", address).toString();
+    String place = NodeAddress.parseUsable("address", address).toString();
     MemberChecks.address(ordering.membership(), node, place, directory::placeOf, manager::isActive);
     directory.put(node, place);
     manager.invite(node);

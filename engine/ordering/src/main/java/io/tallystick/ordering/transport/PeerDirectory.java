@@ -12,7 +12,10 @@ public final class PeerDirectory implements PeerAddresses {
   private static final int PORT_MAX = 65_535;
 
   private final String system;
-  private final Map<Integer, Address> addresses = new ConcurrentHashMap<>();
+  private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
+
+  /** {@code isUsable} is stored because every message looks its receiver up. */
+  private record Peer(Address address, boolean isUsable) {}
 
   /**
    * @param system name of the actor system, the same on every node
@@ -21,9 +24,11 @@ public final class PeerDirectory implements PeerAddresses {
     this.system = system;
   }
 
+  /** Also null if Akka cannot use the node's address, which a list of peers may contain. */
   @Override
   public Address addressOf(int node) {
-    return addresses.get(node);
+    Peer known = peers.get(node);
+    return known != null && known.isUsable() ? known.address() : null;
   }
 
   /**
@@ -47,22 +52,29 @@ public final class PeerDirectory implements PeerAddresses {
     if (port < 1 || port > PORT_MAX) {
       throw invalid(node, hostAndPort);
     }
-    addresses.put(node, new Address("akka", system, hostAndPort.substring(0, colon), port));
+    Address address = AkkaAddresses.of(system, hostAndPort.substring(0, colon), port);
+    peers.put(node, new Peer(address, AkkaAddresses.isUsable(address)));
   }
 
   /** A node's address in the form used by {@link #put}; empty if unknown. */
   public String placeOf(int node) {
-    Address known = addresses.get(node);
-    return known == null ? "" : known.getHost().orElse("") + ":" + known.getPort().orElse(0);
+    Peer known = peers.get(node);
+    if (known == null) {
+      return "";
+    }
+    return known.address().getHost().orElse("") + ":" + known.address().getPort().orElse(0);
   }
 
   /** Removes a node that has left permanently. */
   public void remove(int node) {
-    addresses.remove(node);
+    peers.remove(node);
   }
 
+  /** All nodes, including those whose address Akka cannot use. */
   public Map<Integer, Address> all() {
-    return new TreeMap<>(addresses);
+    Map<Integer, Address> all = new TreeMap<>();
+    peers.forEach((node, peer) -> all.put(node, peer.address()));
+    return all;
   }
 
   private static TallystickException invalid(int node, String hostAndPort) {

@@ -27,6 +27,14 @@ class PeerDirectoryTest {
     assertThat(peers.addressOf(3)).isNull();
   }
 
+  @Test
+  void aHostThatAkkaCannotParseIsListedButGetsNoMessages() {
+    peers.put(4, "node_4:25520");
+    assertThat(peers.addressOf(4)).isNull();
+    assertThat(peers.placeOf(4)).isEqualTo("node_4:25520");
+    assertThat(peers.all()).containsOnlyKeys(4);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "host", ":25520", "host:", "host:x", "host:0", "host:65536"})
   void whatIsNoAddressIsRefusedByName(String text) {
