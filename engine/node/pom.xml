@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-common</artifactId></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId>
       <exclusions>

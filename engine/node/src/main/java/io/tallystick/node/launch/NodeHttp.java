@@ -3,8 +3,10 @@ package io.tallystick.node.launch;
 import akka.actor.typed.ActorSystem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.util.NetUtil;
 import io.tallystick.api.HealthServer;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.config.tls.ServerTls;
@@ -14,6 +16,8 @@ import io.tallystick.node.Teardown;
 import io.tallystick.node.cluster.RemotingTls;
 import io.tallystick.settlement.NodeState;
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -42,7 +46,7 @@ final class NodeHttp {
         .withConsole(console)
         .withBinding(
             ApiSettings.Binding.at(
-                http.host(), options.port(), http.allowedHosts(), http.tls().map(ServerTls::new)))
+                http.host(), options.port(), allowedHosts(), http.tls().map(ServerTls::new)))
         .withTimeouts(
             development
                 .timeouts()
@@ -50,19 +54,33 @@ final class NodeHttp {
                 .withIdleTimeoutMs(http.idleTimeoutMs()));
   }
 
+  /** The configured names, and the host of {@link #url}. An empty list accepts every name. */
+  private Set<String> allowedHosts() {
+    Set<String> names = new HashSet<>(http.allowedHosts());
+    if (!names.isEmpty()) {
+      String own = advertisedHost();
+      names.add(own);
+      if (NetUtil.isValidIpV6Address(own)) {
+        // Browsers and curl shorten an IPv6 address as in RFC 5952.
+        names.add(NetUtil.bytesToIpAddress(NetUtil.createByteArrayFromIpAddressString(own)));
+      }
+    }
+    return names;
+  }
+
   /** The URL at which other nodes reach this one. */
   URI url(int port) {
     String scheme = http.tls().isPresent() ? "https://" : "http://";
-    return URI.create(scheme + advertisedHost() + ":" + port);
+    return URI.create(scheme + new NodeAddress(advertisedHost(), port));
   }
 
   /** The host name for other nodes: that of remoting if HTTP listens on all interfaces. */
   private String advertisedHost() {
     String host = http.host();
     boolean everywhere = host.equals("0.0.0.0") || host.equals("::");
-    String name =
-        everywhere && options.place().address() != null ? options.place().address().host() : host;
-    return name.indexOf(':') < 0 ? name : "[" + name + "]";
+    return everywhere && options.place().address() != null
+        ? options.place().address().host()
+        : host;
   }
 
   private void bindCertificates(ActorSystem<?> system, MeterRegistry registry) {
