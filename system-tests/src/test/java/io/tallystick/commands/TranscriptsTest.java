@@ -26,7 +26,7 @@ public class TranscriptsTest {
   protected static final Set<String> OF_PROGRAMS =
       Set.of("authorisation", "banks", "cards", "disputes", "fx", "fx-default", "queue");
 
-  private static final Path LOGS = Path.of("target", "transcripts");
+  static final Path LOGS = Path.of("target", "transcripts");
 
   private Workplace workplace;
 
@@ -41,7 +41,8 @@ public class TranscriptsTest {
   }
 
   protected boolean runs(String transcript) {
-    return !OF_PROGRAMS.contains(transcript);
+    return !OF_PROGRAMS.contains(transcript)
+        && !transcript.equals(SecureClusterGuideTest.TRANSCRIPT);
   }
 
   protected Stream<Named<Transcript>> transcripts() throws IOException {

@@ -1,14 +1,15 @@
 package io.tallystick.e2e.files;
 
+import static io.tallystick.system.CzechBank.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.system.CzechBank;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Ran;
 import io.tallystick.system.SharedCassandra;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -27,8 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A year of real bank data, imported through a real server and journalled in a real Cassandra. */
 class CzechBankYearTest {
-  private static final Path DATA = Path.of("../../shared/data/czech-bank");
-
   @TempDir Path folder;
 
   private Keyspace journal;
@@ -36,8 +34,7 @@ class CzechBankYearTest {
 
   @Test
   void theYearImportsWithEveryBalanceAndEveryMonthlyNetPositionExact() throws Exception {
-    assumeTrue(
-        Files.isDirectory(DATA), "skipped: the data of ../shared/data/czech-bank is not here");
+    CzechBank.assumeData();
     Path data = folder.resolve("data");
     journal = SharedCassandra.keyspace();
     config = journal.writeConfig(folder.resolve("journal.conf")).toString();
@@ -69,25 +66,11 @@ class CzechBankYearTest {
             "\"transfers\":{\"rows\":28205,\"created\":" + created + ",\"exists\":" + thereBefore);
   }
 
-  /**
-   * Compares the exported debits and credits of every account with values computed independently.
-   */
   private void balancesAreExact(TestNode node) throws IOException {
     Path out = folder.resolve("exported-accounts.csv");
     Ran ran = node.client("export", "--accounts", out.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
-    List<String> header = List.of(Files.readAllLines(out).get(0).split(","));
-    int account = header.indexOf("account");
-    int debits = header.indexOf("debits_posted");
-    int credits = header.indexOf("credits_posted");
-    List<String> found = new ArrayList<>();
-    for (String line : Files.readAllLines(out).stream().skip(1).toList()) {
-      String[] fields = line.split(",", -1);
-      found.add(fields[account] + "," + fields[debits] + "," + fields[credits]);
-    }
-    List<String> expected = new ArrayList<>(lines("expected-balances.csv"));
-    expected.remove(0);
-    assertThat(found).containsExactlyInAnyOrderElementsOf(expected);
+    CzechBank.assertBalancesAreExact(Files.readAllLines(out));
   }
 
   private static long number(String json, String field) {
