@@ -124,6 +124,7 @@ final class HealthServerTest {
     "GET http://node:1/health/live HTTP/1.1, 200 OK, {\"status\":\"live\"}",
     "HEAD /health/live HTTP/1.1, 200 OK, ''",
     "GET /v1/accounts HTTP/1.1, 404 Not Found, {\"status\":\"not_found\"}",
+    "GET http:/metrics#://node/health/live HTTP/1.1, 400 Bad Request, ",
     "no request, 400 Bad Request, ",
   })
   void aProbeNeedNotNameTheServer(String line, String status, String body) throws Exception {

@@ -167,6 +167,10 @@ public final class ServerUnderTest implements AutoCloseable {
 
   /** A separate connection, for bytes that no client library would send. */
   public Socket socket() throws IOException {
+    return socket(port);
+  }
+
+  private static Socket socket(int port) throws IOException {
     Socket socket = new Socket("127.0.0.1", port);
     socket.setSoTimeout(20_000);
     return socket;
@@ -174,7 +178,11 @@ public final class ServerUnderTest implements AutoCloseable {
 
   /** Sends raw bytes and reads the response until the server closes the connection. */
   public String raw(String bytes) throws IOException {
-    try (Socket socket = socket()) {
+    return raw(port, bytes);
+  }
+
+  static String raw(int port, String bytes) throws IOException {
+    try (Socket socket = socket(port)) {
       socket.getOutputStream().write(bytes.getBytes(StandardCharsets.UTF_8));
       socket.getOutputStream().flush();
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

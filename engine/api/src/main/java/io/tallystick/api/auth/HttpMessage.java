@@ -6,15 +6,9 @@ import java.util.List;
 
 final class HttpMessage implements SignedMessage {
   private final RequestHead head;
-  private final String path;
-  private final String query;
 
   HttpMessage(RequestHead head) {
     this.head = head;
-    String target = head.target();
-    int mark = target.indexOf('?');
-    this.path = mark < 0 ? target : target.substring(0, mark);
-    this.query = mark < 0 ? null : target.substring(mark + 1);
   }
 
   @Override
@@ -24,12 +18,12 @@ final class HttpMessage implements SignedMessage {
 
   @Override
   public String path() {
-    return path;
+    return head.uri().path();
   }
 
   @Override
   public String query() {
-    return query;
+    return head.uri().query();
   }
 
   @Override

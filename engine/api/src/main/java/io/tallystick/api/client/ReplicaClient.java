@@ -120,7 +120,7 @@ public final class ReplicaClient {
   private FullHttpRequest passed(URI node, ApiRequest request, byte[] body, long leftMs) {
     return request(
         HttpMethod.valueOf(request.head().method()),
-        request.head().target(),
+        request.head().uri().originForm(),
         body,
         PassedHead.of(node, request.head(), leftMs, hop));
   }

@@ -64,13 +64,13 @@ public final class BriefConnections extends ChannelInitializer<SocketChannel> {
     connection.pipeline().addLast(new HttpServerCodec(Connections.DECODER), new OneRequest());
   }
 
-  /** The path of a request target, which may be a complete URI. */
-  static String path(String target) {
-    int authority = target.startsWith("/") ? -1 : target.indexOf("://");
-    int from = authority < 0 ? 0 : target.indexOf('/', authority + 3);
-    String local = from < 0 ? "/" : target.substring(from);
-    int query = local.indexOf('?');
-    return query < 0 ? local : local.substring(0, query);
+  private Response responseTo(HttpRequest head) {
+    if (head.decoderResult().isFailure()) {
+      return HeadProblems.of(head).toResponse();
+    }
+    return TargetUri.parse("http", null, head.uri())
+        .map(uri -> answers.apply(uri.path()))
+        .orElseGet(() -> HeadProblems.target().toResponse());
   }
 
   private final class OneRequest extends ChannelInboundHandlerAdapter {
@@ -105,10 +105,7 @@ public final class BriefConnections extends ChannelInitializer<SocketChannel> {
     private void answer(ChannelHandlerContext context) {
       deadline.cancel(false);
       deadline = closeAfter(context, bounds.readWithinMs);
-      Response response =
-          head.decoderResult().isFailure()
-              ? HeadProblems.of(head).toResponse()
-              : answers.apply(path(head.uri()));
+      Response response = responseTo(head);
       boolean headOnly = head.method().equals(HttpMethod.HEAD);
       boolean older = head.protocolVersion().equals(HttpVersion.HTTP_1_0);
       writer

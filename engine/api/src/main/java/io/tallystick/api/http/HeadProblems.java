@@ -5,7 +5,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
-import java.util.List;
 import java.util.Set;
 
 /** Checks a request's head before routing. */
@@ -38,29 +37,16 @@ final class HeadProblems {
     if (http.headers().size() > FIELDS_MAX) {
       return malformed("A request can have at most " + FIELDS_MAX + " header fields.");
     }
-    List<String> hosts = http.headers().getAll(HttpHeaderNames.HOST);
-    if (hosts.size() > 1
-        || (hosts.isEmpty()
-            && http.protocolVersion().equals(HttpVersion.HTTP_1_1)
-            && !RequestHead.isProbe(http.uri()))) {
+    if (http.headers().getAll(HttpHeaderNames.HOST).size() > 1) {
       return malformed("A request must have exactly one Host field.");
-    }
-    if (!hosts.isEmpty() && saysMoreThanPlace(hosts.get(0))) {
-      return malformed("The Host field must contain only a name and a port.");
     }
     return null;
   }
 
-  /** A path in {@code Host} would replace the request target, which signatures cover. */
-  private static boolean saysMoreThanPlace(String host) {
-    return host.indexOf('/') >= 0
-        || host.indexOf('?') >= 0
-        || host.indexOf('#') >= 0
-        || host.indexOf('@') >= 0;
-  }
-
   static Problem target() {
-    return malformed("The request target or the Host field is not a valid URI.");
+    return malformed(
+        "The request target must be a valid path or HTTP URI without a fragment, and the Host field"
+            + " must contain only a name and a port.");
   }
 
   static Problem late() {

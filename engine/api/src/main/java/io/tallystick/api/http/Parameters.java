@@ -21,7 +21,7 @@ public final class Parameters {
   }
 
   static Parameters of(TargetUri uri, String... allowed) {
-    if (uri.query().isEmpty()) {
+    if (!uri.hasParameters()) {
       return NONE;
     }
     List<String> known = Arrays.asList(allowed);

@@ -3,66 +3,68 @@ package io.tallystick.api.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /** Method, target and header fields of a request, as received. */
 public final class RequestHead {
-  private static final String SLASH = "/";
   private static final Set<String> PROBED = Set.of("/health/live", "/health/ready");
 
-  /** Replaces the host name that load balancers' probes omit. */
-  private static final String HOST_OF_PROBES = "localhost";
-
   private final String method;
+
+  // Kept only to recognise a repeated target; everything else reads the parsed one.
   private final String wireTarget;
-  private final String host;
+  private final String wireHost;
+
   private final String scheme;
   private final TargetUri uri;
   private final HttpHeaders fields;
 
-  private RequestHead(HttpRequest http, String scheme, String host, TargetUri uri) {
+  private RequestHead(HttpRequest http, String scheme, String wireHost, TargetUri uri) {
     this.method = http.method().name();
     this.wireTarget = http.uri();
     this.fields = http.headers();
     this.scheme = scheme;
-    this.host = host;
+    this.wireHost = wireHost;
     this.uri = uri;
   }
 
   /**
-   * Parses a request's head.
+   * Parses a request's head. The host of a complete URI replaces the Host field (RFC 9112, section
+   * 3.2.2), so that the host which is checked is also the one that is verified and forwarded.
    *
    * @param before the connection's previous request, which usually had the same target; null for
    *     none
-   * @return empty if the target or the host is malformed
+   * @return empty if the target or the host is malformed, or a required Host field is missing
    */
   static Optional<RequestHead> of(HttpRequest http, String scheme, RequestHead before) {
     String target = http.uri();
-    String field = http.headers().get(HttpHeaderNames.HOST);
-    String host = field == null ? (isProbe(target) ? HOST_OF_PROBES : "") : field;
-    boolean same = before != null && before.wireTarget.equals(target) && before.host.equals(host);
-    Optional<TargetUri> uri =
-        same ? Optional.of(before.uri) : TargetUri.parse(absolute(scheme, host, target));
-    return uri.map(parsed -> new RequestHead(http, scheme, host, parsed));
+    String host = http.headers().get(HttpHeaderNames.HOST);
+    boolean same =
+        before != null && before.wireTarget.equals(target) && Objects.equals(before.wireHost, host);
+    TargetUri uri = same ? before.uri : TargetUri.parse(scheme, host, target).orElse(null);
+    if (uri == null) {
+      return Optional.empty();
+    }
+    RequestHead head = new RequestHead(http, scheme, host, uri);
+    if (host == null
+        && http.protocolVersion().equals(HttpVersion.HTTP_1_1)
+        && !head.isHostlessProbe()) {
+      return Optional.empty();
+    }
+    if (!Objects.equals(host, uri.hostField())) {
+      http.headers().set(HttpHeaderNames.HOST, uri.hostField());
+    }
+    return Optional.of(head);
   }
 
-  /** Whether this is a target of load balancers' probes, which often lack a Host field. */
-  static boolean isProbe(String target) {
-    int mark = target.indexOf('?');
-    return PROBED.contains(mark < 0 ? target : target.substring(0, mark));
-  }
-
-  /** Whether it is a probe without a host; web pages always send one. */
+  /** Load balancers' probes often lack a Host field; web pages always send one. */
   boolean isHostlessProbe() {
-    return isProbe(wireTarget) && !fields.contains(HttpHeaderNames.HOST);
-  }
-
-  /** Builds a URI from a target and its host (RFC 9112, section 3.3). */
-  private static String absolute(String scheme, String host, String target) {
-    return target.startsWith(SLASH) ? scheme + "://" + host + target : target;
+    return uri.hostField() == null && PROBED.contains(uri.path());
   }
 
   public String method() {
@@ -80,23 +82,6 @@ public final class RequestHead {
 
   public TargetUri uri() {
     return uri;
-  }
-
-  /**
-   * Path and query with percent-encoding; at least a slash. If the request line contains a complete
-   * URI, only the part from the path on.
-   */
-  public String target() {
-    if (wireTarget.startsWith(SLASH)) {
-      return wireTarget;
-    }
-    int authority = wireTarget.indexOf("://");
-    if (authority < 0) {
-      return SLASH + wireTarget;
-    }
-    int end = wireTarget.substring(authority + 3).replace('?', '/').indexOf('/');
-    String target = end < 0 ? "" : wireTarget.substring(authority + 3 + end);
-    return target.startsWith(SLASH) ? target : SLASH + target;
   }
 
   /** The first value of a header, whose name is case-insensitive; null if it is missing. */

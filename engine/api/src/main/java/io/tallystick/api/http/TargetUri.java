@@ -11,70 +11,93 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The decoded URI of a request, for routing and for {@code @authority}. Signatures cover path and
- * query as sent, never these forms.
+ * The target of a request. Signatures cover {@link #path} and {@link #query}, gateways forward
+ * them, and routing uses only what is decoded from them. So this must remain the only parser of
+ * targets: a second one could let a signature for one path be served at another.
  *
  * <p>{@link java.net.URI} does not fit: it refuses characters that clients send unescaped, such as
  * {@code |} and {@code [}, and hosts with an underscore.
  *
+ * @param hostField host and port as sent; null if the request names no host
  * @param host a name in lower case, or an IPv6 address without brackets; empty if there is none
- * @param port the scheme's default if the URI has none; {@link #NO_PORT} for unknown schemes
+ * @param port the scheme's default if the request names none
+ * @param path as sent, with percent-encoding; at least a slash
+ * @param query as sent; null if there is no question mark
  * @param segments of the path, without empty and dot segments. A final slash adds an empty one, so
  *     that a request with an empty id does not match the path of a list
- * @param query still encoded; empty if there is none
  */
-public record TargetUri(String host, int port, List<String> segments, String query) {
-  static final int NO_PORT = -1;
-
+public record TargetUri(
+    String hostField, String host, int port, String path, String query, List<String> segments) {
   private static final int PORT_MAX = 65_535;
 
-  /** RFC 3986, appendix B. */
-  private static final Pattern PARTS =
+  /** The origin form and the absolute form (RFC 9112, section 3.2). */
+  private static final Pattern TARGET =
       Pattern.compile(
-          "(?:(?<scheme>[^:/?#]+):)?(?://(?<authority>[^/?#]*))?(?<path>[^?#]*)"
-              + "(?:\\?(?<query>[^#]*))?(?:#.*)?");
+          "(?:(?<scheme>(?i:https?))://(?:[^/?@]*@)?(?<authority>[^/?]*)|(?=/))"
+              + "(?<path>/[^?]*)?(?:\\?(?<query>.*))?");
 
   private static final Pattern AUTHORITY =
-      Pattern.compile(
-          "(?:[^@]*@)?(?:\\[(?<address>[0-9A-Fa-f:.]+)]|(?<name>[-\\w.~!$&'()*+,;=%]*))"
-              + "(?::(?<port>[0-9]{1,5}))?");
+      Pattern.compile("(?:\\[(?<address>[0-9A-Fa-f:.]+)]|(?<name>[^:]+))(?::(?<port>[0-9]{1,5}))?");
 
-  private static final Pattern SCHEME = Pattern.compile("[A-Za-z][-A-Za-z0-9+.]*");
-  private static final Pattern ILLEGAL = Pattern.compile("[^!-~]|%(?![0-9A-Fa-f]{2})");
+  /** Applies after decoding, so that an escape cannot put a delimiter into {@code @authority}. */
+  private static final Pattern NAME = Pattern.compile("[-\\w.~!$&'()*+,;=]+");
+
+  /** Includes the start of a fragment, which is never part of a request. */
+  private static final Pattern ILLEGAL = Pattern.compile("[^!-~]|#|%(?![0-9A-Fa-f]{2})");
 
   record Parameter(String name, String value) {}
 
-  /** Returns empty if the text is not a URI. Bytes that are not UTF-8 become U+FFFD. */
-  static Optional<TargetUri> parse(String uri) {
-    Matcher parts = PARTS.matcher(uri);
-    if (ILLEGAL.matcher(uri).find() || !parts.matches()) {
+  /**
+   * Parses a request's target. Bytes that are not UTF-8 become U+FFFD.
+   *
+   * @param scheme of the connection
+   * @param hostField null if there is none; ignored if the target is a complete URI
+   * @return empty unless the target is a path or an HTTP URI, and its host is valid or absent
+   */
+  static Optional<TargetUri> parse(String scheme, String hostField, String target) {
+    Matcher parts = TARGET.matcher(target);
+    if (ILLEGAL.matcher(target).find() || !parts.matches()) {
       return Optional.empty();
     }
-    String scheme = group(parts, "scheme");
-    Matcher authority = AUTHORITY.matcher(group(parts, "authority"));
-    if (!(scheme.isEmpty() || SCHEME.matcher(scheme).matches()) || !authority.matches()) {
+    String path = group(parts, "path", "/");
+    String query = parts.group("query");
+    String written = group(parts, "authority", hostField);
+    int defaultPort = defaultPort(group(parts, "scheme", scheme));
+    if (written == null) {
+      return Optional.of(new TargetUri(null, "", defaultPort, path, query, segments(path)));
+    }
+    Matcher authority = AUTHORITY.matcher(written);
+    if (ILLEGAL.matcher(written).find() || !authority.matches()) {
       return Optional.empty();
     }
-    String address = group(authority, "address");
-    int port = Integer.parseInt("0" + group(authority, "port"));
-    if (port > PORT_MAX || !(address.isEmpty() || NetUtil.isValidIpV6Address(address))) {
+    String address = authority.group("address");
+    String host = address == null ? decode(authority.group("name")) : address;
+    boolean isValid =
+        address == null ? NAME.matcher(host).matches() : NetUtil.isValidIpV6Address(address);
+    int port = Integer.parseInt(group(authority, "port", "0"));
+    if (!isValid || port > PORT_MAX) {
       return Optional.empty();
     }
-    String host = address.isEmpty() ? decode(group(authority, "name")) : address;
     return Optional.of(
         new TargetUri(
+            written,
             host.toLowerCase(Locale.ROOT),
-            port == 0 ? defaultPort(scheme) : port,
-            segments(group(parts, "path")),
-            group(parts, "query")));
+            port == 0 ? defaultPort : port,
+            path,
+            query,
+            segments(path)));
   }
 
+  /**
+   * @param scheme {@code http} or {@code https}
+   */
   static int defaultPort(String scheme) {
-    return switch (scheme.toLowerCase(Locale.ROOT)) {
-      case "http" -> 80;
-      case "https" -> 443;
-      default -> NO_PORT;
-    };
+    return scheme.equalsIgnoreCase("https") ? 443 : 80;
+  }
+
+  /** Path and query as sent, for the request line of a forwarded request. */
+  public String originForm() {
+    return query == null ? path : path + "?" + query;
   }
 
   /** The host as written in a URI: an IPv6 address is in brackets. */
@@ -87,9 +110,13 @@ public record TargetUri(String host, int port, List<String> segments, String que
     return port == defaultPort(scheme) ? bracketedHost() : bracketedHost() + ":" + port;
   }
 
+  boolean hasParameters() {
+    return query != null && !query.isEmpty();
+  }
+
   /** In order, including empty and repeated ones. A plus sign is a space. */
   List<Parameter> parameters() {
-    if (query.isEmpty()) {
+    if (!hasParameters()) {
       return List.of();
     }
     return Arrays.stream(query.split("&", -1))
@@ -117,7 +144,7 @@ public record TargetUri(String host, int port, List<String> segments, String que
       }
     }
     segments.removeIf(String::isEmpty);
-    if (endsWithSlash && !path.isEmpty()) {
+    if (endsWithSlash) {
       segments.add("");
     }
     return List.copyOf(segments);
@@ -128,7 +155,8 @@ public record TargetUri(String host, int port, List<String> segments, String que
     return QueryStringDecoder.decodeComponent(encoded.replace("+", "%2B"));
   }
 
-  private static String group(Matcher matched, String name) {
-    return Optional.ofNullable(matched.group(name)).orElse("");
+  private static String group(Matcher matched, String name, String absent) {
+    String text = matched.group(name);
+    return text == null ? absent : text;
   }
 }
