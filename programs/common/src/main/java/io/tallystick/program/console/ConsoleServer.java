@@ -154,7 +154,7 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void get(HttpExchange exchange) throws IOException, InterruptedException {
-    String path = exchange.getRequestURI().getPath();
+    String path = exchange.getRequestURI().getRawPath();
     if (path.equals("/") || path.equals(FILES)) {
       file(exchange, INDEX);
     } else if (path.equals(LedgerBand.PATH)) {
@@ -188,7 +188,7 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void post(HttpExchange exchange) throws IOException, InterruptedException {
-    String path = exchange.getRequestURI().getPath();
+    String path = exchange.getRequestURI().getRawPath();
     if (!path.startsWith(ACTIONS) && !path.startsWith(ApprovalForwarding.PREFIX)) {
       refuse(exchange, METHOD_NOT_ALLOWED, "method_not_allowed", "This path is read-only.");
       return;

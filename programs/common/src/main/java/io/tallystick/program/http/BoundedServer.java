@@ -61,7 +61,7 @@ public final class BoundedServer implements AutoCloseable {
    */
   @SuppressWarnings("FutureReturnValueIgnored") // Cancelling cannot fail.
   public void start(HttpHandler handler, Duration deadline) {
-    server.createContext("/", handler);
+    server.createContext("/", handler).getFilters().add(new TargetFilter());
     // The JDK's server reads a request on this thread without a timeout. An interrupt closes it.
     server.setExecutor(
         exchange -> {
