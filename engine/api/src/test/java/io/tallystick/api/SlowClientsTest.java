@@ -316,35 +316,9 @@ final class SlowClientsTest {
   }
 
   @Test
-  void connections_past_the_bound_are_told_so() throws Exception {
-    for (int i = 0; i < CONNECTIONS_MAX; i++) {
-      open("");
-    }
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .until(
-            () ->
-                server.registry.get("tallystick.http.connections").gauge().value()
-                    >= CONNECTIONS_MAX);
-    Socket last = open("");
-    String answer = all(last);
-    assertThat(answer)
-        .startsWith("HTTP/1.1 503 ")
-        .contains("Retry-After: 1")
-        .contains("\"connections_in_use\"");
-    for (Socket socket : sockets) {
-      socket.close();
-    }
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .ignoreExceptions()
-        .untilAsserted(() -> othersAreServed("z"));
-  }
-
-  @Test
   void refused_connections_that_wait_to_be_read_are_bounded_too() throws Exception {
     for (int i = 0; i < CONNECTIONS_MAX; i++) {
-      open("");
+      open("GET");
     }
     await().atMost(Duration.ofSeconds(60)).until(this::someOfManyAreClosedWithoutAWord);
   }
@@ -357,7 +331,8 @@ final class SlowClientsTest {
       for (int i = 0; i < 2 * Connections.REFUSALS_MAX; i++) {
         many.add(server.socket());
       }
-      for (Socket socket : many) {
+      // The newest ones keep their slots.
+      for (Socket socket : many.subList(0, many.size() - CONNECTIONS_MAX)) {
         silent |= !all(socket).startsWith("HTTP/1.1 503 ");
       }
     } finally {

@@ -25,6 +25,7 @@ public final class ApiRequest {
   private final long startNanos;
   private final CompletionStage<Void> clientLeft;
   private final Optional<ClientCertificate> certificate;
+  private final ConnectionSlot slot;
   private final boolean namedInQuery;
   private volatile long heldBytes;
   private volatile Submitter submitter;
@@ -38,6 +39,7 @@ public final class ApiRequest {
     this.startNanos = startNanos;
     this.clientLeft = client.left();
     this.certificate = client.certificate();
+    this.slot = client.slot();
   }
 
   public RequestHead head() {
@@ -166,7 +168,13 @@ public final class ApiRequest {
     }
   }
 
+  /**
+   * @param by null at a gateway that leaves authentication to another node; its callers then count
+   *     as one participant
+   * @throws io.tallystick.base.TallystickException as {@link ConnectionSlots#claim}
+   */
   void admitted(Submitter by) {
+    slot.authenticated((by == null ? Submitter.NOBODY : by).participant());
     submitter = by;
   }
 

@@ -103,7 +103,7 @@ public record ApiSettings(
   /**
    * Limits of the server.
    *
-   * @param connectionsMax open connections; further ones get 503 and are closed
+   * @param connectionsMax open connections, without the reserve of {@link ConnectionSlots}
    * @param jsonBodyBytesMax size of one JSON body; binary bodies are limited by their rows
    * @param bodyBytesInFlightMax total size of bodies being received or processed
    * @param pageRowsMax rows per page of a query

@@ -203,18 +203,23 @@ final class ArrivingBody {
   /** The connection has closed or sent invalid data. */
   void cut() {
     if (!over) {
-      refuse(
-          TallystickException.of(ErrorKind.INVALID, "body_incomplete", "The body is incomplete."));
-      finish();
+      fail(TallystickException.of(ErrorKind.INVALID, "body_incomplete", "The body is incomplete."));
     }
   }
 
   /** Fails if the body is taking too long. */
   void look(long nowNanos) {
     if (asked && !over && nowNanos - deadlineNanos > 0) {
-      refuse(
+      fail(
           TallystickException.of(
               ErrorKind.INVALID, Bodies.BODY_TIMEOUT, "The body did not arrive in time."));
+    }
+  }
+
+  /** Stops waiting for the body. Has no effect once it has arrived or failed. */
+  void fail(TallystickException why) {
+    if (!over) {
+      refuse(why);
       finish();
     }
   }

@@ -6,13 +6,22 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSession;
 
 /**
- * The other end of a connection. Modified only by the connection's thread; only {@link #left()} may
- * be called by others.
+ * The other end of a connection. Modified only by the connection's thread; only {@link #left()} and
+ * {@link #slot()} may be called by others.
  */
 final class Client {
   private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final ConnectionSlot slot;
   private boolean shook;
   private Optional<ClientCertificate> certificate = Optional.empty();
+
+  Client(ConnectionSlot slot) {
+    this.slot = slot;
+  }
+
+  ConnectionSlot slot() {
+    return slot;
+  }
 
   /**
    * Records a completed TLS handshake. Only the first one on a connection identifies the client.

@@ -11,9 +11,8 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +28,6 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
    */
   public static final int REFUSALS_MAX = 256;
 
-  private static final long RETRY_AFTER_MS = 1_000;
   static final HttpDecoderConfig DECODER =
       new HttpDecoderConfig()
           .setMaxInitialLineLength(HeadProblems.LINE_BYTES_MAX)
@@ -41,7 +39,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
   private final Executor elsewhere;
   private final AnswerWriter writer;
   private final HttpConnection.Shared shared;
-  private final AtomicInteger open = new AtomicInteger();
+  private final ConnectionSlots slots;
   private final AtomicInteger refusals = new AtomicInteger();
   private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
@@ -55,6 +53,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
     this.settings = settings;
     this.elsewhere = system.dispatchers().lookup(settings.binding().dispatcher());
     this.writer = new AnswerWriter(materializer);
+    this.slots = new ConnectionSlots(settings.limits().connectionsMax());
     this.shared =
         new HttpConnection.Shared(settings.timeouts(), handler, budget, writer, elsewhere);
   }
@@ -66,39 +65,58 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
         .tls()
         .ifPresent(
             engines -> channel.pipeline().addLast(new SslHandler(engines.get(), false, elsewhere)));
-    if (open.incrementAndGet() > settings.limits().connectionsMax()) {
-      open.decrementAndGet();
+    Optional<ConnectionSlot> slot =
+        slots.admit(
+            System.nanoTime(), how -> channel.eventLoop().execute(() -> evict(channel, how)));
+    if (slot.isEmpty()) {
       refuse(channel);
       return;
     }
-    channel.closeFuture().addListener(closed -> open.decrementAndGet());
+    channel.closeFuture().addListener(closed -> slots.release(slot.get()));
     channels.add(channel);
-    HttpConnection connection = new HttpConnection(shared);
-    channel.pipeline().addLast(new WireWatch(connection), new HttpServerCodec(DECODER), connection);
+    HttpConnection connection = new HttpConnection(shared, slot.get());
+    channel.pipeline().addLast(connection.wire(), new HttpServerCodec(DECODER), connection);
   }
 
-  /** Closing immediately would reset the connection while the request is still being sent. */
+  private void evict(Channel channel, ConnectionSlot.Eviction how) {
+    HttpConnection connection = channel.pipeline().get(HttpConnection.class);
+    if (connection == null) {
+      // It has closed in the meantime.
+      return;
+    }
+    if (how == ConnectionSlot.Eviction.WHEN_DONE) {
+      connection.leaveIfIdle(System.nanoTime());
+    } else if (lingers(channel)) {
+      connection.refuse(ConnectionSlots.inUse());
+    }
+  }
+
   private void refuse(Channel channel) {
+    if (lingers(channel)) {
+      channel.pipeline().addLast(new HttpServerCodec(DECODER));
+      Response refusal = Problem.from(ConnectionSlots.inUse()).toResponse();
+      writer.write(channel, refusal, AnswerWriter.Manner.OF_REFUSAL);
+    }
+  }
+
+  /**
+   * Closes a refused connection, if possible after a delay: closing immediately would reset it
+   * while the request is still being sent.
+   *
+   * @return whether it stays open for a response
+   */
+  private boolean lingers(Channel channel) {
     channel.closeFuture().addListener(closed -> refusals.decrementAndGet());
     if (refusals.incrementAndGet() > REFUSALS_MAX) {
       channel.close();
-      return;
+      return false;
     }
-    Problem problem =
-        Problem.from(
-            TallystickException.retry(
-                ErrorKind.UNAVAILABLE,
-                "connections_in_use",
-                "The limit on connections is reached.",
-                RETRY_AFTER_MS));
-    HttpServerCodec codec = new HttpServerCodec(DECODER);
-    channel.pipeline().addLast(codec);
-    writer.write(channel, problem.toResponse(), AnswerWriter.Manner.OF_REFUSAL);
     channel.eventLoop().schedule(() -> channel.close(), REFUSAL_LINGER_MS, TimeUnit.MILLISECONDS);
+    return true;
   }
 
   public int open() {
-    return open.get();
+    return slots.taken();
   }
 
   /** Stops reading. Connections close after their current response. */
@@ -119,7 +137,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
   /** Completes when no connection is open. Polls, since it is only used at shutdown. */
   public CompletableFuture<Void> closed(Duration within) {
     CompletableFuture<Void> closed = new CompletableFuture<>();
-    Polling.until(system, () -> open.get() == 0, within, closed);
+    Polling.until(system, () -> open() == 0, within, closed);
     return closed;
   }
 }

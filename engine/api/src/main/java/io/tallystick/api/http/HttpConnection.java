@@ -1,9 +1,9 @@
 package io.tallystick.api.http;
 
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpContent;
@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.tallystick.base.TallystickException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -58,7 +59,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       Executor elsewhere) {}
 
   private final Shared shared;
-  private final Client client = new Client();
+  private final ConnectionSlot slot;
+  private final Client client;
+  private final WireWatch wire = new WireWatch(this::bytesCame);
 
   /** Parts that arrived early. Reading pauses while there are any. */
   private final Deque<Object> held = new ArrayDeque<>(2);
@@ -91,13 +94,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** When the first byte of the next head arrived; otherwise {@link #NO_HEAD}. */
   private long headSinceNanos = NO_HEAD;
 
-  /** When data was last sent or received. */
-  private long movedNanos;
-
-  private long unsentBytes;
-
-  HttpConnection(Shared shared) {
+  HttpConnection(Shared shared, ConnectionSlot slot) {
     this.shared = shared;
+    this.slot = slot;
+    this.client = new Client(slot);
+  }
+
+  /** Belongs in the pipeline before the HTTP codec. */
+  WireWatch wire() {
+    return wire;
   }
 
   // --- channel events ---
@@ -105,7 +110,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
     context = ctx;
-    movedNanos = System.nanoTime();
+    if (ctx.pipeline().get(SslHandler.class) == null) {
+      markIfQuiet(wire.movedNanos());
+    }
     ApiSettings.Timeouts timeouts = shared.timeouts;
     long shortestMs =
         Math.min(
@@ -115,16 +122,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ctx.executor().scheduleWithFixedDelay(this::look, everyMs, everyMs, TimeUnit.MILLISECONDS);
   }
 
-  /** The operating system has accepted sent data. */
-  void bytesWent() {
-    movedNanos = System.nanoTime();
+  private void bytesCame() {
+    if (body == null && headSinceNanos == NO_HEAD) {
+      headSinceNanos = wire.movedNanos();
+      slot.busy();
+    }
   }
 
-  /** Data was received but not processed yet. */
-  void bytesCame() {
-    movedNanos = System.nanoTime();
-    if (body == null && headSinceNanos == NO_HEAD) {
-      headSinceNanos = movedNanos;
+  private void markIfQuiet(long sinceNanos) {
+    if (body == null && headSinceNanos == NO_HEAD && held.isEmpty()) {
+      slot.quiet(sinceNanos);
     }
   }
 
@@ -146,6 +153,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       inputEnds();
     } else if (event instanceof SslHandshakeCompletionEvent shook && shook.isSuccess()) {
       client.under(ctx.pipeline().get(SslHandler.class).engine().getSession());
+      markIfQuiet(System.nanoTime());
     }
     super.userEventTriggered(ctx, event);
   }
@@ -210,6 +218,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void begin(HttpRequest http) {
     headSinceNanos = NO_HEAD;
+    slot.busy();
     anyRequest = true;
     answered = false;
     keepAlive = HttpUtil.isKeepAlive(http);
@@ -287,6 +296,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         !keepAlive
             || !whole
             || nothingFollows
+            || slot.isLeaving()
             || shared.handler.isDraining()
             || (older && AnswerWriter.endsWithConnection(response));
     shared
@@ -308,6 +318,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void endIfDone() {
     if (answered && body != null && body.isWhole()) {
       body = null;
+      markIfQuiet(wire.movedNanos());
       if (!held.isEmpty()) {
         context.executor().execute(this::goOn);
       } else if (inputEnded) {
@@ -359,23 +370,35 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** A long response does not time out as long as its reader makes progress. */
-  private void lookAtUnsent(long now) {
-    ChannelOutboundBuffer out = context.channel().unsafe().outboundBuffer();
-    long left = out == null ? 0 : out.totalPendingWriteBytes() - out.currentProgress();
-    if (left != unsentBytes) {
-      unsentBytes = left;
-      movedNanos = now;
+  /** A request that crosses the close is never started, so its sender can safely resend it. */
+  void leaveIfIdle(long nowNanos) {
+    if (slot.isLeaving() && slot.isIdle(nowNanos)) {
+      close(true);
     }
+  }
+
+  /** Refuses the request that is arriving or expected; one that has arrived gets its response. */
+  void refuse(TallystickException why) {
+    if (body != null) {
+      body.fail(why);
+    } else if (!closing) {
+      writeWithoutRequest(Problem.from(why));
+    }
+  }
+
+  private ChannelFuture writeWithoutRequest(Problem problem) {
+    closing = true;
+    return shared.writer.write(context, problem.toResponse(), AnswerWriter.Manner.OF_REFUSAL);
   }
 
   private void look() {
     long now = System.nanoTime();
-    lookAtUnsent(now);
-    if (now - movedNanos > TimeUnit.MILLISECONDS.toNanos(shared.timeouts.idleTimeoutMs())) {
+    wire.lookAtUnsent(context.channel(), now);
+    if (now - wire.movedNanos() > TimeUnit.MILLISECONDS.toNanos(shared.timeouts.idleTimeoutMs())) {
       context.close();
       return;
     }
+    leaveIfIdle(now);
     if (body != null) {
       body.look(now);
     }
@@ -386,11 +409,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       } else {
         // Nothing has been sent on this connection yet, so these bytes cannot end up inside a
         // response.
-        closing = true;
-        shared
-            .writer
-            .write(context, HeadProblems.late().toResponse(), AnswerWriter.Manner.OF_REFUSAL)
-            .addListener(ChannelFutureListener.CLOSE);
+        writeWithoutRequest(HeadProblems.late()).addListener(ChannelFutureListener.CLOSE);
       }
     }
   }
