@@ -3,10 +3,15 @@ import { NothingEntered, OutcomeUnknown, TallystickError } from './errors.js';
 import { noResponse, refusal } from './outcome.js';
 import { signRequest } from './signer.js';
 import { NoResponse, sendByFetch } from './transport.js';
+import { Turns } from './turns.js';
 import { decode, encode, queryText } from './wire.js';
 
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 5_000;
+const TIMEOUT_MS = 60_000;
+
+/** Requests in progress per client, each on a connection of its own. All members share a node's 1,024 connections. */
+export const REQUESTS_MAX = 64;
 export const OPTIONS = ['key', 'timeoutMs', 'retryForMs', 'onRetry', 'transport'];
 
 /**
@@ -25,6 +30,7 @@ export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 export class Api {
   #base;
   #options;
+  #turns = new Turns(REQUESTS_MAX);
 
   /**
    * @param {string | URL} url
@@ -85,7 +91,7 @@ export class Api {
     try {
       for (let backOffMs = FIRST_PAUSE_MS; ; backOffMs *= 2) {
         try {
-          return read(await this.#attempt(method, target, body, submits), submits, isExpected);
+          return read(await this.#attemptInTurn(method, target, body, submits), submits, isExpected);
         } catch (failure) {
           if (!(failure instanceof TallystickError) || failure.retryAfterMs === undefined) throw failure;
           mayHaveEntered ||= failure instanceof OutcomeUnknown;
@@ -102,6 +108,25 @@ export class Api {
   }
 
   /**
+   * Waits before signing, so that the signature does not expire in the queue.
+   *
+   * @param {string} method
+   * @param {string} target
+   * @param {string | undefined} body
+   * @param {boolean} submits
+   */
+  async #attemptInTurn(method, target, body, submits) {
+    if (!await this.#turns.acquire(this.#options.timeoutMs ?? TIMEOUT_MS)) {
+      throw noResponse(new NoResponse('connecting', `all ${REQUESTS_MAX} connections of this client stayed busy`), submits);
+    }
+    try {
+      return await this.#attempt(method, target, body, submits);
+    } finally {
+      this.#turns.release();
+    }
+  }
+
+  /**
    * Each attempt is signed again, since a signature is valid for only a minute.
    *
    * @param {string} method
@@ -110,7 +135,7 @@ export class Api {
    * @param {boolean} submits
    */
   async #attempt(method, target, body, submits) {
-    const { key, timeoutMs = 60_000, transport = sendByFetch } = this.#options;
+    const { key, timeoutMs = TIMEOUT_MS, transport = sendByFetch } = this.#options;
     const url = new URL(this.#base + target);
     const headers = {
       Accept: 'application/json',

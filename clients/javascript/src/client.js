@@ -41,6 +41,12 @@ export class Client {
   }
 
   /**
+   * Closes the idle connections. Calls in progress and later calls still complete, and then close theirs. Has no effect in
+   * a browser, which manages the connections itself.
+   */
+  close() {}
+
+  /**
    * Declares a ledger unless it exists. A currency requires only its ISO 4217 code.
    *
    * @param {NewLedger} ledger

@@ -3,7 +3,7 @@ import { readFile, stat } from 'node:fs/promises';
 import http from 'node:http';
 import https from 'node:https';
 import { platform } from 'node:process';
-import { OPTIONS } from './api.js';
+import { OPTIONS, REQUESTS_MAX } from './api.js';
 import { checkedOptions } from './arguments.js';
 import { Client as PortableClient } from './client.js';
 import { NothingEntered } from './errors.js';
@@ -20,13 +20,24 @@ const REFUSING_ALERT = /alert (bad certificate|unsupported certificate|certifica
 /** @typedef {Pick<import('node:tls').SecureContextOptions, 'ca' | 'cert' | 'key' | 'pfx' | 'passphrase'>} Tls */
 
 export class Client extends PortableClient {
+  #agent;
+
   /**
    * @param {string | URL} url such as `https://ledger.example:8443`
    * @param {import('./api.js').Options & {tls?: Tls}} [options] `tls` has the trusted CAs and the client's certificate
    */
   constructor(url, options = {}) {
     const { tls, ...portable } = checkedOptions(options, [...OPTIONS, 'tls']);
-    super(url, { transport: transportFor(new URL(url), tls), ...portable });
+    const isSecure = new URL(url).protocol === 'https:';
+    const agent = new (isSecure ? https : http).Agent({ ...tls, keepAlive: true, maxSockets: REQUESTS_MAX });
+    super(url, { transport: transportFor(agent, isSecure), ...portable });
+    this.#agent = agent;
+  }
+
+  /** @override */
+  close() {
+    this.#agent.maxFreeSockets = 0;
+    for (const socket of Object.values(this.#agent.freeSockets).flat()) socket?.destroy();
   }
 }
 
@@ -47,14 +58,12 @@ export async function readKeyFile(path) {
 }
 
 /**
- * @param {URL} base
- * @param {Tls} [tls]
+ * @param {http.Agent} agent
+ * @param {boolean} isSecure
  * @returns {import('./transport.js').Transport}
  */
-function transportFor(base, tls) {
-  const isSecure = base.protocol === 'https:';
+function transportFor(agent, isSecure) {
   const module = isSecure ? https : http;
-  const agent = new module.Agent({ ...tls, keepAlive: true });
   return ({ method, url, headers, body, timeoutMs }) => new Promise((resolve, reject) => {
     let isConnected = false;
     const request = module.request(url, { method, headers, agent, signal: AbortSignal.timeout(timeoutMs) });

@@ -150,6 +150,14 @@ class ClientCasesTest {
     InstalledClient.run(javascript().folder(), "sh", "-c", command, tools).ok();
   }
 
+  @Test
+  void theJavaScriptClientBoundsAndClosesItsConnections() throws Exception {
+    String file = "connections.mjs";
+    Path script = Launcher.ROOT.resolve("clients/cases").resolve(file);
+    Files.copy(script, javascript().folder().resolve(file));
+    javascript().runScript(file, Map.of()).ok();
+  }
+
   private static void paysOnce(InstalledClient client, String language, String file)
       throws Exception {
     Bank bank = site.newBank();
