@@ -4,7 +4,6 @@ import akka.actor.ActorPaths;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefProvider;
 import akka.actor.Address;
-import akka.actor.AddressFromURIString;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -197,18 +196,13 @@ public final class MemberLink {
 
   private void send(String actor, int node, MemberMessage message) {
     Address address = addresses.addressOf(node);
-    if (address != null && isValidUri(address)) {
+    if (address != null) {
       // Akka caches paths given as text in a thread-local, which would keep a stopped node and its
       // ledger in the heap for as long as the thread that started it lives.
       provider
           .resolveActorRef(ActorPaths.fromString(address + "/system/" + name(actor)))
           .tell(message, ActorRef.noSender());
     }
-  }
-
-  /** Akka cannot reach other addresses, such as a host name with an underscore. */
-  private static boolean isValidUri(Address address) {
-    return AddressFromURIString.unapply(address.toString()).isDefined();
   }
 
   /**
