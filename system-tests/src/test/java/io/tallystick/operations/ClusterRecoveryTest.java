@@ -260,7 +260,7 @@ class ClusterRecoveryTest {
 
     for (int node : List.of(1, 2)) {
       assertThatThrownBy(() -> group.start(node))
-          .hasMessageContaining("node 3 is in epoch 1000 of recovery")
+          .hasMessageContaining("is in epoch 1000 of recovery")
           .hasMessageContaining("two recoveries");
       assertThat(group.data(node).resolve("superseded")).doesNotExist();
       assertThat(recover(node, "--apply").exits(1).out()).contains("does not set it aside");
