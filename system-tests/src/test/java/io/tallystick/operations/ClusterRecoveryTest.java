@@ -139,6 +139,14 @@ class ClusterRecoveryTest {
                 .err())
         .contains("Node 1 is running", "Node 2 is running");
 
+    assertThat(
+            command(
+                    "recover --node 1 --peers %s --data %s --without-cassandra --apply",
+                    group.peers(), group.data(3))
+                .exits(1)
+                .err())
+        .contains("Node 1 seems to be running on another folder");
+
     JsonNode repaired = recover(3, "--apply --json").ok().json();
 
     assertThat(repaired.path("peers").findValuesAsText("state"))
@@ -180,6 +188,12 @@ class ClusterRecoveryTest {
     Map<Path, Integer> before = NodeFixture.contents(folder);
     assertThat(recover(1, "--apply" + second).exits(1).out()).contains("No majority");
     assertThat(recover(1, "--apply --new-epoch" + second).exits(1).out()).contains("--give-up 3.");
+    assertThat(
+            command(
+                    "recover --node 1 --peers %s --data %s --without-cassandra --apply --new-epoch --give-up 3",
+                    group.peers(), group.data(2))
+                .err())
+        .contains("belongs to node 2, but --node is 1");
     assertThat(NodeFixture.contents(folder)).isEqualTo(before);
 
     assertThat(recover(1, "--apply --new-epoch --give-up 3" + second).ok().out())

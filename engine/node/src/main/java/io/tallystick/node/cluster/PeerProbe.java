@@ -6,6 +6,8 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.ordering.transport.PeerDirectory;
@@ -48,6 +50,21 @@ public final class PeerProbe {
       String state) {}
 
   private PeerProbe() {}
+
+  /**
+   * With a wrong {@code --node}, a running node would be taken for this one and never asked.
+   *
+   * @throws TallystickException UNPROCESSABLE, {@code node_running}
+   */
+  public static void requireOwnAddressFree(NodeOptions.Place place) {
+    if (PeerReach.isListening(place.address())) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "node_running",
+          "Node %d seems to be running on another folder, since %s accepts connections. Check --node and --data"
+              .formatted(place.node(), place.address()));
+    }
+  }
 
   /** The other nodes whose remoting port is open. */
   public static Set<Integer> listening(NodeOptions.Place place) {

@@ -250,6 +250,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
     if (place.isAlone()) {
       return List.of();
     }
+    PeerProbe.requireOwnAddressFree(place);
     PeerReach reach = new PeerReach(NodeSystem.settings(place, configuration));
     Set<Integer> listening = PeerProbe.listening(place);
     if (listening.isEmpty()) {

@@ -2,6 +2,7 @@ package io.tallystick.node.recovery;
 
 import io.tallystick.node.EpochConsent;
 import io.tallystick.node.cluster.PeerProbe;
+import io.tallystick.node.store.ReplicaFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,14 @@ record EpochGuard(
   /** Asks the peers, and watches the sources for a few seconds. */
   static EpochGuard of(
       EpochConsent consent, Examination found, KeptHistory kept, List<Sources> sources) {
+    if (!consent.place().isAlone()) {
+      // Otherwise the real folder of that node would count as read.
+      found
+          .sources()
+          .own()
+          .node()
+          .ifPresent(own -> ReplicaFile.requireNode(found.data(), own, consent.place().node()));
+    }
     long epoch = kept.line().head().epoch();
     Set<Integer> supplied =
         found.logs().all().stream()

@@ -79,6 +79,13 @@ final class Repair {
               .formatted(data.root(), rival.get()));
       return report();
     }
+    if (own.isFenced() && own.epoch() == group.epoch()) {
+      obstacles.add(
+          ("%s is fenced, so a later epoch has begun, but the running nodes are still in epoch %d. They may be"
+                  + " settling a second history: see Two recoveries in docs/guides/recovery.md.")
+              .formatted(data.root(), group.epoch()));
+      return report();
+    }
     end.filter(head -> head.epoch() < group.epoch())
         .ifPresent(head -> warnIfLonger("The data folder", head.height(), group));
     Optional<String> fault = earlierEpoch(group).or(found::ownFault).or(this::contradictsJournal);

@@ -33,17 +33,7 @@ public record ReplicaFile(ReplicaId replica, Optional<Membership> members) {
   public static ReplicaFile open(NodeFolder folder, int node, long incarnation) {
     Optional<ReplicaFile> known = read(folder);
     if (known.isPresent()) {
-      if (known.get().replica.node() != node) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "node_number_differs",
-            "the data folder "
-                + folder.root()
-                + " belongs to node "
-                + known.get().replica.node()
-                + ", but --node is "
-                + node);
-      }
+      requireNode(folder, known.get().replica.node(), node);
       return known.get();
     }
     if (Files.exists(folder.identity())) {
@@ -51,6 +41,23 @@ public record ReplicaFile(ReplicaId replica, Optional<Membership> members) {
       return new ReplicaFile(only, Optional.of(Membership.ofVoters(List.of(only)))).write(folder);
     }
     return new ReplicaFile(new ReplicaId(node, incarnation), Optional.empty()).write(folder);
+  }
+
+  /**
+   * @throws TallystickException INVALID, {@code node_number_differs}
+   */
+  public static void requireNode(NodeFolder folder, int stored, int given) {
+    if (stored != given) {
+      throw TallystickException.of(
+          ErrorKind.INVALID,
+          "node_number_differs",
+          "the data folder "
+              + folder.root()
+              + " belongs to node "
+              + stored
+              + ", but --node is "
+              + given);
+    }
   }
 
   /** Empty for a single node's folder, and for a new one. */
