@@ -2,6 +2,7 @@ package io.tallystick.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.NodeOptions;
@@ -15,6 +16,7 @@ import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,16 +122,25 @@ class DrillTest {
     }
     // Starting a child Cassandra on it would add files.
     Files.createDirectory(site.resolve("data/cassandra"));
+    Path tls = DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of()).get(0);
+    Path secure =
+        Files.writeString(
+            folder.resolve("node.conf"),
+            "include classpath(\"tallystick-tls.conf\")\ntallystick-tls.folder = \"" + tls + '"');
     Map<Path, Integer> before = NodeFixture.contents(site);
     Path drill = folder.resolve("drill");
 
     command(
-            "recover --drill --apply --data %s --other-data %s/data --archive %s/archive",
-            drill, site, site)
+            "recover --drill --apply --config %s --data %s --other-data %s/data --archive %s/archive",
+            secure, drill, site, site)
         .ok();
 
     try (TestNode node =
-        TestNode.in(drill).set("archive.folder", site.resolve("archive")).embed()) {
+        TestNode.in(drill)
+            .config(drill.resolve("epoch-1000/node.conf"))
+            .set("archive.folder", site.resolve("archive"))
+            .embed()) {
+      assertThat(node.url()).hasScheme("http");
       Payments.pay(node, 4, 4);
       assertThat(Payments.settled(node)).isEqualTo(Payments.ids(1, 4));
     }

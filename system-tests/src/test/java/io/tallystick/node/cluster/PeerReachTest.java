@@ -1,6 +1,7 @@
 package io.tallystick.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +57,15 @@ class PeerReachTest {
   @AfterAll
   static void stop() {
     NodeSystem.stop(peer);
+  }
+
+  @Test
+  void aSecondProcessAtANodesAddressIsRefusedByName() {
+    NodeOptions.Place same =
+        new NodeOptions.Place(
+            2, NodeRole.LEDGER, NodePeers.parse("1=127.0.0.1:1,2=" + address), false, null);
+    assertThatThrownBy(() -> NodeSystem.start(same, NodeConfiguration.defaults()))
+        .hasMessageContaining("node 2 cannot listen at " + address);
   }
 
   @ParameterizedTest

@@ -98,9 +98,8 @@ public final class RemotingTls implements SSLEngineProvider {
       return Optional.empty();
     } catch (IOException failed) {
       return Optional.of(
-          "the TLS handshake fails ("
-              + failed.getMessage()
-              + "); both nodes require TLS, and each other's CA in ca.crt");
+          "the TLS handshake fails (%s): the process is stopping, has no TLS, or one of the two nodes lacks the other's CA in ca.crt"
+              .formatted(failed.getMessage()));
     }
   }
 

@@ -13,6 +13,7 @@ import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.cluster.OrderedSide;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -33,9 +34,25 @@ public final class NodeSystem {
 
   /**
    * An actor system with the same name on every node, and with remoting if there are other nodes.
+   *
+   * @throws TallystickException UNAVAILABLE, {@code remoting_not_bound}
    */
   public static ActorSystem<Void> start(NodeOptions.Place place, NodeConfiguration configuration) {
-    return start(configuration, remoting(place, configuration.settings()));
+    try {
+      return start(configuration, remoting(place, configuration.settings()));
+    } catch (RuntimeException problem) {
+      for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
+        if (cause instanceof BindException) {
+          throw TallystickException.of(
+              ErrorKind.UNAVAILABLE,
+              "remoting_not_bound",
+              "node %d cannot listen at %s. Check that --node is this machine's, and that no node or recover runs here"
+                  .formatted(place.node(), place.address()),
+              problem);
+        }
+      }
+      throw problem;
+    }
   }
 
   /** For a node that is not part of a cluster. */

@@ -13,6 +13,13 @@ import java.util.Optional;
  * What {@code recover --drill} does: it writes the kept history into its folder, and nothing else.
  */
 record DrillPlan(RecoverOptions options, Examination found, KeptHistory kept) {
+  /** The live certificate does not name the loopback address, and the live node has the port. */
+  private static final List<String> BESIDE_LIVE_NODE =
+      List.of(
+          NewSettings.line("http.tls.enabled", false),
+          NewSettings.line("security.client-certificates", false),
+          NewSettings.line("http.health-port", 0));
+
   RecoveryReport run(List<String> obstacles) {
     NodeFolder data = found.data();
     NodeSettings settings = Drill.configuration(options.node()).settings();
@@ -24,7 +31,8 @@ record DrillPlan(RecoverOptions options, Examination found, KeptHistory kept) {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            BESIDE_LIVE_NODE);
     Discards discards = kept.discards();
     List<String> warnings = found.warnings(kept);
     List<RecoveryReport.Examined> rows = found.rows();

@@ -109,7 +109,8 @@ final class EpochPlan {
             .filter(name -> terms.endsOrigin() && !name.isEmpty())
             .map(name -> EpochNames.origin(name, number));
     Path folder = NewSettings.folder(found.data(), number);
-    return new NewSettings(folder, options.node().config(), keyspaces, archive, copy, origin);
+    return new NewSettings(
+        folder, options.node().config(), keyspaces, archive, copy, origin, List.of());
   }
 
   RecoveryReport run(List<String> obstacles) {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param archive the node's archive, new or not
  * @param copy empty if the setting stays
  * @param origin empty if it stays, or if the node chooses it
+ * @param others further lines of {@code node.conf}
  */
 record NewSettings(
     Path folder,
@@ -29,7 +30,8 @@ record NewSettings(
     List<String> keyspaces,
     Optional<Path> archive,
     Optional<String> copy,
-    Optional<String> origin) {
+    Optional<String> origin,
+    List<String> others) {
 
   static Path folder(NodeFolder data, long epoch) {
     return data.root().resolve(EpochNames.of(epoch));
@@ -93,6 +95,7 @@ record NewSettings(
         .ifPresent(node::add);
     node.add("include required(\"group.conf\")");
     node.addAll(archiveLines());
+    node.addAll(others);
     write(folder.resolve("group.conf"), group);
     write(nodeFile(folder), node);
   }
