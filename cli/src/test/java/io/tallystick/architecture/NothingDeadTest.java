@@ -64,9 +64,17 @@ class NothingDeadTest {
 
   /** Options of curl in examples. */
   private static final Set<String> OF_CURL =
-      Set.of("--cacert", "--cert", "--data-binary", "--max-time");
+      Set.of(
+          "--cacert",
+          "--cert",
+          "--data-binary",
+          "--max-time",
+          "--retry",
+          "--retry-all-errors",
+          "--retry-delay");
 
   private static final Set<String> OF_KUBECTL = Set.of("--cascade");
+  private static final Set<String> OF_SYSTEMCTL = Set.of("--now");
   private static final Set<String> OF_CI_RUN = Set.of("--keep-going");
 
   /** Production code without comments, by path. */
@@ -202,6 +210,7 @@ class NothingDeadTest {
     unknown.removeAll(OF_SCRIPTS);
     unknown.removeAll(OF_CURL);
     unknown.removeAll(OF_KUBECTL);
+    unknown.removeAll(OF_SYSTEMCTL);
     unknown.removeAll(OF_CI_RUN);
     assertThat(unknown).as("pages mention options that do not exist").isEmpty();
   }

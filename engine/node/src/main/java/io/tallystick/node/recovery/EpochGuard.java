@@ -115,7 +115,7 @@ record EpochGuard(
     }
     String nodes = missing.stream().map(String::valueOf).collect(Collectors.joining(","));
     return ("The silent nodes [%s] may be running, or have acknowledged transfers that no source has."
-            + " Bring them back, or name their folders with recover --other-data. Only if they are lost for"
+            + " Bring them back, or name their folders with recover --other-data; a folder counts only with a readable log of the kept epoch. Only if they are lost for"
             + " good, accept that loss with --new-epoch --give-up %s.")
         .formatted(nodes, nodes);
   }

@@ -175,9 +175,11 @@ public final class Recovery {
   }
 
   private static String noMajority(Examination found) {
+    boolean isCurrent =
+        found.sources().own().epoch() == found.sources().epoch() && found.ownFault().isEmpty();
     return "No majority of the nodes answers, and a repair requires one. Silent nodes may be running:"
         + " start them or correct the network, and repeat this command."
-        + (found.ownFault().isEmpty() ? " This folder is intact, so its node can be started." : "")
+        + (isCurrent ? " This folder is intact, so its node can be started." : "")
         + " Only if most nodes have lost their folders, read the plan of recover --new-epoch.";
   }
 
