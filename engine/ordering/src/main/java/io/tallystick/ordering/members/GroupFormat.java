@@ -39,8 +39,14 @@ public final class GroupFormat {
   /** Adds limited keys, net debit caps, and refusals that reveal no totals. */
   public static final int LIMITS = 5;
 
+  /**
+   * Adds salted entries and batches, keys confined to their participant's accounts, and reversals
+   * that inherit user data.
+   */
+  public static final int SALTED = 6;
+
   /** The newest format that this release writes. */
-  public static final int NEWEST = LIMITS;
+  public static final int NEWEST = SALTED;
 
   /**
    * A node that announces itself for this long without a report is running an earlier release
