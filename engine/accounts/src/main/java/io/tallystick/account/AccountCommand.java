@@ -29,7 +29,7 @@ public interface AccountCommand {
 
   /** Commands with a response. */
   sealed interface Request extends Sent
-      permits Submit, SetPolicy, Show, ShowWaiting, Approve, Decline, GrantRows, LetWait {
+      permits Submit, SetPolicy, Show, ShowWaiting, Approve, Decline, GrantRows, LetWait, Inquire {
     AccountReply reply();
   }
 
@@ -63,6 +63,14 @@ public interface AccountCommand {
    */
   record ShowWaiting(WaitingCursor after, int limit, Id approver, AccountReply reply)
       implements Request {}
+
+  /**
+   * Returns the {@link RequestState} of a single transfer or chain, and ends its request if the
+   * ledger has used up its id.
+   *
+   * @param rows all its request records, 128 bytes each
+   */
+  record Inquire(byte[] rows, AccountReply reply) implements Request {}
 
   /**
    * Approves a waiting request.

@@ -2,6 +2,7 @@ package io.tallystick.account.actor;
 
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand;
+import io.tallystick.account.RequestState;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.base.ErrorKind;
@@ -33,6 +34,19 @@ public interface Accounts {
 
   /** Submits a body for which {@link #concern} is true and which has no grants. */
   CompletionStage<AccountAnswer> submit(Body body, long deadlineNanos);
+
+  /**
+   * What the guarded accounts that a body debits know about its request for approvals; see {@link
+   * AccountCommand.Inquire}. Accounts that its submitter may not debit are not asked.
+   */
+  default CompletionStage<RequestState> inquire(Body body) {
+    return CompletableFuture.completedStage(RequestState.NONE);
+  }
+
+  /** Whether all nodes of the group can read a format. */
+  default boolean allows(int format) {
+    return true;
+  }
 
   /** Proposes a policy for a guarded account; see {@link AccountCommand.SetPolicy}. */
   CompletionStage<AccountAnswer> setPolicy(Id account, Policy policy, long ifVersion, Id maker);

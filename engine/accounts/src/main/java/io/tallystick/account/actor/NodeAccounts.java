@@ -9,6 +9,7 @@ import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.RequestState;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.account.chain.ChainIntake;
@@ -26,6 +27,7 @@ import io.tallystick.settlement.Body;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -177,6 +179,36 @@ public final class NodeAccounts implements Accounts {
             row ->
                 limits.stream()
                     .anyMatch(limit -> limit.covers(body.records(), row * Body.RECORD_BYTES)));
+  }
+
+  @Override
+  public CompletionStage<RequestState> inquire(Body body) {
+    if (!Accounts.concern(body) || (body.submitter().isLimited() && !isWithinLimits(body))) {
+      return CompletableFuture.completedStage(RequestState.NONE);
+    }
+    return engine
+        .guardedOf(Chain.debtors(body), body.submitter())
+        .thenCompose(guarded -> inquire(guarded, body.records()));
+  }
+
+  private CompletionStage<RequestState> inquire(Set<Id> guarded, byte[] rows) {
+    if (!guarded.isEmpty() && !engine.allows(GroupFormat.SALTED)) {
+      return CompletableFuture.failedFuture(Body.upgradeUnfinished("the states of requests"));
+    }
+    CompletionStage<RequestState> all = CompletableFuture.completedStage(RequestState.NONE);
+    for (Id account : guarded) {
+      FutureReply reply = replies.get();
+      guards.accept(account, new AccountCommand.Inquire(rows, reply));
+      all =
+          all.thenCombine(
+              reply.answer(), (others, one) -> others.and(RequestState.read(one.document())));
+    }
+    return all;
+  }
+
+  @Override
+  public boolean allows(int format) {
+    return engine.allows(format);
   }
 
   /** Submits a waiting chain; see {@link ChainIntake#submitApproved}. */

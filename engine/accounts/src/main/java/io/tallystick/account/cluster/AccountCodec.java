@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  * describes).
  *
  * <pre>
- * kinds 1 … 4, 16, 17, 20, 21, 23 … 25, commands: i64 sequence, text of the actor that takes the answer; then
+ * kinds 1 … 4, 16, 17, 20, 21, 23 … 26, commands: i64 sequence, text of the actor that takes the answer; then
  *   1 submit:     i32 remaining ms, body
  *   2 set policy: i64 if version, maker (two i64: high, low), i32 and bytes of the policy
  *   3 show
@@ -42,6 +42,7 @@ import java.util.concurrent.TimeUnit;
  *  23 waiting for a key: as 17, then the key (two i64)
  *  24 let wait, with names or notes: as 21, then i32 and bytes of those
  *  25 decline:    as 4
+ *  26 inquire:    i32 rows, 128 bytes each
  * kinds 5 … 7 and 18, answers: i64 sequence; then
  *   5 settled:    outcome
  *   6 document:   u8 waits, i32 and bytes
@@ -76,6 +77,7 @@ final class AccountCodec implements WireCodec<AccountMessage> {
   private static final int SHOW_WAITING_FOR = 23;
   private static final int LET_ANNOTATED_WAIT = 24;
   private static final int DECLINE = 25;
+  private static final int INQUIRE = 26;
   private static final int FIXED_BYTES = WireWriter.HEADER_BYTES + 8 * Long.BYTES;
   private static final int BYTES_MAX = 1 << 20;
   private static final int SHARDS_MAX = 1 << 16;
@@ -148,6 +150,9 @@ final class AccountCodec implements WireCodec<AccountMessage> {
     if (asked instanceof AccountCommand.Decline decline) {
       return decline.signature().length;
     }
+    if (asked instanceof AccountCommand.Inquire ask) {
+      return ask.rows().length;
+    }
     return asked instanceof AccountCommand.Approve approve ? approve.signature().length : 0;
   }
 
@@ -188,6 +193,9 @@ final class AccountCodec implements WireCodec<AccountMessage> {
     if (asked instanceof AccountCommand.Decline) {
       return DECLINE;
     }
+    if (asked instanceof AccountCommand.Inquire) {
+      return INQUIRE;
+    }
     return asked instanceof AccountCommand.Show ? SHOW : APPROVE;
   }
 
@@ -203,6 +211,8 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       bytes(id(id(out, approve.what()), approve.key()), approve.signature());
     } else if (asked instanceof AccountCommand.Decline decline) {
       bytes(id(id(out, decline.what()), decline.key()), decline.signature());
+    } else if (asked instanceof AccountCommand.Inquire ask) {
+      rows(out, ask.rows());
     } else if (asked instanceof AccountCommand.GrantRows ask) {
       rows(id(remaining(out, ask.deadlineNanos()), ask.chain()), ask.rows());
       out.bytes(ask.whole(), 0, Sha256.BYTES);
@@ -329,6 +339,7 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       case SHOW -> new AccountCommand.Show(reply);
       case APPROVE -> new AccountCommand.Approve(id(in), id(in), bytes(in), reply);
       case DECLINE -> new AccountCommand.Decline(id(in), id(in), bytes(in), reply);
+      case INQUIRE -> new AccountCommand.Inquire(rows(in), reply);
       case EARLIER_GRANT_ROWS, GRANT_ROWS -> {
         long deadline = deadlineNanos(in);
         Id chain = id(in);

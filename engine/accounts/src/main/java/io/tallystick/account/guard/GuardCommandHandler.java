@@ -248,6 +248,8 @@ final class GuardCommandHandler {
       chains.grant(ask);
     } else if (command instanceof AccountCommand.LetWait ask) {
       approvals.chains().letWait(ask);
+    } else if (command instanceof AccountCommand.Inquire ask) {
+      new Inquiries(engine, host, this, approvals).answer(ask);
     } else if (command instanceof AccountCommand.ShowWaiting page) {
       ApproverKeys approvers = approvers();
       List<Approval> left =

@@ -28,11 +28,15 @@ final class GuardState {
   /** Number of settled chains remembered for approvers whose response was lost. */
   static final int SETTLED_KEPT = 256;
 
+  /** Number of expired or refused requests remembered for their submitters. */
+  static final int FAILED_KEPT = 1_024;
+
   private final Id account;
   private Policy policy;
   private long version;
   private final Map<Id, Approval> waiting = new LinkedHashMap<>();
   private final Set<Id> settledChains = new LinkedHashSet<>();
+  private final Map<Id, GuardEvent.Ended> failed = new LinkedHashMap<>();
   private final DeclinedRequests declined = new DeclinedRequests();
 
   /** The state of an account without events. */
@@ -54,6 +58,7 @@ final class GuardState {
     int exists = TransferResult.EXISTS.number();
     settledChains.forEach(
         what -> events.add(new GuardEvent.Ended(what, GuardEvent.End.SETTLED, exists)));
+    events.addAll(failed.values());
     if (policy != null) {
       events.add(new GuardEvent.PolicySet(version, policy));
     }
@@ -138,6 +143,7 @@ final class GuardState {
       declined.forgetPolicies();
       waiting.replaceAll((what, open) -> underPolicy(open));
     } else if (event instanceof GuardEvent.Opened opened) {
+      failed.remove(opened.approval().what());
       waiting.put(opened.approval().what(), underPolicy(opened.approval()));
     } else if (event instanceof GuardEvent.Approved approved) {
       waiting.computeIfPresent(approved.what(), (what, open) -> open.with(approved.signed()));
@@ -150,8 +156,8 @@ final class GuardState {
   }
 
   /**
-   * Remembers a settled chain. In a summary, an end without a waiting request always belongs to a
-   * chain.
+   * Remembers a settled chain, and a transfer or chain that failed. In a summary, a settled end
+   * without a waiting request always belongs to a chain.
    */
   private void ended(GuardEvent.Ended ended, Approval open) {
     boolean settled =
@@ -163,6 +169,18 @@ final class GuardState {
         settledChains.remove(settledChains.iterator().next());
       }
     }
+    boolean hasFailed = !settled && ended.how() != GuardEvent.End.NOT_NEEDED;
+    if (hasFailed && (open == null || open.kind() != Approval.Kind.POLICY)) {
+      failed.put(ended.what(), ended);
+      if (failed.size() > FAILED_KEPT) {
+        failed.remove(failed.keySet().iterator().next());
+      }
+    }
+  }
+
+  /** The end of a transfer or chain that expired or was refused, and has not been sent again. */
+  Optional<GuardEvent.Ended> failed(Id what) {
+    return Optional.ofNullable(failed.get(what));
   }
 
   /** Whether a chain that was waiting here is known to have settled. */

@@ -8,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Adapter;
 import io.tallystick.account.AccountCommand.EndWait;
 import io.tallystick.account.AccountCommand.GrantRows;
+import io.tallystick.account.AccountCommand.Inquire;
 import io.tallystick.account.AccountCommand.LetWait;
 import io.tallystick.account.AccountCommand.ShowWaiting;
 import io.tallystick.account.WaitingCursor;
@@ -111,6 +112,13 @@ class AccountCodecTest {
     assertThat(read.rows()).isEqualTo(rows);
     assertThat(read.maker()).isEqualTo(new Id(3, 4));
     assertThat(read.makerKey()).isEqualTo(6);
+  }
+
+  @Test
+  void anInquiryCarriesItsRows() {
+    byte[] bytes = serializer.toBinary(new Inquire(rows, reply()));
+    assertThat(bytes[1]).isEqualTo((byte) 26);
+    assertThat(((Inquire) serializer.fromBinary(bytes, "")).rows()).isEqualTo(rows);
   }
 
   @Test

@@ -39,6 +39,9 @@ class GuardStateTest {
       assertThat(known.hasSettled(settled)).isTrue();
       assertThat(known.hasSettled(refused)).isFalse();
       assertThat(known.hasSettled(single)).isFalse();
+      assertThat(known.failed(refused).map(GuardEvent.Ended::detail))
+          .contains(TransferResult.EXCEEDS_CREDITS.number());
+      assertThat(known.failed(settled)).isEmpty();
     }
   }
 
