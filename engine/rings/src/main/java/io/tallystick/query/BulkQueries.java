@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * Reads thousands of transfers or accounts for one request. All of it runs on the scan thread, so
- * it neither delays single reads nor takes more than one core, and the apply thread only lends
- * short slices.
+ * it neither delays single reads nor takes more than one core. The apply thread lends short slices,
+ * except for accounts: batches between them would show half a chain.
  */
 final class BulkQueries {
   private final ReadDesk desk;
@@ -45,29 +45,37 @@ final class BulkQueries {
   }
 
   CompletionStage<List<Optional<AccountRow>>> accounts(List<Id> ids) {
-    return desk.onScanThread(
-        () -> desk.inSlices(ids, id -> Optional.ofNullable(pages.row(id.high(), id.low()))));
+    return desk.onScanThread(() -> ReadDesk.await(desk.pipelines().read(() -> rows(ids))));
+  }
+
+  /** Apply thread. */
+  private List<Optional<AccountRow>> rows(List<Id> ids) {
+    return ids.stream().map(id -> Optional.ofNullable(pages.row(id.high(), id.low()))).toList();
   }
 
   CompletionStage<List<Optional<TransferAndEnd>>> transfers(List<Id> ids) {
     return desk.onScanThread(
         () -> {
+          // Batches are sealed during the search, so records from this number on are ignored.
+          long end = ReadDesk.await(desk.pipelines().read(ledger::nextNumber));
+          ReadDesk.await(desk.pipelines().sealedThroughApplied());
           List<HistoryWalk.Step> steps = new ArrayList<>();
-          List<Found> found = ids.stream().map(id -> find(id, steps)).toList();
+          List<Found> found = ids.stream().map(id -> find(id, end, steps)).toList();
           Iterator<TransferRow> rows = shown.wholeNow(steps).iterator();
           return found.stream().map(one -> take(one, rows)).toList();
         });
   }
 
-  private Found find(Id id, List<HistoryWalk.Step> steps) {
-    boolean exists = add(files.transfers().find(id.high(), id.low()), steps);
+  private Found find(Id id, long end, List<HistoryWalk.Step> steps) {
+    boolean exists = add(files.transfers().find(id.high(), id.low()), end, steps);
     boolean isHold = exists && StoredRecord.isHold(steps.get(steps.size() - 1).record(), 0);
     return new Found(
-        exists, isHold && add(files.transfers().resolution(id.high(), id.low()), steps));
+        exists, isHold && add(files.transfers().resolution(id.high(), id.low()), end, steps));
   }
 
-  private boolean add(long number, List<HistoryWalk.Step> steps) {
+  private boolean add(long number, long end, List<HistoryWalk.Step> steps) {
     return number != StoredRecord.NONE
+        && number < end
         && steps.add(new HistoryWalk.Step(number, files.records().effective(number)));
   }
 
