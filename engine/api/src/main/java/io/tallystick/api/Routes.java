@@ -15,6 +15,7 @@ import io.tallystick.api.endpoint.gateway.ReplicaProxy;
 import io.tallystick.api.endpoint.node.Activity;
 import io.tallystick.api.endpoint.node.ClusterEndpoints;
 import io.tallystick.api.endpoint.node.ConsoleReads;
+import io.tallystick.api.endpoint.node.IdentityReads;
 import io.tallystick.api.endpoint.node.NodeReads;
 import io.tallystick.api.endpoint.participant.Participants;
 import io.tallystick.api.endpoint.submission.Writes;
@@ -22,6 +23,7 @@ import io.tallystick.api.endpoint.transfer.BulkReads;
 import io.tallystick.api.endpoint.transfer.ChangeReads;
 import io.tallystick.api.endpoint.transfer.DiscardedReads;
 import io.tallystick.api.endpoint.transfer.Reversals;
+import io.tallystick.api.endpoint.transfer.SubmittedRows;
 import io.tallystick.api.endpoint.transfer.SumReads;
 import io.tallystick.api.endpoint.transfer.TransferReads;
 import io.tallystick.api.http.ApiSettings;
@@ -41,6 +43,11 @@ final class Routes {
   private static final String TRANSFERS_BY_ID = "/v1/transfers/lookup";
   private static final String LATEST_TRANSFERS = "/v1/accounts/transfers";
   private static final String HOLDS_OF_ACCOUNTS = "/v1/accounts/holds";
+  private static final String STATE = "/v1/transfers/state";
+  private static final String ABANDON = "/v1/transfers/abandon";
+  private static final String REVERSAL = "/v1/transfers/{id}/reversal";
+  private static final String ABANDON_REVERSAL = REVERSAL + "/abandon";
+  private static final String IDENTITY = "/v1/identity";
   private static final String STREAM = "/v1/batches/stream";
 
   private Routes() {}
@@ -66,6 +73,7 @@ final class Routes {
     ApprovalList approvals = new ApprovalList(context, queries);
     Participants participants = new Participants(context, queries);
     Router router = own(writes(new Writes(context, queries)), context, log, registry);
+    afterSubmission(router, new SubmittedRows(reads, queries), new Reversals(reads, queries));
     return new PublicLogReads(log, context.edge().aside())
         .addTo(router)
         .post("/v1/participants", participants::change)
@@ -94,7 +102,6 @@ final class Routes {
         .get("/v1/accounts/{id}/transfers", accounts::accountTransfers)
         .get("/v1/accounts/{id}/balances", accounts::accountBalances)
         .get(TRANSFERS, transfers::transfers)
-        .post("/v1/transfers/{id}/reverse", new Reversals(context, queries)::reverse)
         .get("/v1/transfers/{id}", transfers::transfer)
         .get("/v1/transfers/{id}/proof", transfers::proof)
         .get("/v1/transfers/{id}/chain", transfers::chain)
@@ -106,6 +113,7 @@ final class Routes {
         .get("/v1/batches/{height}/records", batches::batchRecords)
         .get("/v1/activity", activity::read)
         .get("/v1/discarded", new DiscardedReads(reads, discarded)::payOuts)
+        .get(IDENTITY, new IdentityReads(queries)::identity)
         .get("/v1/cluster", cluster::view)
         .post("/v1/cluster/members", cluster::add)
         .delete("/v1/cluster/members/{node}", cluster::remove)
@@ -164,6 +172,10 @@ final class Routes {
         .get("/v1/accounts/{id}/balances", proxy::get)
         .get(TRANSFERS, proxy::get)
         .post("/v1/transfers/{id}/reverse", proxy::rows)
+        .get(REVERSAL, proxy::get)
+        .post(ABANDON_REVERSAL, proxy::rows)
+        .post(STATE, proxy::query)
+        .post(ABANDON, proxy::rows)
         .get("/v1/transfers/{id}", proxy::get)
         .get("/v1/transfers/{id}/proof", proxy::get)
         .get("/v1/transfers/{id}/chain", proxy::get)
@@ -175,6 +187,7 @@ final class Routes {
         .get("/v1/batches/{height}/records", proxy::get)
         .get("/v1/activity", proxy::get)
         .get("/v1/discarded", proxy::get)
+        .get(IDENTITY, proxy::get)
         .get("/v1/cluster", proxy::get)
         .open("/log/checkpoint", proxy::get)
         .open("/log/keys", proxy::get)
@@ -184,6 +197,15 @@ final class Routes {
         .post("/v1/cluster/members", proxy::change)
         .delete("/v1/cluster/members/{node}", proxy::remove)
         .post("/v1/cluster/leader", proxy::change);
+  }
+
+  private static void afterSubmission(Router router, SubmittedRows rows, Reversals reversals) {
+    router
+        .post(STATE, rows::state)
+        .post(ABANDON, rows::abandon)
+        .post("/v1/transfers/{id}/reverse", reversals::reverse)
+        .get(REVERSAL, reversals::state)
+        .post(ABANDON_REVERSAL, reversals::abandon);
   }
 
   private static Router writes(Writes writes) {

@@ -926,7 +926,7 @@ paths:
       tags: [reading]
       summary: Up to 8,190 accounts by id.
       description: |
-        Changes nothing. Transfers may settle between two of the accounts: `/v1/accounts/balances` is consistent.
+        Changes nothing. All accounts are read after the same batch.
       parameters:
         - $ref: '#/components/parameters/RequestTimeout'
       requestBody:
@@ -1166,6 +1166,86 @@ paths:
         '422': {$ref: '#/components/responses/Unprocessable'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/transfers/state:
+    post:
+      operationId: getTransferStates
+      tags: [settling]
+      summary: What became of transfers that were submitted earlier.
+      description: Changes nothing, and never opens a request for approvals. Requires the role `submit`.
+      parameters:
+        - $ref: '#/components/parameters/RequestTimeout'
+      requestBody:
+        required: true
+        description: The rows exactly as they were submitted.
+        content:
+          application/json:
+            schema:
+              oneOf:
+                - $ref: '#/components/schemas/NewTransfer'
+                - type: array
+                  minItems: 1
+                  maxItems: 8190
+                  items: {$ref: '#/components/schemas/NewTransfer'}
+      responses:
+        '200':
+          description: The state of each row, in order; a single object for a single object.
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - $ref: '#/components/schemas/TransferState'
+                  - type: array
+                    items: {$ref: '#/components/schemas/TransferState'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/transfers/abandon:
+    post:
+      operationId: abandonTransfers
+      tags: [settling]
+      summary: Uses up the ids of transfers that have not settled, so that no copy of them can.
+      description: |
+        Decides all rows at one point of the order, and ends their request for approvals. Can be repeated. A row
+        whose `final` is false was not abandoned.
+      parameters:
+        - $ref: '#/components/parameters/RequestTimeout'
+      requestBody:
+        required: true
+        description: The rows exactly as they were submitted.
+        content:
+          application/json:
+            schema:
+              oneOf:
+                - $ref: '#/components/schemas/NewTransfer'
+                - type: array
+                  minItems: 1
+                  maxItems: 8190
+                  items: {$ref: '#/components/schemas/NewTransfer'}
+      responses:
+        '200':
+          description: The state of each row, in order; a single object for a single object.
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - $ref: '#/components/schemas/TransferState'
+                  - type: array
+                    items: {$ref: '#/components/schemas/TransferState'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/transfers/{id}:
     get:
       operationId: getTransfer
@@ -1219,16 +1299,22 @@ paths:
       summary: Reverses a transfer, once.
       description: |
         Creates the opposite transfer. Its id is derived from the original's and is the same for every caller, so
-        repeated requests return `exists`. If the last attempt was refused with a result that uses up its id, the next
-        request makes a new attempt.
+        repeated requests return `exists`. A refusal can use up the id of an attempt. Without `attempt`, the next
+        request then makes a new one, even if it is a late copy. With `attempt`, it returns `id_already_failed`.
+        An attempt is accepted only if all earlier ones are used up; otherwise 409 `reversal_attempt_invalid`.
       parameters:
         - $ref: '#/components/parameters/TransferId'
+        - $ref: '#/components/parameters/IdInQuery'
         - $ref: '#/components/parameters/RequestTimeout'
       requestBody:
         required: true
         content:
           application/json:
-            schema: {type: object, additionalProperties: false}
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                attempt: {type: [integer, 'null'], minimum: 1, maximum: 999999999}
       responses:
         '200':
           description: The result of the reversal.
@@ -1240,6 +1326,67 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Waiting'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/transfers/{id}/reversal:
+    get:
+      operationId: getReversalState
+      tags: [settling]
+      summary: The number and state of an attempt to reverse a transfer.
+      description: Requires the role `submit`. A caller that cannot reverse the transfer sees only a settled attempt.
+      parameters:
+        - $ref: '#/components/parameters/TransferId'
+        - $ref: '#/components/parameters/IdInQuery'
+        - name: attempt
+          in: query
+          description: Defaults to the first attempt that no refusal has used up.
+          schema: {type: integer, minimum: 1, maximum: 999999999}
+        - $ref: '#/components/parameters/RequestTimeout'
+      responses:
+        '200':
+          description: The state of the attempt.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TransferState'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/transfers/{id}/reversal/abandon:
+    post:
+      operationId: abandonReversal
+      tags: [settling]
+      summary: Uses up an attempt to reverse a transfer, unless it has settled.
+      parameters:
+        - $ref: '#/components/parameters/TransferId'
+        - $ref: '#/components/parameters/IdInQuery'
+        - $ref: '#/components/parameters/RequestTimeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [attempt]
+              properties:
+                attempt: {type: integer, minimum: 1, maximum: 999999999}
+      responses:
+        '200':
+          description: The state of the attempt.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TransferState'}
         '400': {$ref: '#/components/responses/Invalid'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1518,7 +1665,9 @@ paths:
       parameters:
         - name: after
           in: query
-          description: The `cursor` of an earlier page or change, from any node; `start` for the beginning.
+          description: |
+            The `cursor` of an earlier page or change, from any node; `start` for the beginning; `now` for an empty
+            page with the cursor of the newest record.
           schema: {type: string, default: start}
         - name: limit
           in: query
@@ -1550,6 +1699,22 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Status'}
+        '400': {$ref: '#/components/responses/Invalid'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/identity:
+    get:
+      operationId: getIdentity
+      tags: [node]
+      summary: Which history this node serves. Read from memory, with any valid key.
+      description: A gateway returns the identity of one of its ledger nodes.
+      responses:
+        '200':
+          description: The cluster and its epoch.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Identity'}
         '400': {$ref: '#/components/responses/Invalid'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -2852,6 +3017,9 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         internal_id: {type: string, pattern: '^0x[0-9a-f]{32}$'}
+        name:
+          type: string
+          description: The UUID or number with which it was created, for the participant that chose it and for operators.
         owner:
           type: [string, 'null']
           description: Code of the owning participant; null for the operator.
@@ -2896,6 +3064,34 @@ components:
         timestamp: {$ref: '#/components/schemas/Digits'}
         first_result: {type: string}
         first_timestamp: {$ref: '#/components/schemas/Digits'}
+    TransferState:
+      type: object
+      additionalProperties: true
+      required: [id, state, final]
+      properties:
+        id: {type: string, description: 'As written; for a reversal, its internal id.'}
+        attempt: {type: integer, description: Only for a reversal.}
+        state:
+          type: string
+          x-extensible-enum: [settled, conflict, abandoned, refused, waiting, declined, expired, not_found]
+          description: With `conflict`, a different transfer has settled or is waiting under this id.
+        final: {type: boolean, description: Whether no copy of the row can change the state.}
+        result: {type: string, description: 'For `settled`, `conflict` and `refused`.'}
+        timestamp: {$ref: '#/components/schemas/Digits'}
+        amount: {$ref: '#/components/schemas/Digits'}
+        expires_at: {type: string, description: When a waiting request expires.}
+        transfer:
+          $ref: '#/components/schemas/Record'
+          description: What settled under the id, for a key with the role `read`.
+    Identity:
+      type: object
+      additionalProperties: true
+      required: [cluster_id, group, epoch, drill]
+      properties:
+        cluster_id: {type: string, description: A random UUID. Recoveries and drills keep it.}
+        group: {type: string, description: 'The configured name, which unrelated clusters can share.'}
+        epoch: {type: integer, format: int64}
+        drill: {type: boolean}
     BalanceSheet:
       type: object
       additionalProperties: true
@@ -2972,7 +3168,7 @@ components:
           type: string
           description: |
             The id as written by the sender; missing for old transfers, and for those sent as binary records without
-            names.
+            names. For an account, its UUID or number.
         note:
           type: string
           description: The sender's note, if any.
@@ -2982,6 +3178,13 @@ components:
             `created`, or the result that used up the id.
         debit_account_id: {type: [string, 'null']}
         credit_account_id: {type: [string, 'null']}
+        debit_account_name: {type: string, description: 'The `name` of that account, if it has one.'}
+        credit_account_name: {type: string, description: 'The `name` of that account, if it has one.'}
+        settled: {type: boolean, description: 'Only in a refused transfer, and always false: nothing moved.'}
+        abandoned: {type: boolean, description: 'Only in the refusal that abandoned an id, and always true.'}
+        reversed_by:
+          type: string
+          description: Id of the transfer that reversed this one; only in single reads and lookups.
         amount:
           $ref: '#/components/schemas/Digits'
           description: The transferred amount; for a refused transfer, the requested one.

@@ -387,6 +387,11 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   }
 
   @Override
+  public UUID groupId() {
+    return new UUID(0, 0);
+  }
+
+  @Override
   public synchronized StatusRow status() {
     long height = batches.size();
     return new StatusRow(

@@ -93,7 +93,8 @@ final class ProvokedAnswers {
   private Answer post(String path, int status) throws Exception {
     String good =
         switch (path) {
-          case "/v1/transfers" -> "[" + TRANSFER.formatted(++ids) + "]";
+          case "/v1/transfers", "/v1/transfers/state", "/v1/transfers/abandon" ->
+              "[" + TRANSFER.formatted(++ids) + "]";
           case "/v1/cluster/members" -> "{\"node\":3,\"address\":\"10.0.0.3:25520\"}";
           case "/v1/cluster/leader" -> status == 404 ? "{\"node\":9}" : "{\"node\":2}";
           case "/v1/accounts" -> "[{\"id\":\"a:" + ++ids + "\",\"ledger\":978,\"code\":1}]";
@@ -101,6 +102,7 @@ final class ProvokedAnswers {
           case "/v1/participants" ->
               "{\"code\":\"p-" + ++ids + "\",\"name\":\"P\",\"roles\":[\"submit\"]}";
           case "/v1/transfers/{id}/reverse" -> "{}";
+          case "/v1/transfers/{id}/reversal/abandon" -> "{\"attempt\":1}";
           case "/v1/transfers/lookup" -> "{\"ids\":[\"t-0\",\"x\"]}";
           case "/v1/accounts/balances",
               "/v1/accounts/lookup",
@@ -112,7 +114,7 @@ final class ProvokedAnswers {
         };
     String type = ServerUnderTest.JSON;
     String body = good;
-    boolean reads = good.startsWith("{\"ids\"") || path.endsWith("/reverse");
+    boolean reads = good.startsWith("{\"ids\"") || path.matches(".*/(revers.*|state)");
     if (reads && (status == 422 || status == 503)) {
       server.engine.queriesFail =
           TallystickException.of(
@@ -143,7 +145,7 @@ final class ProvokedAnswers {
       }
       default -> {}
     }
-    String settled = status == 404 ? path : path.replace("/{id}/reverse", "/t-0/reverse");
+    String settled = status == 404 ? path : path.replace("/{id}/revers", "/t-0/revers");
     return Answer.of(server.postAs(concrete(settled), type, body));
   }
 

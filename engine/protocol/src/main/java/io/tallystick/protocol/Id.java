@@ -77,6 +77,10 @@ public record Id(long high, long low) {
     return NameText.bytes(name);
   }
 
+  public static boolean isNumberOrUuid(String text) {
+    return (!text.isEmpty() && allDigits(text)) || HexText.uuid(text) != null;
+  }
+
   public static boolean isName(String text) {
     return formOrNull(text) == Form.NAME;
   }

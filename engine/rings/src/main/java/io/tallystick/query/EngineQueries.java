@@ -34,6 +34,7 @@ import io.tallystick.settlement.Views.TransferAndEnd;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -45,6 +46,7 @@ import java.util.function.Supplier;
  * threads), after a read barrier.
  */
 public final class EngineQueries implements Queries, AutoCloseable {
+  private final UUID groupId;
   private final Pipelines pipelines;
   private final ReadThreads threads;
   private final BatchSubscribers subscribers;
@@ -61,6 +63,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
   private final EngineQueries unguarded;
 
   public EngineQueries(
+      UUID groupId,
       Pipelines pipelines,
       LedgerReads ledger,
       IdIndex index,
@@ -69,6 +72,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
       Supplier<StatusRow> status,
       Supplier<Optional<String>> notReady) {
     this(
+        groupId,
         new ReadDesk(pipelines, new ReadThreads(), true),
         ledger,
         StoredFiles.of(index, store, columns),
@@ -79,6 +83,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
   }
 
   private EngineQueries(
+      UUID groupId,
       ReadDesk desk,
       LedgerReads ledger,
       StoredFiles files,
@@ -87,6 +92,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
       Supplier<Optional<String>> notReady) {
     AccountPages pages = new AccountPages(desk.pipelines(), ledger);
     ShownRecords shown = new ShownRecords(desk, pages, files);
+    this.groupId = groupId;
     this.pipelines = desk.pipelines();
     this.threads = desk.threads();
     this.subscribers = subscribers;
@@ -104,6 +110,7 @@ public final class EngineQueries implements Queries, AutoCloseable {
     this.unguarded =
         desk.behindBarrier()
             ? new EngineQueries(
+                groupId,
                 new ReadDesk(pipelines, threads, false),
                 ledger,
                 files,
@@ -125,6 +132,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
     long sealed = files.store().lastHeight();
     LedgerGauge applied = pipelines.gauge();
     return new ReadPoint(applied.height(), sealed, applied.lastTimestamp(), unguarded);
+  }
+
+  @Override
+  public UUID groupId() {
+    return groupId;
   }
 
   @Override

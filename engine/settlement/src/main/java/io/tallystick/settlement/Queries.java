@@ -19,6 +19,7 @@ import io.tallystick.settlement.Views.TransferAndEnd;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -35,6 +36,9 @@ public interface Queries extends Lookups {
    */
   CompletionStage<ReadPoint> at(Consistency consistency);
 
+  /** The random id of the group's history, from memory. It stays the same in later epochs. */
+  UUID groupId();
+
   /** All declared ledgers with totals, by number. */
   CompletionStage<List<LedgerRow>> ledgers();
 
@@ -44,10 +48,12 @@ public interface Queries extends Lookups {
   /** Open holds. */
   CompletionStage<Page<TransferRow>> holds(HoldFilter filter);
 
-  /** Transfers in the order of their ids, each with the end of its hold. */
+  /**
+   * Transfers in the order of their ids, each with the end of its hold, all after the same batch.
+   */
   CompletionStage<List<Optional<TransferAndEnd>>> transfersById(List<Id> ids);
 
-  /** Accounts in the order of their ids. Batches may be applied between two of them. */
+  /** Accounts in the order of their ids, all after the same batch. */
   CompletionStage<List<Optional<AccountRow>>> accountsById(List<Id> ids);
 
   /**

@@ -84,6 +84,9 @@ final class AccountFormat implements RowFormat {
         String text = in.ids().get(in.row());
         if (Id.isName(text)) {
           in.name(Id.composed(text));
+        } else if (!in.scope().isEmpty() || Id.form(text) == Id.Form.UUID) {
+          // The operator's numbers are their own internal ids.
+          in.nameOfId();
         }
       }
       case LEDGER -> AccountRequest.ledger(b, at, ledgers.read(in));

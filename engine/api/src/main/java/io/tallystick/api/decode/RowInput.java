@@ -65,6 +65,10 @@ final class RowInput {
     return rows - 1;
   }
 
+  String scope() {
+    return scope;
+  }
+
   int rows() {
     return rows;
   }

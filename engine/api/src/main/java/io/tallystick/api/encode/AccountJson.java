@@ -42,6 +42,7 @@ public final class AccountJson {
   private void fields(JsonGenerator json, AccountRow row) throws IOException {
     json.writeStringField("id", names.of(row));
     json.writeStringField("internal_id", IdText.internal(row.idHigh(), row.idLow()));
+    names.writeNumber(json, "name", row.name(), row.owner());
     json.writeStringField("owner", names.owner(row.owner()));
     json.writeStringField("ledger", ledgers.of(row.ledger()));
     json.writeNumberField("code", row.code());

@@ -1,12 +1,18 @@
 package io.tallystick.api.encode;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.NamedAccount;
+import java.io.IOException;
 import java.util.function.IntFunction;
 
 /**
  * Names accounts for one caller: by name in the caller's own scope, {@code @scope/name} in other
  * scopes, and by internal id if there is no name.
+ *
+ * <p>An account's UUID or number is stored like a name, but shown in a field of its own: released
+ * clients read a UUID or number in an id field as the internal id itself.
  *
  * @param scopeOf the scope of an owner's number
  * @param caller the caller's scope
@@ -19,9 +25,24 @@ public record AccountNames(IntFunction<String> scopeOf, String caller) {
 
   /** The account's name for the caller, or its id. */
   String of(long high, long low, String name, int owner) {
-    if (name == null) {
-      return IdText.of(high, low, caller);
+    return name == null || isNumber(name) ? IdText.of(high, low, caller) : scoped(name, owner);
+  }
+
+  /** Writes an account's UUID or number, if it has one: for its own scope and for the operator. */
+  void writeNumber(JsonGenerator json, String field, String name, int owner) throws IOException {
+    if (name != null && isNumber(name)) {
+      String text = scoped(name, owner);
+      if (caller.isEmpty() || text.charAt(0) != '@') {
+        json.writeStringField(field, text);
+      }
     }
+  }
+
+  private static boolean isNumber(String name) {
+    return Id.isNumberOrUuid(name.charAt(0) == '@' ? name.substring(name.indexOf('/') + 1) : name);
+  }
+
+  private String scoped(String name, int owner) {
     if (name.charAt(0) == '@') {
       // Opened for another owner: the name already contains the opener's scope.
       String own = "@" + caller + "/";

@@ -1,6 +1,7 @@
 package io.tallystick.api.encode;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.api.format.Abandonment;
 import io.tallystick.base.EpochNanos;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
@@ -39,7 +40,7 @@ public final class RecordJson {
   }
 
   public void write(JsonGenerator json, TransferRow row) throws IOException {
-    write(json, row, null, null);
+    write(json, row, null, null, null);
   }
 
   /**
@@ -47,12 +48,20 @@ public final class RecordJson {
    *
    * @param pending state of a pending transfer; null if it is not pending or the state is not shown
    * @param resolution the record that posted, voided or expired it; null for none
+   * @param reversal the id of the transfer that reversed it; null for none
    */
   public void write(
-      JsonGenerator json, TransferRow row, PendingState pending, TransferRow resolution)
+      JsonGenerator json,
+      TransferRow row,
+      PendingState pending,
+      TransferRow resolution,
+      Id reversal)
       throws IOException {
     json.writeStartObject();
     fields(json, row, pending, resolution);
+    if (reversal != null) {
+      json.writeStringField("reversed_by", reversal.toHex());
+    }
     json.writeEndObject();
   }
 
@@ -129,7 +138,7 @@ public final class RecordJson {
     json.writeStartObject();
     json.writeArrayFieldStart(list);
     for (TransferRow row : page.rows()) {
-      write(json, row, PendingState.OPEN, null);
+      write(json, row, PendingState.OPEN, null, null);
     }
     json.writeEndArray();
     Fields.cursor(json, page.cursor());
@@ -172,6 +181,7 @@ public final class RecordJson {
     long low = AccountRequest.idLow(record, 0);
     json.writeStringField("id", names.of(high, low, row.debitAccountName(), row.debitOwner()));
     json.writeStringField("internal_id", IdText.internal(high, low));
+    names.writeNumber(json, "name", row.debitAccountName(), row.debitOwner());
   }
 
   private void account(JsonGenerator json, TransferRow row) throws IOException {
@@ -221,8 +231,16 @@ public final class RecordJson {
         fields.creditLow(),
         row.creditAccountName(),
         row.creditOwner());
+    names.writeNumber(json, "debit_account_name", row.debitAccountName(), row.debitOwner());
+    names.writeNumber(json, "credit_account_name", row.creditAccountName(), row.creditOwner());
     long requested = TransferRequest.amount(record, 0);
     boolean refused = type == RecordType.TRANSFER_REFUSED;
+    if (refused) {
+      json.writeBooleanField("settled", false);
+    }
+    if (Abandonment.isRecord(record)) {
+      json.writeBooleanField("abandoned", true);
+    }
     Fields.digits(json, "amount", refused ? requested : StoredRecord.actualAmount(record, 0));
     Fields.digits(json, "requested_amount", requested);
     json.writeStringField(

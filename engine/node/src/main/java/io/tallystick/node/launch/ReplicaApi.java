@@ -84,6 +84,7 @@ final class ReplicaApi {
     LocalStore store = parts.store();
     EngineQueries queries =
         new EngineQueries(
+            parts.identity().id(),
             parts.pipelines(),
             parts.pipelines().ledgerReads(),
             store.index(),

@@ -84,6 +84,7 @@ public final class ReplicaUnderTest implements AutoCloseable {
     teardown.add("pipelines", pipelines);
     queries =
         new EngineQueries(
+            identity.id(),
             pipelines,
             pipelines.ledgerReads(),
             store.index(),

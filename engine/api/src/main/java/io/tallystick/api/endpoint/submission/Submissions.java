@@ -218,7 +218,7 @@ public final class Submissions {
    * Fails if the key was revoked or lost its role while the request was being processed. Then
    * nothing in the body took effect.
    */
-  private static void checkAuthorised(Outcome settled) {
+  public static void checkAuthorised(Outcome settled) {
     int notAuthorised = TransferResult.SUBMITTER_NOT_AUTHORISED.number();
     for (int result : settled.results()) {
       if (result != notAuthorised) {

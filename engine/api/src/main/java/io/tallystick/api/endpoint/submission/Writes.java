@@ -17,6 +17,7 @@ import io.tallystick.api.http.Bodies;
 import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.api.http.Response;
+import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
@@ -49,6 +50,7 @@ public final class Writes {
     CompletionStage<Answer> pass(ApiRequest request, byte[] body);
   }
 
+  private final Accounts accounts;
   private final Bodies bodies;
   private final Lookups lookups;
   private final ApiSettings settings;
@@ -66,6 +68,7 @@ public final class Writes {
 
   private Writes(EdgeContext context, Optional<Elsewhere> elsewhere, Submissions.Waits waits) {
     this.elsewhere = elsewhere;
+    this.accounts = context.accounts();
     this.bodies = context.bodies();
     this.lookups = context.lookups();
     this.settings = context.settings();
@@ -154,10 +157,8 @@ public final class Writes {
         .thenCompose(
             body -> {
               request.require(roles);
-              DecodedRows rows = decode.apply(body);
-              if (elsewhere.isPresent()
-                  && rows.kind() == BodyKind.TRANSFERS
-                  && Accounts.concern(rows.records(), rows.rows())) {
+              DecodedRows rows = readable(decode.apply(body));
+              if (elsewhere.isPresent() && needsReplica(rows)) {
                 return pass(request, body, rows, balances);
               }
               return submissions.submit(
@@ -167,6 +168,20 @@ public final class Writes {
                   deadlineNanos,
                   outcome -> jsonAnswer(rows, outcome));
             });
+  }
+
+  /** Nodes up to 0.5.0 would show an account's UUID or number as its id. */
+  private DecodedRows readable(DecodedRows rows) {
+    return rows.hasAccountNumbers() && !accounts.allows(GroupFormat.SALTED)
+        ? rows.withoutAccountNumbers()
+        : rows;
+  }
+
+  /** A gateway has no account actors, and does not know the group's format. */
+  private static boolean needsReplica(DecodedRows rows) {
+    return rows.kind() == BodyKind.TRANSFERS
+        ? Accounts.concern(rows.records(), rows.rows())
+        : rows.hasAccountNumbers();
   }
 
   private static String scope(ApiRequest request) {

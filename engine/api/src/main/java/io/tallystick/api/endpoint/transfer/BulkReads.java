@@ -57,14 +57,7 @@ public final class BulkReads {
   public CompletionStage<Answer> transfers(ApiRequest request) {
     return answer(
         request,
-        (queries, body, visibility) ->
-            queries
-                .transfersById(body.ids())
-                .thenApply(
-                    all ->
-                        all.stream()
-                            .map(found -> found.filter(one -> visibility.of(one.transfer())))
-                            .toList()),
+        (queries, body, visibility) -> SingleTransfer.readAll(queries, body.ids(), visibility),
         (body, found) -> {
           RecordJson records = context.recordJson(request);
           return results(
@@ -72,7 +65,7 @@ public final class BulkReads {
               found,
               (json, one) -> {
                 json.writeFieldName("transfer");
-                SingleTransfer.of(one.transfer(), one.end()).write(json, records);
+                one.write(json, records);
               });
         });
   }

@@ -45,7 +45,7 @@ record ChangeCursor(String group, long number, String hash) {
           "cursor_invalid",
           field,
           text,
-          "must be start, or the whole cursor of a change, such as 5f0c11aa-4711-9f3c01aa27b4e6d0");
+          "must be start, now, or the whole cursor of a change, such as 5f0c11aa-4711-9f3c01aa27b4e6d0");
     }
     return Optional.of(
         new ChangeCursor(form.group(1), Long.parseLong(form.group(2)), form.group(3)));

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class ChangeReads {
   private static final String AFTER = "after";
+  private static final String NOW = "now";
 
   /** Records that one request examines, of any type and owner. */
   private static final int RECORDS_DEFAULT = 1_000;
@@ -41,8 +42,11 @@ public final class ChangeReads {
   public CompletionStage<Answer> changes(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Parameters p = request.parameters(AFTER, "limit");
-    Optional<ChangeCursor> after = ChangeCursor.parse(AFTER, p.text(AFTER));
     int limit = p.limit(RECORDS_DEFAULT, RECORDS_MAX);
+    if (NOW.equals(p.text(AFTER))) {
+      return now(request);
+    }
+    Optional<ChangeCursor> after = ChangeCursor.parse(AFTER, p.text(AFTER));
     return context
         .asked()
         .answer(
@@ -66,6 +70,25 @@ public final class ChangeReads {
                   json.writeEndArray();
                   json.writeStringField("cursor", next(after, records));
                   json.writeBooleanField("more", records.size() == limit);
+                  json.writeEndObject();
+                });
+  }
+
+  /** An empty page whose cursor follows everything that was acknowledged before the request. */
+  private CompletionStage<Answer> now(ApiRequest request) {
+    return context
+        .asked()
+        .answer(
+            request,
+            Consistency.LINEARIZABLE,
+            queries -> queries.recordsFrom(Math.max(0, queries.status().records() - 1), 1),
+            newest ->
+                json -> {
+                  json.writeStartObject();
+                  json.writeArrayFieldStart("changes");
+                  json.writeEndArray();
+                  json.writeStringField("cursor", next(Optional.empty(), newest));
+                  json.writeBooleanField("more", false);
                   json.writeEndObject();
                 });
   }

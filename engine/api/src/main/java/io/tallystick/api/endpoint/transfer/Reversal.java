@@ -48,17 +48,28 @@ record Reversal(Id original, byte[] record, int attempt) {
         rule);
   }
 
-  /** The attempt after this one was finally refused. */
-  Reversal next() {
-    return new Reversal(original, record, attempt + 1);
+  /** Whether a stored record moved money, so that it can have a reversal. */
+  static boolean isPossible(byte[] record) {
+    int movesNothing = TransferFlags.PENDING | TransferFlags.VOID_PENDING_TRANSFER;
+    return StoredRecord.type(record, 0) == RecordType.TRANSFER_CREATED
+        && (TransferRequest.flags(record, 0) & movesNothing) == 0;
+  }
+
+  Reversal at(int otherAttempt) {
+    return new Reversal(original, record, otherAttempt);
   }
 
   Id id() {
     return ReversalId.of(original, attempt);
   }
 
-  /** The request: accounts swapped, the amount moved, and the original's id in user_data_128. */
-  byte[] request() {
+  /**
+   * The request: accounts swapped, the amount moved, and the original's id in user_data_128.
+   *
+   * @param inherits whether it has the original's user_data_64 and user_data_32; reversals by
+   *     releases up to 0.5.0 have neither
+   */
+  byte[] request(boolean inherits) {
     byte[] request = new byte[TransferRequest.BYTES];
     Id id = id();
     TransferRequest.id(request, 0, id.high(), id.low());
@@ -76,6 +87,10 @@ record Reversal(Id original, byte[] record, int attempt) {
     TransferRequest.userData128(request, 0, original.high(), original.low());
     TransferRequest.ledger(request, 0, TransferRequest.ledger(record, 0));
     TransferRequest.code(request, 0, TransferRequest.code(record, 0));
+    if (inherits) {
+      TransferRequest.userData64(request, 0, TransferRequest.userData64(record, 0));
+      TransferRequest.userData32(request, 0, TransferRequest.userData32(record, 0));
+    }
     return request;
   }
 }

@@ -2,47 +2,113 @@ package io.tallystick.api.endpoint.transfer;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.api.encode.RecordJson;
+import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.ledger.StoredRecord;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.PendingState;
 import io.tallystick.settlement.Queries;
+import io.tallystick.settlement.Views.TransferAndEnd;
 import io.tallystick.settlement.Views.TransferRow;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A transfer with the state of its hold. Lists omit this state, which requires an additional index
- * lookup per transfer.
+ * A transfer with the state of its hold, or its reversal. Lists omit both, which require an
+ * additional index lookup per transfer.
  *
- * @param pending null unless it is a created pending transfer
  * @param resolution the record that posted, voided or expired it; null for none
+ * @param reversal the id of the transfer that reversed it; null for none
  */
-record SingleTransfer(TransferRow row, PendingState pending, TransferRow resolution) {
-  static CompletionStage<Optional<SingleTransfer>> of(
-      Queries queries, Optional<TransferRow> found) {
-    if (found.isEmpty() || !StoredRecord.isHold(found.get().record(), 0)) {
-      return CompletableFuture.completedStage(found.map(row -> of(row, null)));
-    }
-    TransferRow row = found.get();
+record SingleTransfer(TransferRow row, TransferRow resolution, Id reversal) {
+  /** Empty if the transfer does not exist or is hidden. */
+  static CompletionStage<Optional<SingleTransfer>> read(
+      Queries queries, Id id, Visibility visibility) {
     return queries
-        .resolution(TransferRequest.idHigh(row.record(), 0), TransferRequest.idLow(row.record(), 0))
-        .thenApply(resolution -> Optional.of(of(row, resolution.orElse(null))));
+        .transfer(id.high(), id.low())
+        .thenCompose(
+            found ->
+                visibility
+                    .transfer(found)
+                    .map(row -> complete(queries, row, visibility).thenApply(Optional::of))
+                    .orElse(CompletableFuture.completedStage(Optional.empty())));
   }
 
-  /**
-   * @param resolution null if it is no hold, or still open
-   */
-  static SingleTransfer of(TransferRow row, TransferRow resolution) {
-    if (resolution != null) {
-      return new SingleTransfer(row, PendingState.resolvedBy(resolution.record()), resolution);
+  private static CompletionStage<SingleTransfer> complete(
+      Queries queries, TransferRow row, Visibility visibility) {
+    Id id = id(row);
+    if (StoredRecord.isHold(row.record(), 0)) {
+      return queries
+          .resolution(id.high(), id.low())
+          .thenApply(resolution -> new SingleTransfer(row, resolution.orElse(null), null));
     }
+    return Reversal.isPossible(row.record())
+        ? CurrentAttempt.of(queries, id).thenApply(current -> reversed(row, current, visibility))
+        : CompletableFuture.completedStage(new SingleTransfer(row, null, null));
+  }
+
+  /** As {@link #read} for each id. */
+  static CompletionStage<List<Optional<SingleTransfer>>> readAll(
+      Queries queries, List<Id> ids, Visibility visibility) {
+    return queries
+        .transfersById(ids)
+        .thenApply(
+            all -> all.stream().map(one -> one.filter(it -> visibility.of(it.transfer()))).toList())
+        .thenCompose(
+            found ->
+                CurrentAttempt.ofAll(queries, reversible(found))
+                    .thenApply(attempts -> complete(found, attempts.iterator(), visibility)));
+  }
+
+  private static List<Id> reversible(List<Optional<TransferAndEnd>> found) {
+    return found.stream()
+        .flatMap(Optional::stream)
+        .map(TransferAndEnd::transfer)
+        .filter(row -> Reversal.isPossible(row.record()))
+        .map(SingleTransfer::id)
+        .toList();
+  }
+
+  private static List<Optional<SingleTransfer>> complete(
+      List<Optional<TransferAndEnd>> found,
+      Iterator<CurrentAttempt> attempts,
+      Visibility visibility) {
+    List<Optional<SingleTransfer>> all = new ArrayList<>(found.size());
+    for (Optional<TransferAndEnd> one : found) {
+      all.add(
+          one.map(
+              it ->
+                  Reversal.isPossible(it.transfer().record())
+                      ? reversed(it.transfer(), attempts.next(), visibility)
+                      : new SingleTransfer(it.transfer(), it.end(), null)));
+    }
+    return all;
+  }
+
+  private static SingleTransfer reversed(
+      TransferRow row, CurrentAttempt current, Visibility visibility) {
     return new SingleTransfer(
-        row, StoredRecord.isHold(row.record(), 0) ? PendingState.OPEN : null, null);
+        row, null, visibility.transfer(current.settled()).map(SingleTransfer::id).orElse(null));
+  }
+
+  private static Id id(TransferRow row) {
+    return new Id(TransferRequest.idHigh(row.record(), 0), TransferRequest.idLow(row.record(), 0));
   }
 
   void write(JsonGenerator json, RecordJson records) throws IOException {
-    records.write(json, row, pending, resolution);
+    records.write(json, row, pending(), resolution, reversal);
+  }
+
+  /** Null unless it is a created pending transfer. */
+  private PendingState pending() {
+    if (resolution != null) {
+      return PendingState.resolvedBy(resolution.record());
+    }
+    return StoredRecord.isHold(row.record(), 0) ? PendingState.OPEN : null;
   }
 }

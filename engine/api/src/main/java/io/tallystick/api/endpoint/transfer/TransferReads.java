@@ -41,10 +41,7 @@ public final class TransferReads {
         .answer(
             request,
             consistency,
-            queries ->
-                queries
-                    .transfer(id.high(), id.low())
-                    .thenCompose(found -> SingleTransfer.of(queries, visibility.transfer(found))),
+            queries -> SingleTransfer.read(queries, id, visibility),
             found -> {
               var one = QueryAnswers.orNotFound(found, "transfer_not_found", request);
               return json -> one.write(json, context.recordJson(request));

@@ -1,0 +1,105 @@
+package io.tallystick.api.endpoint.transfer;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.account.Documents;
+import io.tallystick.account.RequestState;
+import io.tallystick.api.encode.RecordJson;
+import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.format.Abandonment;
+import io.tallystick.ledger.RecordType;
+import io.tallystick.ledger.StoredRecord;
+import io.tallystick.protocol.TransferResult;
+import io.tallystick.protocol.member.Roles;
+import io.tallystick.settlement.Views.TransferRow;
+import java.io.IOException;
+import java.util.Locale;
+
+/**
+ * What became of a submitted row.
+ *
+ * @param result empty if the state has none
+ * @param stored the ledger's record with the row's id; null while the id is free
+ * @param expiresAt of a waiting request, ns since 1970; otherwise 0
+ */
+record RowState(State state, String result, TransferRow stored, long expiresAt) {
+  static final RowState NOT_FOUND = of(RequestState.NONE);
+
+  enum State {
+    SETTLED,
+    CONFLICT,
+    ABANDONED,
+    REFUSED,
+    WAITING,
+    DECLINED,
+    EXPIRED,
+    NOT_FOUND
+  }
+
+  /**
+   * @param repeated the ledger's result for a repeat of the row
+   */
+  static RowState of(TransferRow stored, TransferResult repeated) {
+    byte[] record = stored.record();
+    if (Abandonment.isRecord(record)) {
+      return new RowState(State.ABANDONED, "", stored, 0);
+    }
+    if (StoredRecord.type(record, 0) == RecordType.TRANSFER_REFUSED) {
+      String refusal = TransferResult.of(StoredRecord.result(record, 0)).wireName();
+      return new RowState(State.REFUSED, refusal, stored, 0);
+    }
+    State state = repeated == TransferResult.EXISTS ? State.SETTLED : State.CONFLICT;
+    return new RowState(state, repeated.wireName(), stored, 0);
+  }
+
+  static RowState of(RequestState request) {
+    State state =
+        switch (request.kind()) {
+          case NONE -> State.NOT_FOUND;
+          case EXPIRED -> State.EXPIRED;
+          case REFUSED -> State.REFUSED;
+          case CONFLICT -> State.CONFLICT;
+          case WAITING -> State.WAITING;
+          case DECLINED -> State.DECLINED;
+        };
+    return new RowState(state, request.result(), null, request.expiresAt());
+  }
+
+  /** A refusal that leaves the id free. */
+  static RowState refused(TransferResult result) {
+    return new RowState(State.REFUSED, result.wireName(), null, 0);
+  }
+
+  boolean isInLedger() {
+    return stored != null;
+  }
+
+  /** This state if the ledger has the id, otherwise {@code other}. */
+  RowState orElse(RowState other) {
+    return isInLedger() ? this : other;
+  }
+
+  /** Writes the fields after {@code id}. */
+  void write(JsonGenerator json, RecordJson records, Visibility visibility) throws IOException {
+    json.writeStringField("state", state.name().toLowerCase(Locale.ROOT));
+    json.writeBooleanField("final", isInLedger() || state == State.DECLINED);
+    if (!result.isEmpty()) {
+      json.writeStringField("result", result);
+    }
+    if (state == State.WAITING) {
+      json.writeStringField("expires_at", Documents.time(expiresAt));
+    }
+    if (isInLedger()) {
+      json.writeStringField("timestamp", Long.toString(StoredRecord.timestamp(stored.record(), 0)));
+    }
+    if (state == State.SETTLED) {
+      json.writeStringField("amount", Long.toString(StoredRecord.actualAmount(stored.record(), 0)));
+    }
+    boolean hasMoved = state == State.SETTLED || (state == State.CONFLICT && isInLedger());
+    if (hasMoved
+        && visibility.submitter().may(Roles.READ | Roles.AUDITOR)
+        && visibility.of(stored)) {
+      json.writeFieldName("transfer");
+      records.write(json, stored);
+    }
+  }
+}
