@@ -1186,6 +1186,15 @@ paths:
                   minItems: 1
                   maxItems: 8190
                   items: {$ref: '#/components/schemas/NewTransfer'}
+            examples:
+              payment:
+                value:
+                  - id: t-1
+                    debit_account_id: 'customer:1'
+                    credit_account_id: 'nostro:YZ'
+                    amount: '1250'
+                    ledger: EUR
+                    code: 1
       responses:
         '200':
           description: The state of each row, in order; a single object for a single object.
@@ -1226,6 +1235,15 @@ paths:
                   minItems: 1
                   maxItems: 8190
                   items: {$ref: '#/components/schemas/NewTransfer'}
+            examples:
+              payment:
+                value:
+                  - id: t-1
+                    debit_account_id: 'customer:1'
+                    credit_account_id: 'nostro:YZ'
+                    amount: '1250'
+                    ledger: EUR
+                    code: 1
       responses:
         '200':
           description: The state of each row, in order; a single object for a single object.
@@ -1381,6 +1399,9 @@ paths:
               required: [attempt]
               properties:
                 attempt: {type: integer, minimum: 1, maximum: 999999999}
+            examples:
+              first:
+                value: {attempt: 1}
       responses:
         '200':
           description: The state of the attempt.
@@ -3019,7 +3040,7 @@ components:
         internal_id: {type: string, pattern: '^0x[0-9a-f]{32}$'}
         name:
           type: string
-          description: The UUID or number with which it was created, for the participant that chose it and for operators.
+          description: The UUID or number that it was created with; other participants do not see it.
         owner:
           type: [string, 'null']
           description: Code of the owning participant; null for the operator.
