@@ -43,8 +43,8 @@ public interface Accounts {
     return CompletableFuture.completedStage(RequestState.NONE);
   }
 
-  /** Whether all nodes of the group can read a format. */
-  default boolean allows(int format) {
+  /** Whether every node of the group runs a release after 0.5.0. */
+  default boolean allowsFormatSix() {
     return true;
   }
 

@@ -207,8 +207,8 @@ public final class NodeAccounts implements Accounts {
   }
 
   @Override
-  public boolean allows(int format) {
-    return engine.allows(format);
+  public boolean allowsFormatSix() {
+    return engine.allows(GroupFormat.SALTED);
   }
 
   /** Submits a waiting chain; see {@link ChainIntake#submitApproved}. */

@@ -17,7 +17,6 @@ import io.tallystick.api.http.Bodies;
 import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.api.http.Response;
-import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
@@ -172,7 +171,7 @@ public final class Writes {
 
   /** Nodes up to 0.5.0 would show an account's UUID or number as its id. */
   private DecodedRows readable(DecodedRows rows) {
-    return rows.hasAccountNumbers() && !accounts.allows(GroupFormat.SALTED)
+    return rows.hasAccountNumbers() && !accounts.allowsFormatSix()
         ? rows.withoutAccountNumbers()
         : rows;
   }

@@ -16,7 +16,6 @@ import io.tallystick.api.http.Parameters;
 import io.tallystick.api.http.Response;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -167,7 +166,7 @@ public final class Reversals {
   }
 
   private boolean inherits() {
-    return context.accounts().allows(GroupFormat.SALTED);
+    return context.accounts().allowsFormatSix();
   }
 
   private static Body body(ApiRequest request, Reversal reversal, boolean inherits) {
