@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
@@ -283,6 +284,47 @@ class ClusterRecoveryTest {
     }
 
     assertAllHave(6);
+  }
+
+  @Test
+  void aNodeWithTheFormerKeyspacesIsRefusedAndARecoveredOneFetchesNothingFromAnEndedEpoch()
+      throws Exception {
+    Keyspace former = SharedCassandra.keyspace();
+    journal = Optional.of(former);
+    begin();
+    group.node(group.awaitLeader()).awaitJournalled();
+    group.stopAll();
+    lose(2, 3);
+    recover(1, "--apply --new-epoch --give-up 2,3 --until 4").ok();
+    List.of(1, 2, 3).forEach(node -> archives.put(node, archives.get(node).resolve("epoch-1000")));
+    Keyspace moved = new Keyspace(former.contactPoint(), former.name() + "_e1000");
+    journal = Optional.of(moved);
+    Payments.pay(group.start(1), 2, 2);
+    group.node(1).awaitJournalled();
+
+    journal = Optional.of(former);
+    assertThatThrownBy(() -> group.start(2))
+        .hasMessageContaining("is in keyspace " + moved.name())
+        .hasMessageContaining("group.conf");
+
+    // Nodes that have fetched their history have logs that begin late, so they offer it to others.
+    journal = Optional.empty();
+    List.of(2, 3).forEach(group::start);
+    assertAllHave(2);
+    group.stop(1);
+    String cutOff =
+        "1=%s,2=127.0.0.1:%d,3=127.0.0.1:%d"
+            .formatted(group.peers().addresses().get(1), FreePorts.next(), FreePorts.next());
+    recover(1, cutOff, "--apply --new-epoch --give-up 2,3").ok();
+    pay(3, 3);
+
+    TestNode recovered = group.start(1);
+
+    for (int node : List.of(2, 3)) {
+      assertThat(group.node(node).awaitStop()).isEqualTo(NodeExit.OTHER_HISTORY);
+    }
+    Payments.pay(recovered, 4, 4);
+    assertThat(Payments.settled(recovered)).containsExactly("t-1", "t-2", "t-4");
   }
 
   @Test

@@ -70,7 +70,8 @@ public final class Remedies {
       case "archive_in_use" -> "Stop that process, or choose another folder with --archive.";
       case "archive_differs", "archive_damaged", "archive_unavailable", "pack_damaged" ->
           "Change nothing in the archive: see docs/guides/backup.md.";
-      case "history_newer_epoch", "history_other_restore" -> "Delete nothing in the folder.";
+      case "history_newer_epoch", "history_other_restore", "journal_moved" ->
+          "Delete nothing in the folder.";
       case "monitor_state_damaged" ->
           "Restore the folder from a copy. Or begin again with another --data, and compare the"
               + " head that the last run printed with that batch on the server.";

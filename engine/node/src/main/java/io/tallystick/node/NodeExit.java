@@ -60,6 +60,7 @@ public final class NodeExit {
           "history_other_restore",
           "journal_differs",
           "journal_ahead",
+          "journal_moved",
           "journal_in_use");
 
   private NodeExit() {}

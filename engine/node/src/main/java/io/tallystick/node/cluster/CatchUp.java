@@ -42,8 +42,7 @@ public final class CatchUp {
 
   /**
    * @param offers positions at which the log may start
-   * @param nodes all current nodes, including this one; they also have the batches if the leader is
-   *     lost
+   * @param nodes the other nodes of this history; they also have the batches if the leader is lost
    */
   CatchUp(
       LocalStore store,

@@ -84,13 +84,19 @@ final class EpochWatch implements AutoCloseable {
     }
   }
 
+  boolean hasOwnHistory(MemberMessage.IAm peer) {
+    return EpochVerdict.of(service.whoAmI(0), peer, listed) == EpochVerdict.SAME;
+  }
+
   private static void warn(EpochVerdict verdict, MemberMessage.IAm own, MemberMessage.IAm peer) {
     switch (verdict) {
       case OTHER_LEDGER ->
           LOG.warn(
               "node {} has another ledger: check its --data and the lists of peers", peer.from());
       case EARLIER ->
-          LOG.warn("{}: stop that node, and run recover --apply there", both(own, peer));
+          LOG.warn(
+              "{}: that node must stop. Keep its folder, and see Old folders in docs/guides/recovery.md",
+              both(own, peer));
       case CONFLICT ->
           LOG.warn(
               "{}: two recoveries began the same epoch; see Two recoveries in docs/guides/recovery.md",

@@ -255,6 +255,11 @@ public final class NodeCluster implements AutoCloseable {
     return Formation.answers(link, place.node(), directory.all().keySet());
   }
 
+  /** Those of {@link #peers} from which this node may fetch batches. */
+  private List<MemberMessage.IAm> peersOfOwnHistory() {
+    return peers().stream().filter(epochs::hasOwnHistory).toList();
+  }
+
   private Membership members() {
     return replica.members().orElseThrow();
   }
@@ -314,7 +319,7 @@ public final class NodeCluster implements AutoCloseable {
       return Optional.empty();
     }
     Optional<RecoveredLedger> restored =
-        new CatchUp(store, link, place.node(), offers, () -> directory.all().keySet())
+        new CatchUp(store, link, place.node(), offers, service::confirmedNodes)
             .run(
                 them -> !lacksRestored && MembershipManager.mustKeepLog(replica(), ordering, them),
                 start ->
@@ -328,7 +333,7 @@ public final class NodeCluster implements AutoCloseable {
   private HistoryOffers historyOffers() {
     int self = place.node();
     return new HistoryOffers(
-        this::peers,
+        this::peersOfOwnHistory,
         leader ->
             link.ask(
                 leader,

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -235,6 +236,10 @@ final class ReplicaService implements MemberService, AutoCloseable {
    */
   void confirm(ReplicaId other, boolean hasOwnHistory) {
     confirmed.compute(other.node(), (node, former) -> hasOwnHistory ? other : null);
+  }
+
+  Set<Integer> confirmedNodes() {
+    return Set.copyOf(confirmed.keySet());
   }
 
   /** Those of {@link #present} that have this node's history. */

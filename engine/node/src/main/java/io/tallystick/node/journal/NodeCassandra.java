@@ -9,6 +9,7 @@ import io.tallystick.config.NodeConfiguration;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.StartProgress;
+import io.tallystick.node.store.EpochNames;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.childprocess.CassandraChildSettings;
@@ -222,7 +223,7 @@ public final class NodeCassandra implements AutoCloseable {
    *
    * @param childWaitMs maximum wait
    * @throws TallystickException DAMAGED: {@code history_other_group}, {@code history_newer_epoch},
-   *     {@code history_other_restore}, {@code journal_in_use}
+   *     {@code history_other_restore}, {@code journal_in_use}, {@code journal_moved}
    */
   public void requireSameHistory(HistoryRow own, long childWaitMs) {
     awaitChild(childWaitMs);
@@ -231,6 +232,9 @@ public final class NodeCassandra implements AutoCloseable {
       try (CqlSession session = JournalSessions.open(here)) {
         List<HistoryRow> rows = histories(session, here, own.groupName());
         HistoryVerdict.of(rows, own).check(rows, own);
+        if (!rows.contains(own)) {
+          requireNotMoved(session, here, own);
+        }
         if (place.exclusive()) {
           WriterLease.awaitFree(session, here, own, place);
         }
@@ -242,6 +246,23 @@ public final class NodeCassandra implements AutoCloseable {
       LOG.warn(
           "Cassandra does not respond; its history will be checked once it does: {}",
           away.getMessage());
+    }
+  }
+
+  /** As the leader, a node with the former settings would split the epoch over two keyspaces. */
+  private static void requireNotMoved(CqlSession session, JournalSettings here, HistoryRow own) {
+    JournalSettings moved =
+        here.withKeyspaces(
+            EpochNames.keyspace(here.keyspace(), own.epoch()),
+            EpochNames.keyspace(here.entityKeyspace(), own.epoch()));
+    if (JournalSchema.hasSettlement(session, moved)
+        && new HistoryTable(session, moved.keyspace()).rows(own.groupName()).contains(own)) {
+      throw TallystickException.of(
+          ErrorKind.DAMAGED,
+          "journal_moved",
+          ("The journal of epoch %d is in keyspace %s, but this node's settings name %s. Copy the folder"
+                  + " epoch-%d of the recovered node here, and include its group.conf at the end of the settings")
+              .formatted(own.epoch(), moved.keyspace(), here.keyspace(), own.epoch()));
     }
   }
 

@@ -139,7 +139,8 @@ public final class LocalNode implements RunningNode {
     progress.step("opening the local store");
     LocalStore store = LocalStore.open(folder, settings, identity, end::failed);
     teardown.add("local store", store);
-    if (cassandra != null && history) {
+    // A new group has just claimed its journal, but a node that joins a recovered one has not.
+    if (cassandra != null && (history || identity.epoch() > 1)) {
       requireSameHistory(cassandra, identity);
     }
     archive.start(store.store(), identity, cluster == null);

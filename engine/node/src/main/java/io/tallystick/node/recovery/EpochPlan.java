@@ -8,6 +8,7 @@ import io.tallystick.node.RecoveryReport;
 import io.tallystick.node.archive.EpochArchives;
 import io.tallystick.node.archive.NewArchive;
 import io.tallystick.node.archive.RestoreSpace;
+import io.tallystick.node.store.EpochNames;
 import io.tallystick.node.store.LogFolders;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileAccess;

@@ -2,6 +2,7 @@ package io.tallystick.node.recovery;
 
 import com.typesafe.config.ConfigUtil;
 import io.tallystick.node.publiclog.LogKeyFolder;
+import io.tallystick.node.store.EpochNames;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;

@@ -105,7 +105,12 @@ final class SetAside {
     }
     move(data.log());
     new LogFolders(data).leftovers().forEach(this::move);
-    List.of(data.checkpoints(), data.formats(), data.departures(), data.journalPosition())
+    List.of(
+            data.checkpoints(),
+            data.formats(),
+            data.departures(),
+            data.journalPosition(),
+            data.fence())
         .forEach(this::move);
     if (!keepsSegments) {
       // Derived files first: those of other records must never be beside new segments.

@@ -12,6 +12,7 @@ import io.tallystick.node.Teardown;
 import io.tallystick.node.archive.ArchiveSource;
 import io.tallystick.node.archive.EpochArchives;
 import io.tallystick.node.journal.VerifyJournal;
+import io.tallystick.node.store.EpochNames;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.archive.KnownArchive;
 import io.tallystick.persistence.archive.PackStore;

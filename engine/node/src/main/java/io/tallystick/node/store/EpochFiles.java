@@ -38,10 +38,6 @@ public final class EpochFiles {
     return isLogRetired(identity) ? retiredLog(identity) : folder.log();
   }
 
-  private Path mark() {
-    return folder.root().resolve("superseded");
-  }
-
   private static byte[] markOf(GroupIdentity identity) {
     return (identity.id() + " " + identity.epoch()).getBytes(StandardCharsets.UTF_8);
   }
@@ -51,11 +47,11 @@ public final class EpochFiles {
    * that the group has continued in a later one.
    */
   public void fence(GroupIdentity identity) {
-    ChecksummedFile.write(files, mark(), markOf(identity));
+    ChecksummedFile.write(files, folder.fence(), markOf(identity));
   }
 
   public boolean isFenced(GroupIdentity identity) {
-    return ChecksummedFile.read(files, mark())
+    return ChecksummedFile.read(files, folder.fence())
         .filter(found -> Arrays.equals(found, markOf(identity)))
         .isPresent();
   }

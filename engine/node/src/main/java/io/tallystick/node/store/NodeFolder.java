@@ -32,6 +32,11 @@ public record NodeFolder(Path root) {
     return Files.exists(drillMark());
   }
 
+  /** See {@link EpochFiles#fence}. */
+  public Path fence() {
+    return root.resolve("superseded");
+  }
+
   /** The replica of a cluster stored in this folder. */
   public Path replica() {
     return root.resolve("replica");

@@ -1,10 +1,10 @@
-package io.tallystick.node.recovery;
+package io.tallystick.node.store;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** Names for what a new epoch must not share with the ended one. They replace an earlier suffix. */
-final class EpochNames {
+public final class EpochNames {
   /** Cassandra's limit. */
   private static final int KEYSPACE_LENGTH_MAX = 48;
 
@@ -13,11 +13,11 @@ final class EpochNames {
 
   private EpochNames() {}
 
-  static String of(long epoch) {
+  public static String of(long epoch) {
     return "epoch-" + epoch;
   }
 
-  static String keyspace(String former, long epoch) {
+  public static String keyspace(String former, long epoch) {
     String suffix = "_e" + epoch;
     String base = former.replaceFirst("_e[0-9]+000$", "");
     int room = KEYSPACE_LENGTH_MAX - suffix.length();
@@ -29,7 +29,7 @@ final class EpochNames {
     return base.substring(0, room - hash.length()) + hash + suffix;
   }
 
-  static String origin(String former, long epoch) {
+  public static String origin(String former, long epoch) {
     String suffix = '/' + of(epoch);
     String base = former.replaceFirst("/epoch-[0-9]+$", "");
     while ((base + suffix).getBytes(StandardCharsets.UTF_8).length > ORIGIN_BYTES_MAX) {
