@@ -12,9 +12,21 @@ import java.util.Set;
  * @param balances debits and credits
  * @param timestampNs when it was opened, in nanoseconds since 1970
  * @param height the batch of the last change of the balances
+ * @param name the number or UUID under which it was opened; empty if {@link #id} already shows it
  */
 public record Account(
-    NewAccount opened, String internalId, Balances balances, long timestampNs, long height) {
+    NewAccount opened,
+    String internalId,
+    Balances balances,
+    long timestampNs,
+    long height,
+    String name) {
+  /** Creates an account without a separate name. */
+  public Account(
+      NewAccount opened, String internalId, Balances balances, long timestampNs, long height) {
+    this(opened, internalId, balances, timestampNs, height, "");
+  }
+
   static Account of(JsonNode json) {
     Set<AccountFlag> flags = EnumSet.noneOf(AccountFlag.class);
     Json.texts(json, "flags").forEach(name -> flags.add(AccountFlag.of(name)));
@@ -31,7 +43,8 @@ public record Account(
         Json.text(json, "internal_id"),
         Balances.of(json),
         Json.number(json, "timestamp"),
-        Json.number(json, "height"));
+        Json.number(json, "height"),
+        Json.text(json, "name"));
   }
 
   /** Whether it accepts credits only from its owner and operators. */

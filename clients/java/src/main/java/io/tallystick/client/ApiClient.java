@@ -3,32 +3,32 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 
 /**
- * HTTP client of a server. Each call is one request. Every failure is a {@code TallystickException}
- * whose kind shows whether the request may have taken effect. Thread-safe.
+ * HTTP client of a ledger. Each call is one request, which at most one node accepts. Every failure
+ * is a {@code TallystickException} whose kind shows whether the request may have taken effect.
+ * Thread-safe.
  */
 public final class ApiClient {
   /** Content type of transfer request records of 128 bytes each. */
@@ -47,12 +47,11 @@ public final class ApiClient {
   public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String JSON_TYPE = "application/json";
-  private static final int OK = 200;
   private static final int ACCEPTED = 202;
   private static final Pattern NAME_IN_PATH =
       Pattern.compile("(?<kind>/v1/[a-z]+)/(?<id>[^/?]+)(?<rest>/[^?]*)(\\?(?<query>.*))?");
 
-  private final URI base;
+  private final NodeList nodes;
   private final Signing signer;
   private final boolean participants;
   private final HttpClient http;
@@ -77,15 +76,22 @@ public final class ApiClient {
    *     #CONNECT_TIMEOUT} for the connection, and again for its body
    */
   public ApiClient(URI base, Duration answerTimeout) {
-    this(base, builder(base, answerTimeout).build(), answerTimeout, 0, null, false, null);
+    this(
+        new NodeList(List.of(base)),
+        builder(List.of(base), answerTimeout).build(),
+        answerTimeout,
+        0,
+        null,
+        false,
+        null);
   }
 
   /** Creates a client from a program's options. */
-  static ApiClient of(ClientOptions options) {
-    HttpClient.Builder http = builder(options.url(), options.answerTimeout());
+  static ApiClient of(ClientOptions options, NodeList nodes) {
+    HttpClient.Builder http = builder(options.urls(), options.answerTimeout());
     options.tls().ifPresent(http::sslContext);
     return new ApiClient(
-        options.url(),
+        nodes,
         http.build(),
         options.answerTimeout(),
         0,
@@ -113,14 +119,14 @@ public final class ApiClient {
   }
 
   private ApiClient(
-      URI base,
+      NodeList nodes,
       HttpClient http,
       Duration answerTimeout,
       long requestTimeoutMs,
       Signing signer,
       boolean participants,
       Retries reads) {
-    this.base = base;
+    this.nodes = nodes;
     this.reads = reads;
     this.signer = signer;
     this.participants = participants;
@@ -130,15 +136,19 @@ public final class ApiClient {
     this.requestTimeoutMs = requestTimeoutMs;
   }
 
-  private static HttpClient.Builder builder(URI base, Duration answerTimeout) {
-    boolean shorter = answerTimeout.compareTo(CONNECT_TIMEOUT) < 0;
+  private static HttpClient.Builder builder(List<URI> urls, Duration answerTimeout) {
     HttpClient.Builder http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             // Only the client's own short steps run here. Handing them to a pool costs more.
             .executor(Runnable::run)
-            .connectTimeout(shorter ? answerTimeout : CONNECT_TIMEOUT);
-    return "http".equals(base.getScheme()) ? http.sslContext(trustNobody()) : http;
+            .connectTimeout(connectTimeout(answerTimeout));
+    boolean isPlain = urls.stream().allMatch(url -> "http".equals(url.getScheme()));
+    return isPlain ? http.sslContext(trustNobody()) : http;
+  }
+
+  private static Duration connectTimeout(Duration answerTimeout) {
+    return answerTimeout.compareTo(CONNECT_TIMEOUT) < 0 ? answerTimeout : CONNECT_TIMEOUT;
   }
 
   /** Avoids reading the JDK's certificates at each start for plain HTTP. */
@@ -154,18 +164,26 @@ public final class ApiClient {
 
   /** Returns a copy that sends a deadline with every submission, in milliseconds. */
   public ApiClient withRequestTimeout(long deadlineMs) {
-    return new ApiClient(base, http, answerTimeout, deadlineMs, signer, participants, reads);
+    return new ApiClient(nodes, http, answerTimeout, deadlineMs, signer, participants, reads);
   }
 
   /** Returns a copy that retries reads while the server is unavailable. */
   public ApiClient askingAgain(Retries retries) {
     return new ApiClient(
-        base, http, answerTimeout, requestTimeoutMs, signer, participants, retries);
+        nodes, http, answerTimeout, requestTimeoutMs, signer, participants, retries);
   }
 
-  /** The server's URL. */
+  /** The server's URL; of several, the one in use. */
   public URI base() {
-    return base;
+    return nodes.current();
+  }
+
+  /**
+   * The URL of a node that responds now, for a request that the caller sends itself. A single URL
+   * is returned without a request.
+   */
+  public URI findNode() {
+    return nodes.search(this::identify);
   }
 
   /** Whether it authenticates as a participant, by signature or certificate. */
@@ -212,11 +230,11 @@ public final class ApiClient {
   }
 
   private JsonNode readOnce(String path) {
-    return Json.parse(read(path, JSON_TYPE), base);
+    return Json.parse(read(path, JSON_TYPE), base());
   }
 
   private byte[] read(String path, String type) {
-    return send(request("GET", path, null, 0).header("Accept", type).GET().build(), false);
+    return send(Request.of("GET", path, type), false).body();
   }
 
   /** Reads a document other than JSON. */
@@ -229,27 +247,42 @@ public final class ApiClient {
     return post(path, Json.bytes(body));
   }
 
+  /**
+   * Submits a JSON list of transfers, with the retries of {@link #askingAgain} if there are any.
+   *
+   * @throws TallystickException as {@link LedgerClient#submit}
+   */
+  public JsonNode postTransfers(JsonNode rows) {
+    Delivery<JsonNode> delivery = deliver("/v1/transfers", rows);
+    if (delivery.response().isArray()) {
+      List<RowResult> results = new ArrayList<>();
+      delivery.response().forEach(row -> results.add(RowResult.of(Json.text(row, "result"))));
+      LateCopies.ofTransfers(results, delivery.followsLoss());
+    }
+    return delivery.response();
+  }
+
+  /** Submits JSON that can be repeated, with the retries of {@link #askingAgain}. */
+  Delivery<JsonNode> deliver(String path, JsonNode body) {
+    return reads == null
+        ? new Delivery<>(post(path, body), false)
+        : reads.deliver(() -> post(path, body));
+  }
+
   /** Submits a serialised document. */
   JsonNode post(String path, byte[] bytes) {
-    byte[] answer = send(jsonRequest(path, bytes), true);
-    return Outcomes.afterSubmission(() -> Json.parse(answer, base));
+    byte[] answer = send(Request.json(path, bytes), true).body();
+    return Outcomes.afterSubmission(() -> Json.parse(answer, base()));
   }
 
   /** Sends a query that is too long for a path. Changes nothing. */
-  JsonNode ask(String path, JsonNode question) {
-    return Json.parse(send(jsonRequest(path, Json.bytes(question)), false), base);
+  public JsonNode ask(String path, JsonNode question) {
+    return Json.parse(send(Request.json(path, Json.bytes(question)), false).body(), base());
   }
 
   <T> T ask(String path, JsonNode question, JsonStream.Reader<T> response) {
-    return JsonStream.read(send(jsonRequest(path, Json.bytes(question)), false), base, response);
-  }
-
-  private HttpRequest jsonRequest(String path, byte[] bytes) {
-    return request("POST", path, bytes, bytes.length)
-        .header("Content-Type", JSON_TYPE)
-        .header("Accept", JSON_TYPE)
-        .POST(HttpRequest.BodyPublishers.ofByteArray(bytes))
-        .build();
+    return JsonStream.read(
+        send(Request.json(path, Json.bytes(question)), false).body(), base(), response);
   }
 
   /**
@@ -269,13 +302,9 @@ public final class ApiClient {
   }
 
   private BinaryResults postRecords(String type, byte[] records, int length) {
-    HttpRequest request =
-        request("POST", "/v1/transfers", records, length)
-            .header("Content-Type", type)
-            .header("Accept", BinaryResults.ACCEPT)
-            .POST(HttpRequest.BodyPublishers.ofByteArray(records, 0, length))
-            .build();
-    HttpResponse<byte[]> response = exchange(request, true);
+    Map<String, String> headers = Map.of("Content-Type", type, "Accept", BinaryResults.ACCEPT);
+    HttpResponse<byte[]> response =
+        send(new Request("POST", "/v1/transfers", headers, records, length), true);
     if (response.statusCode() == ACCEPTED) {
       throw waits();
     }
@@ -292,10 +321,8 @@ public final class ApiClient {
 
   /** Sends a DELETE request. */
   public JsonNode delete(String path) {
-    HttpRequest request =
-        request("DELETE", path, null, 0).header("Accept", JSON_TYPE).DELETE().build();
-    byte[] answer = send(request, true);
-    return Outcomes.afterSubmission(() -> Json.parse(answer, base));
+    byte[] answer = send(Request.of("DELETE", path, JSON_TYPE), true).body();
+    return Outcomes.afterSubmission(() -> Json.parse(answer, base()));
   }
 
   /**
@@ -303,86 +330,73 @@ public final class ApiClient {
    *
    * @param after the id of the last received event
    */
-  InputStream openEvents(String path, String after) throws IOException {
-    HttpRequest request =
-        request("GET", path, null, 0)
-            .header("Accept", "text/event-stream")
-            .header("Last-Event-ID", after)
-            .GET()
-            .build();
-    HttpResponse<InputStream> response = exchange(request, BodyHandlers.ofInputStream(), false);
-    if (response.statusCode() == OK) {
-      return response.body();
-    }
-    try (InputStream problem = response.body()) {
-      throw new Problems(base, false).of(response, problem.readAllBytes());
+  InputStream openEvents(String path, String after) {
+    Map<String, String> headers = Map.of("Accept", "text/event-stream", "Last-Event-ID", after);
+    Request request = new Request("GET", path, headers, null, 0);
+    return onNode(node -> new NodeExchange(exchange, node, false).open(signed(node, request)));
+  }
+
+  private HttpResponse<byte[]> send(Request request, boolean submits) {
+    return onNode(node -> new NodeExchange(exchange, node, submits).send(signed(node, request)));
+  }
+
+  /** A node that declares an outage has taken nothing, so any request may go on to the next. */
+  private <T> T onNode(Function<URI, T> attempt) {
+    for (int tried = 1; ; tried++) {
+      URI node = nodes.choose(this::identify);
+      try {
+        return attempt.apply(node);
+      } catch (TallystickException failure) {
+        boolean isUnavailable = failure.kind() == ErrorKind.UNAVAILABLE;
+        if (isUnavailable || failure.kind() == ErrorKind.OUTCOME_UNKNOWN) {
+          nodes.leave(node);
+        }
+        boolean isOutage = isUnavailable && ServerCodes.NOT_ENTERED.contains(failure.code());
+        if (!isOutage || tried == nodes.size()) {
+          throw failure;
+        }
+      }
     }
   }
 
-  private HttpRequest.Builder request(String method, String path, byte[] body, int length) {
-    URI uri = URI.create(base + path);
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri);
+  /** A stalled node gets no more time than one that does not accept the connection. */
+  private NodeIdentity identify(URI node) {
+    NodeExchange brief =
+        new NodeExchange(new TimedExchange(http, connectTimeout(answerTimeout)), node, false);
+    byte[] body = brief.send(signed(node, Request.of("GET", NodeIdentity.PATH, JSON_TYPE))).body();
+    return NodeIdentity.of(Json.parse(body, node), node);
+  }
+
+  private HttpRequest signed(URI node, Request request) {
+    HttpRequest.Builder built = HttpRequest.newBuilder(URI.create(node + request.target));
+    request.headers.forEach(built::header);
     if (requestTimeoutMs != 0) {
-      request.header("Request-Timeout", Long.toString(requestTimeoutMs));
+      built.header("Request-Timeout", Long.toString(requestTimeoutMs));
     }
     if (signer != null) {
-      String query = uri.getRawQuery();
-      String target = uri.getRawPath() + (query == null ? "" : "?" + query);
-      signer.sign(method, target, body, length).forEach(request::header);
+      // A proxy removes the base URL's path, and the node verifies the rest.
+      signer
+          .sign(request.method, request.target, request.body, request.length)
+          .forEach(built::header);
     }
-    return request;
+    return switch (request.method) {
+      case "GET" -> built.GET().build();
+      case "DELETE" -> built.DELETE().build();
+      default -> built.POST(BodyPublishers.ofByteArray(request.body, 0, request.length)).build();
+    };
   }
 
-  private byte[] send(HttpRequest request, boolean submits) {
-    return exchange(request, submits).body();
-  }
-
-  private HttpResponse<byte[]> exchange(HttpRequest request, boolean submits) {
-    HttpResponse<byte[]> response = exchange(request, BodyHandlers.ofByteArray(), submits);
-    if (response.statusCode() / 100 != 2) {
-      throw new Problems(base, submits).of(response, response.body());
+  /** A request for any node. The body may be null; its first {@code length} bytes are sent. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Request(
+      String method, String target, Map<String, String> headers, byte[] body, int length) {
+    static Request of(String method, String target, String accepted) {
+      return new Request(method, target, Map.of("Accept", accepted), null, 0);
     }
-    return response;
-  }
 
-  private <T> HttpResponse<T> exchange(
-      HttpRequest request, HttpResponse.BodyHandler<T> body, boolean submits) {
-    try {
-      return exchange.send(request, body);
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "unreachable", "No server answers at " + base + ".", e);
-    } catch (IOException e) {
-      throw failed(e, submits);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw broken(e, submits);
+    static Request json(String target, byte[] body) {
+      Map<String, String> headers = Map.of("Content-Type", JSON_TYPE, "Accept", JSON_TYPE);
+      return new Request("POST", target, headers, body, body.length);
     }
-  }
-
-  private TallystickException failed(IOException cause, boolean submits) {
-    Optional<String> refusal = TlsFailures.refusal(cause);
-    if (refusal.isPresent()) {
-      return TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          TlsFailures.NOT_TRUSTED,
-          "No TLS connection to " + base + ": " + refusal.get(),
-          cause);
-    }
-    // No request is sent before the handshake has ended.
-    return broken(cause, submits && !(cause instanceof SSLHandshakeException));
-  }
-
-  private TallystickException broken(Exception cause, boolean submits) {
-    String what =
-        cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-    return submits
-        ? Outcomes.unknown(
-            "The connection to " + base + " broke before the answer came: " + what + ".", cause)
-        : TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "connection_broken",
-            "The connection to " + base + " broke: " + what + ".",
-            cause);
   }
 }

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -28,6 +30,7 @@ import javax.net.ssl.SSLContext;
  *     milliseconds; called by several threads
  * @param combines whether calls with one transfer share requests, see {@link #combining}
  * @param externalSigner replaces {@code signer}, see {@link #signedThrough}
+ * @param otherUrls further nodes or gateways of the same ledger, see {@link #of(List)}
  */
 public record ClientOptions(
     URI url,
@@ -40,9 +43,42 @@ public record ClientOptions(
     int bodiesInFlight,
     BiConsumer<TallystickException, Long> onRetry,
     boolean combines,
-    Optional<ExternalSigner> externalSigner) {
+    Optional<ExternalSigner> externalSigner,
+    List<URI> otherUrls) {
   private static final int BODIES_IN_FLIGHT = 4;
   private static final Duration RETRY_FOR = Duration.ofMinutes(2);
+
+  public ClientOptions {
+    otherUrls = List.copyOf(otherUrls);
+  }
+
+  /** Options of a client with one URL. */
+  public ClientOptions(
+      URI url,
+      Optional<RequestSigner> signer,
+      String participant,
+      Optional<SSLContext> tls,
+      boolean certificateSpeaks,
+      Duration answerTimeout,
+      Duration retryFor,
+      int bodiesInFlight,
+      BiConsumer<TallystickException, Long> onRetry,
+      boolean combines,
+      Optional<ExternalSigner> externalSigner) {
+    this(
+        url,
+        signer,
+        participant,
+        tls,
+        certificateSpeaks,
+        answerTimeout,
+        retryFor,
+        bodiesInFlight,
+        onRetry,
+        combines,
+        externalSigner,
+        List.of());
+  }
 
   /** Options of a client that holds its own key, if any. */
   public ClientOptions(
@@ -108,9 +144,33 @@ public record ClientOptions(
         (failure, pauseMs) -> {});
   }
 
-  /** Options for a ledger at a URL such as {@code http://127.0.0.1:8080}. */
+  /** Options for a URL such as {@code http://127.0.0.1:8080}, or several separated by commas. */
   public static ClientOptions of(String url) {
-    return of(URI.create(url.endsWith("/") ? url.substring(0, url.length() - 1) : url));
+    return of(split(url).stream().map(ClientOptions::withoutFinalSlash).map(URI::create).toList());
+  }
+
+  /**
+   * Options for the nodes or gateways of one ledger. The client uses the first that responds, and
+   * moves on when it fails, but never to another cluster, a lower epoch or a drill.
+   *
+   * @param urls at least one
+   */
+  public static ClientOptions of(List<URI> urls) {
+    return of(urls.get(0)).changed(to -> to.otherUrls = urls.subList(1, urls.size()));
+  }
+
+  /** The URLs in a text. A comma may also be part of a URL's path. */
+  static List<String> split(String urls) {
+    return List.of(urls.split("\\s*,\\s*(?=https?://)", -1));
+  }
+
+  static String withoutFinalSlash(String url) {
+    return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+  }
+
+  /** All URLs, in the order in which they are tried. */
+  public List<URI> urls() {
+    return Stream.concat(Stream.of(url), otherUrls.stream()).distinct().toList();
   }
 
   /**
@@ -220,6 +280,7 @@ public record ClientOptions(
     private BiConsumer<TallystickException, Long> onRetry;
     private boolean combines;
     private Optional<ExternalSigner> externalSigner;
+    private List<URI> otherUrls;
 
     private Draft(ClientOptions from) {
       url = from.url;
@@ -233,6 +294,7 @@ public record ClientOptions(
       onRetry = from.onRetry;
       combines = from.combines;
       externalSigner = from.externalSigner;
+      otherUrls = from.otherUrls;
     }
 
     private ClientOptions finished() {
@@ -247,16 +309,18 @@ public record ClientOptions(
           bodiesInFlight,
           onRetry,
           combines,
-          externalSigner);
+          externalSigner,
+          otherUrls);
     }
   }
 
-  ApiClient connect() {
-    ApiClient api = ApiClient.of(this);
+  ApiClient connect(NodeList nodes) {
+    ApiClient api = ApiClient.of(this, nodes);
     return retryFor.isZero() ? api : api.askingAgain(retries());
   }
 
   Retries retries() {
-    return Retries.of(retryFor.toMillis()).telling(onRetry);
+    Retries retries = Retries.of(retryFor.toMillis()).telling(onRetry);
+    return otherUrls.isEmpty() ? retries : retries.withJitter();
   }
 }

@@ -19,7 +19,7 @@ final class CombinedRequest {
     /**
      * @throws TallystickException as {@link LedgerClient#submit}
      */
-    Submission send(byte[] body, int rows);
+    Delivery<Submission> send(byte[] body, int rows);
   }
 
   private final Sender sender;
@@ -50,7 +50,7 @@ final class CombinedRequest {
     if (calls.isEmpty()) {
       return;
     }
-    Submission answer;
+    Delivery<Submission> answer;
     try {
       answer = sender.send(CombinedCall.body(calls), calls.size());
     } catch (RuntimeException | Error failure) {
@@ -64,18 +64,28 @@ final class CombinedRequest {
     distribute(calls, answer);
   }
 
-  private void distribute(List<CombinedCall> calls, Submission answer) {
+  private void distribute(List<CombinedCall> calls, Delivery<Submission> delivery) {
+    Submission answer = delivery.response();
     for (int row = 0; row < calls.size(); row++) {
       CombinedCall call = calls.get(row);
       RowResult result = answer.rows().get(row);
       if (calls.size() == 1) {
-        completions.add(() -> call.result().complete(answer));
+        complete(call, answer, delivery.followsLoss());
       } else if (result.result().equals(AUTHORISATION_REQUIRED)) {
+        // A lost copy has several rows too, so it cannot settle this one.
         alone.add(call);
       } else {
-        Submission own = new Submission(List.of(result), Optional.empty());
-        completions.add(() -> call.result().complete(own));
+        complete(call, new Submission(List.of(result), Optional.empty()), delivery.followsLoss());
       }
+    }
+  }
+
+  private void complete(CombinedCall call, Submission own, boolean followsLoss) {
+    try {
+      LateCopies.ofTransfers(own.rows(), followsLoss);
+      completions.add(() -> call.result().complete(own));
+    } catch (TallystickException unknown) {
+      completions.add(() -> call.fail(unknown));
     }
   }
 

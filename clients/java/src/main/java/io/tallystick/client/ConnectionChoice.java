@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -15,11 +17,22 @@ import javax.net.ssl.SSLContext;
  * @param key private key; signs requests unless a certificate is used
  * @param certificate replaces signatures; requires https
  * @param tls folder with the trusted CAs; empty for the JDK's own
+ * @param otherUrls further nodes of the same ledger
  */
 public record ConnectionChoice(
-    URI url, Optional<Path> key, Optional<Path> certificate, Optional<Path> tls) {
+    URI url,
+    Optional<Path> key,
+    Optional<Path> certificate,
+    Optional<Path> tls,
+    List<URI> otherUrls) {
   /** The default server. */
   public static final String DEFAULT_URL = "http://127.0.0.1:8080";
+
+  /** A choice of one server. */
+  public ConnectionChoice(
+      URI url, Optional<Path> key, Optional<Path> certificate, Optional<Path> tls) {
+    this(url, key, certificate, tls, List.of());
+  }
 
   /** A command's options; null if not given. */
   public record Typed(String url, Path key, Path certificate, Path tls) {}
@@ -41,19 +54,22 @@ public record ConnectionChoice(
    * @throws IllegalArgumentException if the options contradict each other
    */
   public static ConnectionChoice of(Typed typed, ClientConfig config) {
-    URI url = url(typed.url == null ? config.get("url").orElse(DEFAULT_URL) : typed.url);
+    String text = typed.url == null ? config.get("url").orElse(DEFAULT_URL) : typed.url;
+    List<URI> urls = ClientOptions.split(text).stream().map(ConnectionChoice::url).toList();
     Optional<Path> key = file(typed.key, config, "key");
-    boolean shows = key.isPresent() && url.getScheme().equals("https");
+    boolean shows =
+        key.isPresent() && urls.stream().allMatch(url -> url.getScheme().equals("https"));
     if (typed.certificate != null && !shows) {
       throw new IllegalArgumentException(
           "--certificate requires its --key and a --url that starts with https");
     }
     // Plain HTTP has no certificates, so those requests are signed.
     return new ConnectionChoice(
-        url,
+        urls.get(0),
         key,
         file(typed.certificate, config, "certificate").filter(file -> shows),
-        file(typed.tls, config, "tls").map(folder -> folder.toAbsolutePath().normalize()));
+        file(typed.tls, config, "tls").map(folder -> folder.toAbsolutePath().normalize()),
+        urls.subList(1, urls.size()));
   }
 
   private static Optional<Path> file(Path typed, ClientConfig config, String name) {
@@ -62,7 +78,7 @@ public record ConnectionChoice(
 
   private static URI url(String text) {
     try {
-      URI url = new URI(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
+      URI url = new URI(ClientOptions.withoutFinalSlash(text));
       boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
       if (http && url.getHost() != null) {
         return url;
@@ -83,7 +99,8 @@ public record ConnectionChoice(
    * @throws io.tallystick.base.TallystickException INVALID, such as {@code key_file_exposed}
    */
   public ClientOptions options(TlsFiles files) throws IOException {
-    ClientOptions options = ClientOptions.of(url);
+    ClientOptions options =
+        ClientOptions.of(Stream.concat(Stream.of(url), otherUrls.stream()).toList());
     if (certificate.isPresent()) {
       KeyFile.read(key.orElseThrow());
       return options.byCertificate(files.read(tls, certificate, key));

@@ -44,7 +44,10 @@ import java.util.stream.Stream;
  *   <li>any other kind: no row entered the ledger.
  * </ul>
  *
- * <p>A row that a rule refused is not a failure: its {@link RowResult} contains the reason.
+ * <p>A row that a rule refused is not a failure: its {@link RowResult} contains the reason. But
+ * after a lost attempt, a refusal that depends on the moment and leaves the id free, such as {@code
+ * exceeds_net_debit_cap}, is not final. The call then fails with {@code OUTCOME_UNKNOWN}, and the
+ * cause has that result as its code. Send the rows again later, or {@link #abandon} their ids.
  */
 public final class LedgerClient implements AutoCloseable {
   /** Maximum number of rows in a list. */
@@ -64,6 +67,7 @@ public final class LedgerClient implements AutoCloseable {
   private static final String SEALED_TYPE = "application/vnd.tallystick.batch";
 
   private final ClientOptions options;
+  private final NodeList nodes;
   private final ApiClient api;
   private final Retries retries;
   private final Scope scope;
@@ -74,16 +78,17 @@ public final class LedgerClient implements AutoCloseable {
   private final ExecutorService senders;
   private final Combiner combiner;
 
-  private LedgerClient(ClientOptions options) {
+  private LedgerClient(ClientOptions options, NodeList nodes) {
     this.options = options;
-    this.api = options.connect();
+    this.nodes = nodes;
+    this.api = options.connect(nodes);
     this.retries = options.retries();
     this.submitter = new Submitter(api, retries);
     this.balances = new BalanceReads(api, retries);
     this.scope = new Scope(api, options);
     this.records = new RecordSubmitter(api, retries, submitter, scope);
     this.bodiesInFlight = options.bodiesInFlight();
-    this.combiner = new Combiner(submitter::send, bodiesInFlight);
+    this.combiner = new Combiner(submitter::deliver, bodiesInFlight);
     int bodies = bodiesInFlight;
     // When the queue is full or the client is closed, the caller's thread sends the list.
     this.senders =
@@ -99,7 +104,7 @@ public final class LedgerClient implements AutoCloseable {
 
   /** Creates a client. It connects with the first request. */
   public static LedgerClient connect(ClientOptions options) {
-    return new LedgerClient(options);
+    return new LedgerClient(options, new NodeList(options.urls()));
   }
 
   /**
@@ -110,7 +115,10 @@ public final class LedgerClient implements AutoCloseable {
    * }</pre>
    */
   public LedgerClient with(UnaryOperator<ClientOptions> change) {
-    return connect(change.apply(options));
+    ClientOptions changed = change.apply(options);
+    return changed.urls().equals(options.urls())
+        ? new LedgerClient(changed, nodes)
+        : connect(changed);
   }
 
   public ClientOptions options() {
@@ -282,12 +290,43 @@ public final class LedgerClient implements AutoCloseable {
    *     reversal_not_possible} (UNPROCESSABLE) if the transfer moved nothing
    */
   public Reversal reverse(TransferId id) {
-    String path = TRANSFERS + "/" + ApiClient.encode(id.text()) + "/reverse";
-    ObjectNode nothing = JsonNodeFactory.instance.objectNode();
-    return Reversal.of(retries.run(() -> api.post(path, nothing)));
+    return Reversal.of(new Reversals(api, id.text()).reverse());
   }
 
-  /** Finds a transfer that settled or was finally refused; empty if there is none with this id. */
+  /**
+   * Reads what became of transfers, such as those that wait for approvals. Unlike sending them
+   * again, this never opens a new request.
+   *
+   * @param transfers as they were submitted
+   */
+  public List<TransferState> states(List<Transfer> transfers) {
+    return new TransferStates(api, retries).read(transfers);
+  }
+
+  /**
+   * Uses up the ids of transfers that have not settled, and ends their request for approvals. Pay
+   * another way only for rows that {@linkplain TransferState#canNeverSettle can never settle}.
+   *
+   * @param transfers as they were submitted
+   */
+  public List<TransferState> abandon(List<Transfer> transfers) {
+    return new TransferStates(api, retries).abandon(transfers);
+  }
+
+  /** As {@link #states}, for the current attempt to reverse a transfer. */
+  public TransferState reversalState(TransferId original) {
+    return TransferState.of(new Reversals(api, original.text()).state());
+  }
+
+  /** As {@link #abandon}, for the current attempt. A later {@link #reverse} makes a new one. */
+  public TransferState abandonReversal(TransferId original) {
+    JsonNode response = new Reversals(api, original.text()).abandon();
+    return Outcomes.afterSubmission(() -> TransferState.of(response));
+  }
+
+  /**
+   * Finds a transfer that settled or was finally refused: check {@link SettledTransfer#isCreated}.
+   */
   public Optional<SettledTransfer> transfer(TransferId id) {
     return find(TRANSFERS + "/" + ApiClient.encode(id.text()), this::settled);
   }
@@ -319,18 +358,22 @@ public final class LedgerClient implements AutoCloseable {
 
   /** Finds the open escrows with an account as payer, payee or agent, newest first. */
   public Stream<SettledTransfer> escrows(String account) {
-    String path = QueryText.EMPTY.with("account", account).on("/v1/escrows");
+    String path = ofAccount(account).on("/v1/escrows");
     return PageStream.of(api, path, "escrows", this::settled);
   }
 
   /** Finds the open holds with an account as payer, payee or agent, newest first. */
   public Stream<SettledTransfer> holdsOf(String account) {
-    return holds(QueryText.EMPTY.with("account", account));
+    return holds(ofAccount(account));
   }
 
   /** Finds a ledger's open holds that the caller may see, newest first. */
   public Stream<SettledTransfer> holdsIn(String ledger) {
     return holds(QueryText.EMPTY.with("ledger", ledger));
+  }
+
+  private static QueryText ofAccount(String account) {
+    return QueryText.EMPTY.with("account", Arguments.text("account", account));
   }
 
   private Stream<SettledTransfer> holds(QueryText query) {

@@ -75,16 +75,18 @@ final class RecordSubmitter {
   }
 
   private List<RowResult> send(List<Transfer> rows, RecordsBody records) {
-    BinaryResults others;
+    Delivery<BinaryResults> others;
     try {
-      others = retries.run(() -> records.send(api));
+      others = retries.deliver(() -> records.send(api));
     } catch (TallystickException problem) {
       if (problem.code().equals(ApiClient.WAITS)) {
         return Outcomes.afterSubmission(() -> json.send(rows).rows());
       }
       throw problem;
     }
-    return Outcomes.afterSubmission(() -> results(rows.size(), others));
+    return Outcomes.afterSubmission(
+        () ->
+            LateCopies.ofTransfers(results(rows.size(), others.response()), others.followsLoss()));
   }
 
   private static List<RowResult> results(int rows, BinaryResults others) {

@@ -12,9 +12,9 @@ final class RestrictingRequest {
   private RestrictingRequest() {}
 
   /** Sends the body, with the usual retries for all other failures. */
-  static JsonNode post(ApiClient api, Retries retries, String path, byte[] body) {
+  static Delivery<JsonNode> post(ApiClient api, Retries retries, String path, byte[] body) {
     try {
-      return retries.run(() -> attempt(api, path, body));
+      return retries.deliver(() -> attempt(api, path, body));
     } catch (TallystickException failure) {
       if (failure.code().equals(LedgerClient.UPGRADE_UNFINISHED)) {
         throw unfinished(ErrorKind.UNAVAILABLE, failure.getCause());

@@ -3,8 +3,10 @@ package io.tallystick.client;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -15,7 +17,7 @@ public final class Retries {
   /** First pause; it doubles with each retry. */
   public static final long FIRST_PAUSE_MS = 100;
 
-  /** Maximum pause, even if the server requests a longer one. */
+  /** Maximum pause before jitter, even if the server requests a longer one. */
   public static final long LONGEST_PAUSE_MS = 5_000;
 
   private static final long NANOS_PER_MS = 1_000_000L;
@@ -34,24 +36,27 @@ public final class Retries {
   private final LongSupplier nanoTime;
   private final Pause pause;
   private final BiConsumer<TallystickException, Long> listener;
+  private final LongUnaryOperator jitter;
 
   /**
    * @param giveUpAfterMs total time for one request and its retries
    * @param nanoTime clock as {@link System#nanoTime()}
    */
   public Retries(long giveUpAfterMs, LongSupplier nanoTime, Pause pause) {
-    this(giveUpAfterMs, nanoTime, pause, (failure, pauseMs) -> {});
+    this(giveUpAfterMs, nanoTime, pause, (failure, pauseMs) -> {}, LongUnaryOperator.identity());
   }
 
   private Retries(
       long giveUpAfterMs,
       LongSupplier nanoTime,
       Pause pause,
-      BiConsumer<TallystickException, Long> listener) {
+      BiConsumer<TallystickException, Long> listener,
+      LongUnaryOperator jitter) {
     this.giveUpAfterMs = giveUpAfterMs;
     this.nanoTime = nanoTime;
     this.pause = pause;
     this.listener = listener;
+    this.jitter = jitter;
   }
 
   /** Creates retries with the system clock. */
@@ -61,7 +66,22 @@ public final class Retries {
 
   /** The same with a listener for each failure and the following pause, in milliseconds. */
   public Retries telling(BiConsumer<TallystickException, Long> onRetry) {
-    return new Retries(giveUpAfterMs, nanoTime, pause, onRetry);
+    return new Retries(giveUpAfterMs, nanoTime, pause, onRetry, jitter);
+  }
+
+  /** Lengthens each pause by up to half, so that the clients of a lost node do not move at once. */
+  Retries withJitter() {
+    return new Retries(
+        giveUpAfterMs,
+        nanoTime,
+        pause,
+        listener,
+        pauseMs -> pauseMs + ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1));
+  }
+
+  /** As {@link #run(Supplier)}, for a submission whose refusals a lost attempt may overturn. */
+  <T> Delivery<T> deliver(Supplier<T> request) {
+    return deliver(request, listener);
   }
 
   /** Runs the request as {@link #run(Supplier, BiConsumer)} does. */
@@ -77,15 +97,21 @@ public final class Retries {
    * @param onRetry receives each failure and the following pause, in milliseconds
    */
   public <T> T run(Supplier<T> request, BiConsumer<TallystickException, Long> onRetry) {
+    return deliver(request, onRetry).response();
+  }
+
+  private <T> Delivery<T> deliver(
+      Supplier<T> request, BiConsumer<TallystickException, Long> onRetry) {
     long start = nanoTime.getAsLong();
     long pauseMs = FIRST_PAUSE_MS;
     boolean lost = false;
     while (true) {
       try {
-        return request.get();
+        return new Delivery<>(request.get(), lost);
       } catch (TallystickException e) {
         lost |= e.kind() == ErrorKind.OUTCOME_UNKNOWN;
-        long nextPauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(pauseMs, e.retryAfterMs()));
+        long nextPauseMs =
+            jitter.applyAsLong(Math.min(LONGEST_PAUSE_MS, Math.max(pauseMs, e.retryAfterMs())));
         long triedMs = (nanoTime.getAsLong() - start) / NANOS_PER_MS;
         if (!mayHelp(e) || triedMs + nextPauseMs > giveUpAfterMs) {
           throw lost ? unknown(e) : e;
@@ -110,7 +136,7 @@ public final class Retries {
             "An answer was lost, and asking again failed: " + last.getMessage(), last);
   }
 
-  private static boolean mayHelp(TallystickException e) {
+  static boolean mayHelp(TallystickException e) {
     return switch (e.kind()) {
       case TOO_MANY, UNAVAILABLE, OUTCOME_UNKNOWN -> !SETTINGS.contains(e.code());
       default -> false;

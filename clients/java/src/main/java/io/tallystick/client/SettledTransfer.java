@@ -25,6 +25,8 @@ import java.util.Optional;
  * @param agentOwner code of the participant that decides on an escrow; empty if that is the
  *     operator, without an agent, and in a {@link SealedBatch}
  * @param resolvedBy the post, void or expiry that ended a hold which was queried by its id
+ * @param reversedBy internal id of the reversal of a transfer which was queried by its id;
+ *     otherwise empty
  */
 public record SettledTransfer(
     Transfer transfer,
@@ -38,8 +40,39 @@ public record SettledTransfer(
     String key,
     String name,
     String agentOwner,
-    Optional<SettledTransfer> resolvedBy) {
+    Optional<SettledTransfer> resolvedBy,
+    String reversedBy) {
   private static final String CREATED = "transfer_created";
+
+  /** Creates a transfer that was not reversed. */
+  public SettledTransfer(
+      Transfer transfer,
+      String internalId,
+      String type,
+      String result,
+      String pendingState,
+      long timestampNs,
+      long height,
+      String submitter,
+      String key,
+      String name,
+      String agentOwner,
+      Optional<SettledTransfer> resolvedBy) {
+    this(
+        transfer,
+        internalId,
+        type,
+        result,
+        pendingState,
+        timestampNs,
+        height,
+        submitter,
+        key,
+        name,
+        agentOwner,
+        resolvedBy,
+        "");
+  }
 
   /** Creates a transfer without name, agent's owner and resolution. */
   public SettledTransfer(

@@ -27,6 +27,7 @@ final class SettledTransferReader {
   private String agentOwner = "";
   private String condition = "";
   private String fulfilment = "";
+  private String reversedBy = "";
   private Id data128 = Id.ZERO;
   private long data64;
   private int data32;
@@ -75,6 +76,7 @@ final class SettledTransferReader {
       case "timestamp" -> timestampNs = JsonStream.number(json);
       case "height" -> height = JsonStream.number(json);
       case "resolved_by" -> resolvedBy = Optional.of(read(json, ids));
+      case "reversed_by" -> reversedBy = json.getText();
       default -> {}
     }
   }
@@ -110,7 +112,8 @@ final class SettledTransferReader {
         key,
         name,
         agentOwner,
-        resolvedBy);
+        resolvedBy,
+        reversedBy);
   }
 
   private EscrowTerms terms() {

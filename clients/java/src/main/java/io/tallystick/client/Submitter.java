@@ -45,13 +45,16 @@ final class Submitter {
       return new Submission(List.of(), Optional.empty());
     }
     checkRows(rows.size());
-    return send(TransferJson.transfers(rows), rows.size());
+    Delivery<Submission> delivery = deliver(TransferJson.transfers(rows), rows.size());
+    LateCopies.ofTransfers(delivery.response().rows(), delivery.followsLoss());
+    return delivery.response();
   }
 
   /** Submits transfers that are already written as a JSON list. */
-  Submission send(byte[] body, int rows) {
-    JsonNode answer = post(TRANSFERS, body);
-    return Outcomes.afterSubmission(() -> submission(answer, rows));
+  Delivery<Submission> deliver(byte[] body, int rows) {
+    Delivery<JsonNode> answer = post(TRANSFERS, body);
+    return new Delivery<>(
+        Outcomes.afterSubmission(() -> submission(answer.response(), rows)), answer.followsLoss());
   }
 
   private static Submission submission(JsonNode answer, int rows) {
@@ -76,9 +79,12 @@ final class Submitter {
     checkRows(rows.size());
     byte[] body = TransferJson.accounts(rows);
     boolean restricts = rows.stream().anyMatch(row -> row.flags().contains(AccountFlag.RESTRICTED));
-    JsonNode answer =
+    Delivery<JsonNode> answer =
         restricts ? RestrictingRequest.post(api, retries, ACCOUNTS, body) : post(ACCOUNTS, body);
-    return Outcomes.afterSubmission(() -> results(answer, rows.size()));
+    return Outcomes.afterSubmission(
+        () ->
+            LateCopies.ofRowsWithFreeIds(
+                results(answer.response(), rows.size()), answer.followsLoss()));
   }
 
   List<RowResult> restrictions(List<String> ids) {
@@ -88,7 +94,8 @@ final class Submitter {
     checkRows(ids.size());
     JsonNode answer =
         RestrictingRequest.post(
-            api, retries, ACCOUNTS + "/restrictions", TransferJson.restrictions(ids));
+                api, retries, ACCOUNTS + "/restrictions", TransferJson.restrictions(ids))
+            .response();
     return Outcomes.afterSubmission(() -> results(answer, ids.size()));
   }
 
@@ -122,8 +129,8 @@ final class Submitter {
   }
 
   /** Resending the same bytes is safe because of the ids. */
-  private JsonNode post(String path, byte[] body) {
-    return retries.run(() -> api.post(path, body));
+  private Delivery<JsonNode> post(String path, byte[] body) {
+    return retries.deliver(() -> api.post(path, body));
   }
 
   static void checkRows(int rows) {

@@ -219,7 +219,9 @@ public record Transfer(
      * owner of this account decides; see {@link EscrowAgent}.
      */
     public Builder agent(String account) {
-      return escrow(new EscrowTerms(account, escrow.condition(), escrow.fulfilment()));
+      return escrow(
+          new EscrowTerms(
+              Arguments.text("agent", account), escrow.condition(), escrow.fulfilment()));
     }
 
     /**
@@ -229,7 +231,9 @@ public record Transfer(
      * @param sha256 64 hex digits; see {@link EscrowTerms#conditionOf}
      */
     public Builder condition(String sha256) {
-      return escrow(new EscrowTerms(escrow.agent(), sha256, escrow.fulfilment()));
+      return escrow(
+          new EscrowTerms(
+              escrow.agent(), Arguments.text("condition", sha256), escrow.fulfilment()));
     }
 
     /** Adds the secret, 64 hex digits, to the post of a hash lock. */

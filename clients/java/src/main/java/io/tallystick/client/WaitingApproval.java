@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Transfers that settle after the required approvals. Resending them returns this response, and
- * finally their results.
+ * Transfers that settle after the required approvals. {@link LedgerClient#states} reports what
+ * became of them.
  *
  * @param id the transfer's id, or a number derived from the chain
  * @param accounts the guarded accounts whose policies require approvals

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The ledger here answers each row with its id, unless the id asks for something else. */
+/**
+ * The ledger here answers each row with its id, unless the id asks for something else. A request
+ * with the id {@code exists} follows a lost attempt.
+ */
 @Timeout(120)
 class CombinerTest {
   private final List<List<String>> requests = new CopyOnWriteArrayList<>();
@@ -29,7 +32,7 @@ class CombinerTest {
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Combiner combiner = new Combiner(this::answer, 4);
 
-  private Submission answer(byte[] body, int rows) {
+  private Delivery<Submission> answer(byte[] body, int rows) {
     List<String> ids = new ArrayList<>();
     for (JsonNode row : Json.parseOrNull(body)) {
       ids.add(row.path("id").asText());
@@ -51,7 +54,7 @@ class CombinerTest {
       results.add(
           RowResult.of(id.startsWith("guarded") && rows > 1 ? "authorisation_required" : id));
     }
-    return new Submission(results, Optional.empty());
+    return new Delivery<>(new Submission(results, Optional.empty()), ids.contains("exists"));
   }
 
   private static Transfer.Builder transfer(String id) {
@@ -217,5 +220,17 @@ class CombinerTest {
               TallystickException.class,
               failure -> assertThat(failure.kind()).isEqualTo(ErrorKind.OUTCOME_UNKNOWN));
     }
+  }
+
+  @Test
+  void aLostAttemptLeavesOnlyTheCallInDoubtThatItCanStillSettle() {
+    List<CompletableFuture<Submission>> calls =
+        inOneRequest(List.of("exists", "exceeds_net_debit_cap", "exceeds_credits"));
+    assertThat(calls.get(0).join().isSettled()).isTrue();
+    assertThat(calls.get(1).handle((answer, failure) -> failure.getCause()).join())
+        .hasFieldOrPropertyWithValue("kind", ErrorKind.OUTCOME_UNKNOWN)
+        .cause()
+        .hasFieldOrPropertyWithValue("code", "exceeds_net_debit_cap");
+    assertThat(calls.get(2).join().rows().get(0).isBurnt()).isTrue();
   }
 }

@@ -113,4 +113,17 @@ class ConnectionChoiceTest {
     assertThat(List.of(all.bodiesInFlight(), all.retryFor().toSeconds(), all.participant()))
         .hasToString("[3, 2, bank-a]");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "http://a:1/,http://b:2   | [http://a:1, http://b:2]",
+        "http://a:1, https://b/c/ | [http://a:1, https://b/c]",
+        "http://a:1/b,c           | [http://a:1/b,c]"
+      })
+  void commasSeparateUrls(String text, String urls) throws IOException {
+    ConnectionChoice found = choice(null, null, null, null, Map.of("TALLYSTICK_URL", text));
+    assertThat(found.options((ca, certificate, key) -> null).urls()).hasToString(urls);
+  }
 }

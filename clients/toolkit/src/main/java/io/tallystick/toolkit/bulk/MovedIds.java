@@ -80,12 +80,13 @@ final class MovedIds {
 
   private static Transfer renamed(
       Transfer row, Map<String, String> own, Map<String, String> accounts) {
-    return row.toBuilder(renamed(row.id(), own))
-        .pendingId(renamed(row.pendingId(), own))
-        .debit(accounts.getOrDefault(row.debitAccount(), row.debitAccount()))
-        .credit(accounts.getOrDefault(row.creditAccount(), row.creditAccount()))
-        .agent(accounts.getOrDefault(row.escrow().agent(), row.escrow().agent()))
-        .build();
+    Transfer.Builder renamed =
+        row.toBuilder(renamed(row.id(), own))
+            .pendingId(renamed(row.pendingId(), own))
+            .debit(accounts.getOrDefault(row.debitAccount(), row.debitAccount()))
+            .credit(accounts.getOrDefault(row.creditAccount(), row.creditAccount()));
+    String agent = accounts.get(row.escrow().agent());
+    return (agent == null ? renamed : renamed.agent(agent)).build();
   }
 
   private static TransferId renamed(TransferId id, Map<String, String> numbers) {

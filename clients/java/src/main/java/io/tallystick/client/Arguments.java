@@ -1,0 +1,25 @@
+package io.tallystick.client;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+
+/** Refuses arguments that would otherwise count as omitted. */
+final class Arguments {
+  private Arguments() {}
+
+  /**
+   * @throws TallystickException {@code value_invalid} (INVALID) if the text is null or empty
+   */
+  static String text(String field, String text) {
+    if (text == null || text.isEmpty()) {
+      throw TallystickException.field(
+          ErrorKind.INVALID,
+          "value_invalid",
+          field,
+          text,
+          TallystickException.NO_ROW,
+          "must not be empty");
+    }
+    return text;
+  }
+}

@@ -1,0 +1,38 @@
+package io.tallystick.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.Checks;
+
+/**
+ * What became of a submitted transfer. Pay another way only if {@link #canNeverSettle}.
+ *
+ * @param state {@code settled}, {@code waiting}, {@code declined}, {@code expired}, {@code
+ *     refused}, {@code abandoned}, {@code conflict} (another transfer has the id) or {@code
+ *     not_found}
+ * @param isFinal whether no copy of the transfer can change the state
+ * @param result the ledger's result, such as {@code exceeds_credits}; empty if there is none
+ * @param timestampNs when it settled or its id was used up, in nanoseconds since 1970; otherwise 0
+ * @param expiresAt when a waiting request expires, in RFC 3339; otherwise empty
+ */
+public record TransferState(
+    String id, String state, boolean isFinal, String result, long timestampNs, String expiresAt) {
+  /** Parses a row of a response. */
+  public static TransferState of(JsonNode json) {
+    Checks.that(json.hasNonNull("state"), "a row of the response has no state");
+    return new TransferState(
+        Json.text(json, "id"),
+        Json.text(json, "state"),
+        json.path("final").asBoolean(),
+        Json.text(json, "result"),
+        Json.number(json, "timestamp"),
+        Json.text(json, "expires_at"));
+  }
+
+  public boolean isSettled() {
+    return state.equals("settled");
+  }
+
+  public boolean canNeverSettle() {
+    return isFinal && !isSettled();
+  }
+}
