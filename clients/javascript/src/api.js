@@ -1,8 +1,9 @@
 import { checkedOptions } from './arguments.js';
 import { NothingEntered, OutcomeUnknown, TallystickError } from './errors.js';
-import { noResponse, refusal } from './outcome.js';
+import { IDENTITY, Nodes, isIdentity } from './nodes.js';
+import { isOutage, noResponse, refusal } from './outcome.js';
 import { signRequest } from './signer.js';
-import { NoResponse, sendByFetch } from './transport.js';
+import { CONNECT_TIMEOUT_MS, NoResponse, sendByFetch } from './transport.js';
 import { Turns } from './turns.js';
 import { decode, encode, queryText } from './wire.js';
 
@@ -23,25 +24,36 @@ export const OPTIONS = ['key', 'timeoutMs', 'retryForMs', 'onRetry', 'transport'
  * @property {import('./transport.js').Transport} [transport] replaces the platform's HTTP client
  */
 
+/**
+ * @typedef {object} Call
+ * @property {string} method
+ * @property {string} target
+ * @property {string} [body]
+ * @property {boolean} submits whether it can change the ledger
+ * @property {(response: any) => boolean} [isExpected]
+ */
+
+/**
+ * @typedef {object} Delivery
+ * @property {any} response
+ * @property {boolean} followsLoss whether an earlier copy of the request may still arrive
+ */
+
 /** @param {number} ms */
 export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Signed JSON requests with retries. Use it for paths that the client has no method for. */
 export class Api {
-  #base;
+  #nodes;
   #options;
   #turns = new Turns(REQUESTS_MAX);
 
   /**
-   * @param {string | URL} url
+   * @param {import('./nodes.js').Urls} url
    * @param {Options} options
    */
   constructor(url, options) {
-    const { protocol, origin, pathname } = new URL(url);
-    if (protocol !== 'http:' && protocol !== 'https:') {
-      throw new TypeError(`The URL must begin with http:// or https://, but is ${url}.`);
-    }
-    this.#base = origin + pathname.replace(/\/$/, '');
+    this.#nodes = new Nodes(url);
     this.#options = checkedOptions(options, OPTIONS);
   }
 
@@ -51,7 +63,7 @@ export class Api {
    * @param {(response: any) => boolean} [isExpected] any other response fails with `not_tallystick`
    */
   async get(path, query = {}, isExpected) {
-    return this.#call('GET', path + queryText(query), undefined, false, isExpected);
+    return (await this.#call({ method: 'GET', target: path + queryText(query), submits: false, isExpected })).response;
   }
 
   /**
@@ -62,7 +74,7 @@ export class Api {
    * @param {(response: any) => boolean} [isExpected] any other response fails with `not_tallystick`
    */
   async query(path, body, isExpected) {
-    return this.#call('POST', path, JSON.stringify(encode(body)), false, isExpected);
+    return (await this.#call({ method: 'POST', target: path, body: JSON.stringify(encode(body)), submits: false, isExpected })).response;
   }
 
   /**
@@ -73,29 +85,39 @@ export class Api {
    * @param {(response: any) => boolean} [isExpected] after any other response the outcome is unknown
    */
   async post(path, body, isExpected) {
-    return this.#call('POST', path, JSON.stringify(encode(body)), true, isExpected);
+    return (await this.deliver(path, body, isExpected)).response;
   }
 
   /**
-   * @param {string} method
-   * @param {string} target
-   * @param {string | undefined} body
-   * @param {boolean} submits
+   * As `post`, for a request whose refusals a lost attempt may overturn.
+   *
+   * @param {string} path
+   * @param {object} body
    * @param {(response: any) => boolean} [isExpected]
-   * @returns {Promise<any>}
    */
-  async #call(method, target, body, submits, isExpected = () => true) {
+  async deliver(path, body, isExpected) {
+    return this.#call({ method: 'POST', target: path, body: JSON.stringify(encode(body)), submits: true, isExpected });
+  }
+
+  /**
+   * @param {Call} call
+   * @returns {Promise<Delivery>}
+   */
+  async #call(call) {
     const { retryForMs = 120_000, onRetry } = this.#options;
     const deadline = performance.now() + retryForMs;
     let mayHaveEntered = false;
     try {
       for (let backOffMs = FIRST_PAUSE_MS; ; backOffMs *= 2) {
         try {
-          return read(await this.#attemptInTurn(method, target, body, submits), submits, isExpected);
+          const { response, followsLoss } = await this.#attemptInTurn(call);
+          return { response, followsLoss: followsLoss || mayHaveEntered };
         } catch (failure) {
           if (!(failure instanceof TallystickError) || failure.retryAfterMs === undefined) throw failure;
           mayHaveEntered ||= failure instanceof OutcomeUnknown;
-          const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(backOffMs, failure.retryAfterMs));
+          // The clients of a lost node must not all move at once.
+          const jitter = this.#nodes.areSeveral ? 1 + Math.random() / 2 : 1;
+          const pauseMs = Math.round(Math.min(LONGEST_PAUSE_MS, Math.max(backOffMs, failure.retryAfterMs)) * jitter);
           if (performance.now() + pauseMs > deadline) throw failure;
           onRetry?.(failure, pauseMs);
           await pause(pauseMs);
@@ -110,43 +132,61 @@ export class Api {
   /**
    * Waits before signing, so that the signature does not expire in the queue.
    *
-   * @param {string} method
-   * @param {string} target
-   * @param {string | undefined} body
-   * @param {boolean} submits
+   * @param {Call} call
    */
-  async #attemptInTurn(method, target, body, submits) {
-    if (!await this.#turns.acquire(this.#options.timeoutMs ?? TIMEOUT_MS)) {
-      throw noResponse(new NoResponse('connecting', `all ${REQUESTS_MAX} connections of this client stayed busy`), submits);
+  async #attemptInTurn(call) {
+    const { timeoutMs = TIMEOUT_MS } = this.#options;
+    if (!await this.#turns.acquire(timeoutMs)) {
+      throw noResponse(new NoResponse('connecting', `all ${REQUESTS_MAX} connections of this client stayed busy`), call.submits);
     }
     try {
-      return await this.#attempt(method, target, body, submits);
+      return await this.#attemptOnNode(call, timeoutMs);
     } finally {
       this.#turns.release();
     }
   }
 
   /**
+   * @param {Call} call
+   * @param {number} timeoutMs
+   */
+  async #attemptOnNode(call, timeoutMs) {
+    const check = { method: 'GET', target: IDENTITY, submits: false, isExpected: isIdentity };
+    // A stalled node gets no more time than one that does not accept the connection.
+    const checkMs = Math.min(timeoutMs, CONNECT_TIMEOUT_MS);
+    const base = await this.#nodes.choose(async (other) => (await this.#attempt(other, check, checkMs)).response);
+    try {
+      return await this.#attempt(base, call, timeoutMs);
+    } catch (failure) {
+      if (isOutage(failure)) this.#nodes.leave(base);
+      throw failure;
+    }
+  }
+
+  /**
    * Each attempt is signed again, since a signature is valid for only a minute.
    *
-   * @param {string} method
-   * @param {string} target
-   * @param {string | undefined} body
-   * @param {boolean} submits
+   * @param {string} base
+   * @param {Call} call
+   * @param {number} timeoutMs
+   * @returns {Promise<Delivery>}
    */
-  async #attempt(method, target, body, submits) {
-    const { key, timeoutMs = TIMEOUT_MS, transport = sendByFetch } = this.#options;
-    const url = new URL(this.#base + target);
+  async #attempt(base, { method, target, body, submits, isExpected = () => true }, timeoutMs) {
+    const { key, transport = sendByFetch } = this.#options;
+    const url = new URL(base + target);
     const headers = {
       Accept: 'application/json',
       ...(body !== undefined && { 'Content-Type': 'application/json' }),
-      ...(key && await signRequest(key, method, url, body)),
+      // A proxy removes the base URL's path, and the node verifies the rest.
+      ...(key && await signRequest(key, method, new URL(url.origin + target), body)),
     };
+    let response;
     try {
-      return await transport({ method, url, headers, body, timeoutMs });
+      response = await transport({ method, url, headers, body, timeoutMs });
     } catch (failure) {
       throw noResponse(failure instanceof NoResponse ? failure : new NoResponse('sent', failure), submits);
     }
+    return { response: read(response, submits, isExpected), followsLoss: response.perhapsResent };
   }
 }
 

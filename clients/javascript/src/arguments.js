@@ -15,11 +15,34 @@ export function requireArray(list, name) {
  * @param {string[]} known
  */
 export function checkedOptions(options, known) {
-  const choice = `Available: ${known.join(', ')}.`;
+  const choice = known.length > 0 ? `Available: ${known.join(', ')}.` : 'This call has none.';
   if (Object.prototype.toString.call(options) !== '[object Object]') {
     throw new NothingEntered('value_invalid', `Pass the options as an object. ${choice}`);
   }
   const field = Object.keys(options).find((name) => !known.includes(name));
   if (field !== undefined) throw new NothingEntered('option_unknown', `There is no option ${field}. ${choice}`, { field });
   return options;
+}
+
+/**
+ * Refuses options for a call that has none, such as an amount for `reverse`.
+ *
+ * @param {unknown} extra the argument after the last one
+ */
+export function refuseOptions(extra) {
+  if (extra === undefined) return;
+  if (typeof extra !== 'object') throw new NothingEntered('value_invalid', 'This call takes one argument.');
+  checkedOptions(/** @type {object} */ (extra), []);
+}
+
+/**
+ * The filters of a list of holds. A missing value must not widen the list to every account.
+ *
+ * @param {{account?: unknown}} query
+ */
+export function holdFilters(query) {
+  if ('account' in checkedOptions(query, ['account', 'ledger']) && (query.account ?? '') === '') {
+    throw new NothingEntered('value_invalid', 'Pass an account, or leave the filter out.', { field: 'account' });
+  }
+  return query;
 }

@@ -1,10 +1,11 @@
 import { Api } from './api.js';
-import { checkedOptions, requireArray } from './arguments.js';
+import { checkedOptions, holdFilters, refuseOptions, requireArray } from './arguments.js';
 import { NothingEntered, OutcomeUnknown } from './errors.js';
 import { ChangeFeed } from './feed.js';
+import { abandonReversal, reversalState, reverse } from './reversals.js';
 import { fromBase64, sign } from './signer.js';
 import { readStatement } from './statement.js';
-import { ACCOUNTS, ROWS_MAX, TRANSFERS, rowResult, submit } from './submit.js';
+import { ACCOUNTS, ROWS_MAX, TRANSFERS, rowResult, states, submit, transferRecord } from './submit.js';
 
 /** @import { Key } from './signer.js' */
 /** @import { Account, AccountQuery, ApprovalRequest, Decision, Id, Ledger, NewAccount, NewLedger } from './types.js' */
@@ -31,7 +32,7 @@ export class Client {
   #key;
 
   /**
-   * @param {string | URL} url such as `https://ledger.example:8443`
+   * @param {import('./nodes.js').Urls} url such as `https://ledger.example:8443`
    * @param {import('./api.js').Options} [options]
    */
   constructor(url, options = {}) {
@@ -77,20 +78,57 @@ export class Client {
    *
    * @param {Transfer[]} transfers
    */
-  submit(transfers) {
+  async submit(transfers, /** @type {undefined} */ extra = undefined) {
+    refuseOptions(extra);
     return submit(this.api, TRANSFERS, transfers);
   }
 
   /**
-   * Books the opposite transfer, at most once: later calls get `exists`.
+   * Books the opposite transfer, for the whole amount and at most once: later calls get `exists`.
    *
    * @param {Id} id
    * @returns {Promise<RowResult>}
    */
-  async reverse(id) {
-    const path = `${TRANSFERS}/${encodeURIComponent(String(id))}/reverse`;
-    const response = await this.api.post(path, {}, (found) => 'result' in found || found.state === 'waiting');
-    return rowResult({ result: 'waiting', ...response });
+  async reverse(id, /** @type {undefined} */ extra = undefined) {
+    refuseOptions(extra);
+    return reverse(this.api, id);
+  }
+
+  /**
+   * What became of transfers. Unlike sending them again, it never opens a new request for approvals.
+   *
+   * @param {Transfer[]} transfers as they were submitted
+   */
+  states(transfers) {
+    return states(this.api, 'query', `${TRANSFERS}/state`, transfers);
+  }
+
+  /**
+   * Uses up the ids of transfers that have not settled, and ends their request for approvals. Pay another way only for a
+   * row that is `final` and not `settled`.
+   *
+   * @param {Transfer[]} transfers as they were submitted
+   */
+  abandon(transfers) {
+    return states(this.api, 'post', `${TRANSFERS}/abandon`, transfers);
+  }
+
+  /**
+   * As `states`, for the current attempt to reverse a transfer.
+   *
+   * @param {Id} id
+   */
+  reversalState(id) {
+    return reversalState(this.api, id);
+  }
+
+  /**
+   * As `abandon`, for the current attempt to reverse a transfer. A later `reverse` makes a new one.
+   *
+   * @param {Id} id
+   */
+  abandonReversal(id) {
+    return abandonReversal(this.api, id);
   }
 
   /**
@@ -104,20 +142,21 @@ export class Client {
   }
 
   /**
-   * Finds a transfer that settled, or whose refusal used up its id: check `type`.
+   * Finds a transfer that settled, or whose refusal used up its id: check `settled`.
    *
    * @param {Id} id
    * @returns {Promise<TransferRecord | undefined>}
    */
-  transfer(id) {
-    return unlessAbsent('transfer_not_found', this.api.get(`${TRANSFERS}/-`, { id }, isTransfer));
+  async transfer(id) {
+    return transferRecord(await unlessAbsent('transfer_not_found', this.api.get(`${TRANSFERS}/-`, { id }, isTransfer)));
   }
 
   /**
    * @param {Id[]} ids any number
    * @returns {Promise<(Account | undefined)[]>} in the same order
    */
-  lookupAccounts(ids) {
+  async lookupAccounts(ids, /** @type {undefined} */ extra = undefined) {
+    refuseOptions(extra);
     return this.#lookup(ACCOUNTS, 'account', ids);
   }
 
@@ -125,8 +164,8 @@ export class Client {
    * @param {Id[]} ids any number
    * @returns {Promise<(TransferRecord | undefined)[]>} in the same order
    */
-  lookupTransfers(ids) {
-    return this.#lookup(TRANSFERS, 'transfer', ids);
+  async lookupTransfers(ids) {
+    return (await this.#lookup(TRANSFERS, 'transfer', ids)).map(transferRecord);
   }
 
   /**
@@ -142,7 +181,7 @@ export class Client {
    * @returns {AsyncGenerator<TransferRecord, void>} newest first
    */
   transfers(query = {}) {
-    return this.#rows(TRANSFERS, 'transfers', checkedOptions(query, ['ledger', 'code', 'submitter', 'key', ...RANGE, ...USER_DATA]));
+    return this.#records(TRANSFERS, 'transfers', checkedOptions(query, ['ledger', 'code', 'submitter', 'key', ...RANGE, ...USER_DATA]));
   }
 
   /**
@@ -151,7 +190,7 @@ export class Client {
    * @returns {AsyncGenerator<TransferRecord, void>} newest first
    */
   transfersOf(account, query = {}) {
-    return this.#rows(`${ACCOUNTS}/-/transfers`, 'transfers', { id: account, ...checkedOptions(query, ['side', ...RANGE]) });
+    return this.#records(`${ACCOUNTS}/-/transfers`, 'transfers', { id: account, ...checkedOptions(query, ['side', ...RANGE]) });
   }
 
   /**
@@ -159,7 +198,7 @@ export class Client {
    * @returns {AsyncGenerator<TransferRecord, void>} the transfers that settled together with it, in order
    */
   chainOf(id) {
-    return this.#rows(`${TRANSFERS}/-/chain`, 'transfers', { id });
+    return this.#records(`${TRANSFERS}/-/chain`, 'transfers', { id });
   }
 
   /**
@@ -167,7 +206,7 @@ export class Client {
    * @returns {AsyncGenerator<TransferRecord, void>} open holds, newest first
    */
   holds(query = {}) {
-    return this.#rows('/v1/holds', 'holds', checkedOptions(query, ['account', 'ledger']));
+    return this.#records('/v1/holds', 'holds', holdFilters(query));
   }
 
   /**
@@ -175,11 +214,12 @@ export class Client {
    * @returns {AsyncGenerator<TransferRecord, void>} open escrows, newest first
    */
   escrows(query = {}) {
-    return this.#rows('/v1/escrows', 'escrows', checkedOptions(query, ['account', 'ledger']));
+    return this.#records('/v1/escrows', 'escrows', holdFilters(query));
   }
 
   /**
    * The change feed. Store each change's `cursor` in the same transaction as its effect, and resume with `after`.
+   * With `after: 'now'`, it begins behind what has settled when the first iteration starts.
    *
    * @param {{after?: string, follow?: boolean, signal?: AbortSignal}} [options] with `follow` it waits for new changes
    *   until `signal` aborts
@@ -280,6 +320,15 @@ export class Client {
    */
   async *#rows(path, field, query, cursor) {
     for await (const page of this.#pages(path, field, query, cursor)) yield* page[field];
+  }
+
+  /**
+   * @param {string} path
+   * @param {string} field
+   * @param {object} query
+   */
+  async *#records(path, field, query) {
+    for await (const row of this.#rows(path, field, query)) yield transferRecord(row);
   }
 
   /**

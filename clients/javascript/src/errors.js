@@ -5,6 +5,7 @@
  * @property {number} [row] from 0
  * @property {string} [value]
  * @property {number} [retryAfterMs] present only if a retry may succeed
+ * @property {import('./types.js').RowResult} [refusal]
  * @property {unknown} [cause]
  */
 
@@ -32,7 +33,7 @@ export class NothingEntered extends TallystickError {
   name = 'NothingEntered';
 }
 
-/** The rows may have settled, or may still settle. Send them again with the same ids, never with new ones. */
+/** The rows may have settled, or may still settle. Send them again with the same ids, or abandon them. */
 export class OutcomeUnknown extends TallystickError {
   /** @readonly */
   name = 'OutcomeUnknown';
@@ -44,5 +45,7 @@ export class OutcomeUnknown extends TallystickError {
    */
   constructor(message, details = {}, code = 'outcome_unknown') {
     super(code, message, { retryAfterMs: 0, ...details });
+    /** The ledger's refusal of a retry, if the lost attempt can still overturn it. */
+    this.refusal = details.refusal;
   }
 }

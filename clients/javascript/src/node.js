@@ -8,36 +8,47 @@ import { checkedOptions } from './arguments.js';
 import { Client as PortableClient } from './client.js';
 import { NothingEntered } from './errors.js';
 import { readKey } from './signer.js';
-import { NoResponse } from './transport.js';
+import { CONNECT_TIMEOUT_MS, NoResponse } from './transport.js';
 
 export * from './index.js';
-
-const CONNECT_TIMEOUT_MS = 5_000;
 
 /** The alerts of RFC 8446, 6.2, that refuse our certificate. In TLS 1.3 they arrive after our handshake has ended. */
 const REFUSING_ALERT = /alert (bad certificate|unsupported certificate|certificate (revoked|expired|unknown|required)|unknown ca|access denied)/;
 
-/** @typedef {Pick<import('node:tls').SecureContextOptions, 'ca' | 'cert' | 'key' | 'pfx' | 'passphrase'>} Tls */
+/** @typedef {string | Uint8Array} Pem */
+
+/**
+ * As in `node:tls`. Spelt out, since a browser project that reads these declarations lacks the types of Node.js.
+ *
+ * @typedef {object} Tls
+ * @property {Pem | Pem[]} [ca]
+ * @property {Pem | Pem[]} [cert]
+ * @property {Pem | (Pem | {pem: Pem, passphrase?: string})[]} [key]
+ * @property {Pem | (Pem | {buf: Pem, passphrase?: string})[]} [pfx]
+ * @property {string} [passphrase]
+ */
 
 export class Client extends PortableClient {
-  #agent;
+  #agents;
 
   /**
-   * @param {string | URL} url such as `https://ledger.example:8443`
+   * @param {import('./nodes.js').Urls} url such as `https://ledger.example:8443`
    * @param {import('./api.js').Options & {tls?: Tls}} [options] `tls` has the trusted CAs and the client's certificate
    */
   constructor(url, options = {}) {
     const { tls, ...portable } = checkedOptions(options, [...OPTIONS, 'tls']);
-    const isSecure = new URL(url).protocol === 'https:';
-    const agent = new (isSecure ? https : http).Agent({ ...tls, keepAlive: true, maxSockets: REQUESTS_MAX });
-    super(url, { transport: transportFor(agent, isSecure), ...portable });
-    this.#agent = agent;
+    const pool = { keepAlive: true, maxSockets: REQUESTS_MAX };
+    const agents = { plain: new http.Agent(pool), secure: new https.Agent({ .../** @type {https.AgentOptions} */ (tls), ...pool }) };
+    super(url, { transport: transportFor(agents), ...portable });
+    this.#agents = Object.values(agents);
   }
 
   /** @override */
   close() {
-    this.#agent.maxFreeSockets = 0;
-    for (const socket of Object.values(this.#agent.freeSockets).flat()) socket?.destroy();
+    for (const agent of this.#agents) {
+      agent.maxFreeSockets = 0;
+      for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
+    }
   }
 }
 
@@ -58,13 +69,13 @@ export async function readKeyFile(path) {
 }
 
 /**
- * @param {http.Agent} agent
- * @param {boolean} isSecure
+ * @param {{plain: http.Agent, secure: https.Agent}} agents
  * @returns {import('./transport.js').Transport}
  */
-function transportFor(agent, isSecure) {
-  const module = isSecure ? https : http;
+function transportFor(agents) {
   return ({ method, url, headers, body, timeoutMs }) => new Promise((resolve, reject) => {
+    const isSecure = url.protocol === 'https:';
+    const [module, agent] = isSecure ? [https, agents.secure] : [http, agents.plain];
     let isConnected = false;
     const request = module.request(url, { method, headers, agent, signal: AbortSignal.timeout(timeoutMs) });
     const connecting = setTimeout(() => request.destroy(new Error('connect timed out')), CONNECT_TIMEOUT_MS);

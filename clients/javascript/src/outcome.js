@@ -58,6 +58,16 @@ export function noResponse({ stage, message, cause }, submits) {
 }
 
 /**
+ * Whether another node may do better. A node that refuses a request, or asks to slow down, is working.
+ *
+ * @param {unknown} failure
+ */
+export function isOutage(failure) {
+  return failure instanceof OutcomeUnknown
+    || (failure instanceof NothingEntered && (failure.code === 'not_tallystick' || (failure.status ?? 500) >= 500));
+}
+
+/**
  * @param {number} status
  * @param {string} [code]
  */

@@ -7,7 +7,8 @@ const utf8 = new TextEncoder();
 /**
  * @typedef {object} Key
  * @property {string} id 32 hex digits, as `tallystick key show` prints them
- * @property {CryptoKey} secret signs, but cannot be exported
+ * @property {Parameters<typeof globalThis.crypto.subtle.sign>[1]} secret a `CryptoKey`, which only the DOM's types name. It
+ *   signs, but cannot be exported
  */
 
 /** @typedef {Uint8Array<ArrayBuffer>} Bytes */

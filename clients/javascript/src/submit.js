@@ -2,11 +2,13 @@
 import { unknownAfter } from './api.js';
 import { requireArray } from './arguments.js';
 import { NothingEntered } from './errors.js';
+import { requireFinal } from './late-copies.js';
 
 export const ROWS_MAX = 8_190;
 export const ACCOUNTS = '/v1/accounts';
 export const TRANSFERS = '/v1/transfers';
 const CHAIN_FAILED = 'linked_event_failed';
+const LINKED_BIT = 1;
 
 /** @typedef {{id: import('./types.js').Id, flags?: string[]}} Row */
 /** @typedef {import('./types.js').RowResult} RowResult */
@@ -14,8 +16,50 @@ const CHAIN_FAILED = 'linked_event_failed';
 /** @param {{id: string, result: string}} row */
 export const rowResult = (row) => ({ ...row, settled: row.result === 'created' || row.result === 'exists' });
 
-/** @param {Row} row */
-const isLinked = (row) => row.flags?.includes('linked') ?? false;
+/**
+ * @param {any} found
+ * @returns {any} with `settled`, since the record of a refusal has the same fields as that of a payment
+ */
+export const transferRecord = (found) => found && {
+  ...found,
+  settled: found.type === 'transfer_created',
+  ...(found.resolvedBy && { resolvedBy: transferRecord(found.resolvedBy) }),
+};
+
+/** @param {any} found */
+export const isState = (found) => typeof found.state === 'string' && typeof found.final === 'boolean';
+
+/**
+ * @param {any} found
+ * @returns {import('./types.js').TransferState}
+ */
+export const transferState = (found) => ({ ...found, settled: found.state === 'settled' });
+
+/** @param {Row} row the ledger also accepts the flags' bits as a number */
+const isLinked = ({ flags }) => (Array.isArray(flags) ? flags.includes('linked') : (Number(flags) & LINKED_BIT) !== 0);
+
+/** @param {Row[]} rows */
+function requireRows(rows) {
+  requireArray(rows, 'rows');
+  if (rows.length > ROWS_MAX) {
+    throw new NothingEntered('rows_too_many', `A list has at most ${ROWS_MAX} rows; this one has ${rows.length}.`);
+  }
+}
+
+/**
+ * Sends transfers to a path that reports their states.
+ *
+ * @param {import('./api.js').Api} api
+ * @param {'query' | 'post'} method
+ * @param {string} path
+ * @param {Row[]} rows
+ * @returns {Promise<import('./types.js').TransferState[]>}
+ */
+export async function states(api, method, path, rows) {
+  requireRows(rows);
+  if (rows.length === 0) return [];
+  return (await api[method](path, rows, (found) => found.length === rows.length && found.every(isState))).map(transferState);
+}
 
 /**
  * @param {import('./api.js').Api} api
@@ -24,17 +68,15 @@ const isLinked = (row) => row.flags?.includes('linked') ?? false;
  * @returns {Promise<import('./types.js').Submission>}
  */
 export async function submit(api, path, rows) {
-  requireArray(rows, 'rows');
-  if (rows.length > ROWS_MAX) {
-    throw new NothingEntered('rows_too_many', `A list has at most ${ROWS_MAX} rows; this one has ${rows.length}.`);
-  }
+  requireRows(rows);
   if (rows.length === 0) return { rows: [] };
-  const response = await api.post(path, rows, (found) => found.state === 'waiting' || hasResults(found, rows.length));
+  const { response, followsLoss } = await api.deliver(path, rows, (found) => found.state === 'waiting' || hasResults(found, rows.length));
   if (response.state === 'waiting') {
     return { rows: rows.map(({ id }) => rowResult({ id: String(id), result: 'waiting' })), waiting: response.id };
   }
   /** @type {RowResult[]} */
   const results = response.map(rowResult);
+  if (followsLoss) requireFinal(results, { usesUpIds: path === TRANSFERS });
   try {
     await revealRepeated(api, path, rows, results);
   } catch (failure) {

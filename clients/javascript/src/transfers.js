@@ -11,7 +11,11 @@ import { sha256, toHex } from './signer.js';
  * @param {import('./types.js').TransferFlag} flag
  * @returns {Transfer}
  */
-const flagged = (transfer, flag) => ({ ...transfer, flags: [...new Set([...transfer.flags ?? [], flag])] });
+function flagged(transfer, flag) {
+  const flags = transfer.flags ?? [];
+  requireArray(flags, 'flags');
+  return { ...transfer, flags: [...new Set([...flags, flag])] };
+}
 
 /**
  * Reserves the amount. With an `agent` or a `condition`, it is an escrow.

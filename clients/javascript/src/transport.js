@@ -19,6 +19,8 @@
 
 /** @typedef {(request: Request) => Promise<Response>} Transport fails with {@link NoResponse} */
 
+export const CONNECT_TIMEOUT_MS = 5_000;
+
 export class NoResponse extends Error {
   /**
    * @param {'connecting' | 'certificate' | 'sent'} stage only after `sent` may the server have the request

@@ -58,24 +58,40 @@
  * @typedef {object} Submission
  * @property {RowResult[]} rows in the order of the request
  * @property {RowResult} [refused] the first row that a rule refused; in a chain, the one that broke it
- * @property {string} [waiting] the id of the request for approvals; submit the rows again to get their results
+ * @property {string} [waiting] the id of the request for approvals; `states` reports what became of the rows
+ */
+
+/**
+ * @typedef {object} TransferState what became of a submitted transfer; pay another way only if it is final and not settled
+ * @property {string} id
+ * @property {'settled' | 'waiting' | 'declined' | 'expired' | 'refused' | 'abandoned' | 'conflict' | 'not_found'} state
+ * @property {boolean} final whether no copy of the transfer can change the state
+ * @property {boolean} settled
+ * @property {string} [result]
+ * @property {bigint} [timestamp]
+ * @property {bigint} [amount]
+ * @property {string} [expiresAt] of a waiting request, in RFC 3339
+ * @property {number} [attempt] of a reversal, from 1
  */
 
 /** @typedef {{debitsPending: bigint, debitsPosted: bigint, creditsPending: bigint, creditsPosted: bigint}} Balances */
 
 /**
- * @typedef {Balances & Required<UserData> & {id: string, internalId: string, owner?: string, ledger: string,
+ * @typedef {Balances & Required<UserData> & {id: string, name?: string, internalId: string, owner?: string, ledger: string,
  *   code: number, flags: string[], restricted: boolean, timestamp: bigint, height: number}} Account
  */
 
 /**
  * @typedef {object} RecordFields
  * @property {string} type `transfer_created`, `transfer_refused` or `pending_expired`
+ * @property {boolean} settled whether it moved or held its amount
  * @property {string} [id] valid for every participant; an expiry has none
  * @property {string} [name] the id as its sender wrote it
  * @property {string} [result]
  * @property {string} [debitAccountId]
  * @property {string} [creditAccountId]
+ * @property {string} [debitAccountName] the number or UUID under which the account was opened
+ * @property {string} [creditAccountName]
  * @property {bigint} amount
  * @property {bigint} [requestedAmount]
  * @property {string} ledger
@@ -84,6 +100,8 @@
  * @property {string} [pendingId]
  * @property {string} [pendingState] `open`, `posted`, `voided` or `expired`
  * @property {TransferRecord} [resolvedBy]
+ * @property {string} [reversedBy] the id of its reversal; lists and the feed do not have it
+ * @property {boolean} [abandoned]
  * @property {number} [timeout]
  * @property {string} [note]
  * @property {string} [agent]

@@ -68,6 +68,9 @@ export function queryText(parameters) {
  * @param {number} scale the ledger's number of decimal places
  */
 export function minorUnits(decimal, scale) {
+  if (!Number.isInteger(scale) || scale < 0) {
+    throw new NothingEntered('value_invalid', `The scale is the ledger's number of decimal places, but is ${scale}.`, { field: 'scale' });
+  }
   const [, whole, decimals = ''] = (typeof decimal === 'string' && /^(\d+)(?:\.(\d+))?$/.exec(decimal)) || [];
   if (whole === undefined || /[1-9]/.test(decimals.slice(scale))) {
     throw new NothingEntered('amount_malformed', `Expected a string such as '12.50' with at most ${scale} decimals, but got ${decimal}.`);

@@ -6,7 +6,7 @@ from ._client import Client
 from ._errors import NothingEntered, OutcomeUnknown, TallystickError
 from ._feed import ChangeFeed
 from ._ids import Id, internal_id
-from ._records import Account, Change, Ledger, RowResult, Submission, TransferRecord
+from ._records import Account, Change, Ledger, RowResult, Submission, TransferRecord, TransferState
 from ._rows import AccountFlag, EscrowAgent, NewAccount, Transfer, TransferFlag, chain, minor_units
 from ._signer import Key
 
@@ -34,6 +34,7 @@ __all__ = [
     "Transfer",
     "TransferFlag",
     "TransferRecord",
+    "TransferState",
     "chain",
     "internal_id",
     "minor_units",

@@ -1,5 +1,6 @@
 import json
 import logging
+import random
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -9,7 +10,8 @@ from urllib.parse import quote, urlencode
 from uuid import UUID
 
 from ._errors import NothingEntered, OutcomeUnknown, TallystickError, unknown
-from ._outcome import no_response, refusal
+from ._nodes import IDENTITY, Identity, Nodes
+from ._outcome import is_outage, no_response, refusal
 from ._signer import Key
 from ._transport import NoResponse, Transport
 
@@ -28,8 +30,8 @@ def _unchanged(document: Any) -> Any:
 class Api:
     """Signed JSON requests with retries. Use it for paths that the client has no method for."""
 
-    def __init__(self, transport: Transport, key: Key | None, retry_for: float) -> None:
-        self._transport = transport
+    def __init__(self, nodes: Nodes, key: Key | None, retry_for: float) -> None:
+        self._nodes = nodes
         self._key = key
         self._retry_for = retry_for
 
@@ -40,8 +42,7 @@ class Api:
         """
         given = {name: _encode(value, name) for name, value in (query or {}).items() if value is not None}
         target = f"{path}?{urlencode(given, quote_via=quote)}" if given else path
-        result: T = self._call("GET", target, None, False, read)
-        return result
+        return self._call("GET", target, None, False, read)[0]
 
     def pages(
         self, path: str, query: Mapping[str, object], cursor: str | None = None, read: Callable[[Any], T] = _unchanged
@@ -56,27 +57,34 @@ class Api:
 
     def query(self, path: str, body: object, read: Callable[[Any], T] = _unchanged) -> T:
         """A POST that changes nothing, such as a lookup of many ids."""
-        result: T = self._call("POST", path, _json(body), False, read)
-        return result
+        return self._call("POST", path, _json(body), False, read)[0]
 
     def post(self, path: str, body: object, read: Callable[[Any], T] = _unchanged) -> T:
         """A POST that changes the ledger. It is resent unchanged; its ids or its version make that safe.
 
         If read cannot convert the response, the outcome is unknown.
         """
-        result: T = self._call("POST", path, _json(body), True, read)
-        return result
+        return self.deliver(path, body, read)[0]
 
-    def _call(self, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], Any]) -> Any:
+    def deliver(self, path: str, body: object, read: Callable[[Any], T]) -> tuple[T, bool]:
+        """As post, and whether an earlier attempt had an unknown outcome. That copy may still arrive."""
+        return self._call("POST", path, _json(body), True, read)
+
+    def _call(
+        self, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], T]
+    ) -> tuple[T, bool]:
         deadline = time.monotonic() + self._retry_for
         back_off = FIRST_PAUSE_SECONDS
         may_have_entered = False
         while True:
             try:
-                return self._attempt(method, self._transport.base_path + target, body, submits, read)
+                return self._on_node(method, target, body, submits, read), may_have_entered
             except TallystickError as failure:
                 may_have_entered |= isinstance(failure, OutcomeUnknown)
                 pause = min(LONGEST_PAUSE_SECONDS, max(back_off, failure.retry_after or 0))
+                if len(self._nodes.all) > 1:
+                    # The clients of a lost node must not all move at once.
+                    pause *= random.uniform(1, 1.5)
                 if failure.retry_after is None or time.monotonic() + pause > deadline:
                     # No later refusal shows what became of an earlier attempt.
                     if may_have_entered and isinstance(failure, NothingEntered):
@@ -86,15 +94,27 @@ class Api:
             time.sleep(pause)
             back_off *= 2
 
-    def _attempt(self, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], Any]) -> Any:
+    def _on_node(self, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], T]) -> T:
+        node = self._nodes.choose(lambda other: self._attempt(other, "GET", IDENTITY, None, False, Identity.of))
+        try:
+            return self._attempt(node, method, target, body, submits, read)
+        except TallystickError as failure:
+            if is_outage(failure):
+                self._nodes.leave(node)
+            raise
+
+    def _attempt(
+        self, node: Transport, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], T]
+    ) -> T:
         headers = {"Accept": "application/json"}
         if body is not None:
             headers["Content-Type"] = "application/json"
         if self._key:
             # Each attempt is signed again, since a signature is valid for only a minute.
+            # A proxy removes the base URL's path, and the node verifies the rest.
             headers |= self._key.sign_request(method, target, body)
         try:
-            response = self._transport.send(method, target, headers, body)
+            response = node.send(method, target, headers, body, brief=target == IDENTITY)
         except NoResponse as failure:
             raise no_response(failure, submits) from failure.__cause__
         if response.status // 100 != 2:

@@ -1,19 +1,22 @@
+import re
 import ssl
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from functools import partial
+from types import EllipsisType
 from typing import Any, Literal
-from urllib.parse import quote
 
 from ._api import Api, listed
 from ._approvals import ApprovalRequest, Decision, decide, waiting_requests
 from ._errors import NothingEntered
 from ._feed import ChangeFeed
 from ._ids import Id
-from ._records import Account, Ledger, R, RowResult, Submission, TransferRecord, parse
+from ._nodes import Nodes
+from ._records import Account, Ledger, R, RowResult, Submission, TransferRecord, TransferState, parse
+from ._reversals import abandon_reversal, reversal_state, reverse
 from ._rows import NewAccount, Transfer
 from ._signer import Key
-from ._submit import ACCOUNTS, ROWS_MAX, TRANSFERS, submit
+from ._submit import ACCOUNTS, ROWS_MAX, TRANSFERS, states, submit
 from ._transport import Transport
 
 Time = int | datetime
@@ -25,7 +28,7 @@ class Client:
     Calls raise NothingEntered or OutcomeUnknown, after retries while the ledger is unavailable.
 
     Args:
-        url: such as https://ledger.example:8443
+        url: such as https://ledger.example:8443, or several nodes of one ledger: a list, or separated by commas
         key: signs every request
         tls: the trusted CAs and the client's certificate; by default the system's CAs
         timeout: seconds to wait for each part of a response
@@ -34,20 +37,24 @@ class Client:
 
     def __init__(
         self,
-        url: str,
+        url: str | Iterable[str],
         *,
         key: Key | None = None,
         tls: ssl.SSLContext | None = None,
         timeout: float = 60,
         retry_for: float = 120,
     ) -> None:
-        self._transport = Transport(url, tls, timeout)
+        urls = re.split(r"\s*,\s*(?=https?://)", url) if isinstance(url, str) else list(url)
+        if not urls:
+            raise ValueError("At least one URL is required.")
+        self._nodes = Nodes([Transport(one, tls, timeout) for one in dict.fromkeys(urls)])
         self._key = key
-        self.api = Api(self._transport, key, retry_for)
+        self.api = Api(self._nodes, key, retry_for)
 
     def close(self) -> None:
         """Closes the idle connections."""
-        self._transport.close()
+        for node in self._nodes.all:
+            node.close()
 
     def __enter__(self) -> "Client":
         return self
@@ -84,15 +91,33 @@ class Client:
 
     def reverse(self, id: Id) -> RowResult:
         """Books the opposite transfer, at most once: later calls get exists."""
-        path = f"{TRANSFERS}/{quote(str(id), safe='')}/reverse"
-        return self.api.post(path, {}, lambda found: parse(RowResult, {"result": found.get("state"), **found}))
+        return reverse(self.api, id)
+
+    def states(self, transfers: Iterable[Transfer]) -> list[TransferState]:
+        """What became of transfers, given as they were submitted. It never opens a new request for approvals."""
+        return states(self.api.query, f"{TRANSFERS}/state", transfers)
+
+    def abandon(self, transfers: Iterable[Transfer]) -> list[TransferState]:
+        """Uses up the ids of transfers that have not settled, and ends their request for approvals.
+
+        Pass them as they were submitted. Pay another way only for a row that is final and not settled.
+        """
+        return states(self.api.post, f"{TRANSFERS}/abandon", transfers)
+
+    def reversal_state(self, id: Id) -> TransferState:
+        """As states, for the current attempt to reverse a transfer."""
+        return reversal_state(self.api, id)
+
+    def abandon_reversal(self, id: Id) -> TransferState:
+        """As abandon, for the current attempt to reverse a transfer. A later reverse makes a new one."""
+        return abandon_reversal(self.api, id)
 
     def account(self, id: Id, *, at: Time | None = None) -> Account | None:
         """None if it does not exist, or the caller may not see it. An earlier time requires the flag history."""
         return self._find(Account, ACCOUNTS, {"id": id, "at": at}, "account_not_found")
 
     def transfer(self, id: Id) -> TransferRecord | None:
-        """Finds a transfer that settled, or whose refusal used up its id: check its type."""
+        """Finds a transfer that settled, or whose refusal used up its id: check settled."""
         return self._find(TransferRecord, TRANSFERS, {"id": id}, "transfer_not_found")
 
     def lookup_accounts(self, ids: Iterable[Id]) -> list[Account | None]:
@@ -154,18 +179,19 @@ class Client:
         """The transfers that settled together with this one, in order."""
         return self._records(f"{TRANSFERS}/-/chain", "transfers", {"id": id})
 
-    def holds(self, *, account: Id | None = None, ledger: str | None = None) -> Iterator[TransferRecord]:
+    def holds(self, *, account: Id | EllipsisType = ..., ledger: str | None = None) -> Iterator[TransferRecord]:
         """Open holds, newest first. The account is payer, payee or agent."""
-        return self._records("/v1/holds", "holds", {"account": account, "ledger": ledger})
+        return self._records("/v1/holds", "holds", _of_account(account) | {"ledger": ledger})
 
-    def escrows(self, *, account: Id | None = None, ledger: str | None = None) -> Iterator[TransferRecord]:
+    def escrows(self, *, account: Id | EllipsisType = ..., ledger: str | None = None) -> Iterator[TransferRecord]:
         """Open escrows, newest first. The account is payer, payee or agent."""
-        return self._records("/v1/escrows", "escrows", {"account": account, "ledger": ledger})
+        return self._records("/v1/escrows", "escrows", _of_account(account) | {"ledger": ledger})
 
     def changes(self, *, after: str = "start", follow: bool = False) -> ChangeFeed:
         """The change feed. With follow, it waits for new changes instead of ending.
 
-        Store each change's cursor in the same transaction as its effect, and resume with after.
+        Store each change's cursor in the same transaction as its effect, and resume with after. With
+        after="now", it begins behind what has settled when the first iteration starts.
         """
         return ChangeFeed(self.api, after, follow)
 
@@ -215,3 +241,10 @@ class Client:
 
     def _records(self, path: str, field: str, query: Mapping[str, object]) -> Iterator[TransferRecord]:
         return self._rows(TransferRecord, path, field, query)
+
+
+def _of_account(account: Id | EllipsisType) -> dict[str, object]:
+    """A missing value must not widen the list to every account."""
+    if account is None or account == "":
+        raise NothingEntered("value_invalid", "Pass an account, or leave the filter out.", field="account")
+    return {} if account is ... else {"account": account}

@@ -1,5 +1,7 @@
 from dataclasses import dataclass
 
+from ._records import RowResult
+
 
 @dataclass(eq=False)
 class TallystickError(Exception):
@@ -27,8 +29,12 @@ class NothingEntered(TallystickError):
     """This call changed nothing in the ledger, and will not later. An earlier call with the same ids may have."""
 
 
+@dataclass(eq=False)
 class OutcomeUnknown(TallystickError):
-    """The rows may have settled, or may still settle. Send them again with the same ids, never with new ones."""
+    """The rows may have settled, or may still settle. Send them again with the same ids, or abandon them."""
+
+    refusal: RowResult | None = None
+    """The ledger's refusal of a retry, if the lost attempt can still overturn it."""
 
 
 def unknown(message: str, status: int | None = None) -> OutcomeUnknown:

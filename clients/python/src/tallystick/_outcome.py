@@ -52,6 +52,13 @@ def no_response(failure: NoResponse, submits: bool) -> TallystickError:
     return NothingEntered("connection_broken", f"The connection broke: {failure}", retry_after=0)
 
 
+def is_outage(failure: TallystickError) -> bool:
+    """Whether another node may do better. A node that refuses a request, or asks to slow down, is working."""
+    if isinstance(failure, OutcomeUnknown) or failure.code == "not_tallystick":
+        return True
+    return failure.status is None or failure.status >= 500
+
+
 def _leaves_open(status: int, code: str) -> bool:
     if status == 408:
         return code not in TIMED_OUT

@@ -38,7 +38,7 @@ class Submission:
     rows: list[RowResult]
     """In the order of the request."""
     waiting: str | None = None
-    """The id of the request for approvals. Submit the rows again to get their results."""
+    """The id of the request for approvals. Client.states reports what became of the rows."""
 
     @property
     def refused(self) -> RowResult | None:
@@ -48,8 +48,32 @@ class Submission:
 
 
 @dataclass(frozen=True, kw_only=True)
+class TransferState:
+    """What became of a submitted transfer. Pay another way only if it is final and not settled."""
+
+    id: str
+    state: str
+    """One of settled, waiting, declined, expired, refused, abandoned, conflict and not_found."""
+    final: bool
+    """Whether no copy of the transfer can change the state."""
+    result: str | None = None
+    timestamp: int | None = None
+    amount: int | None = None
+    expires_at: str | None = None
+    """Of a waiting request, in RFC 3339."""
+    attempt: int | None = None
+    """Of a reversal, from 1."""
+
+    @property
+    def settled(self) -> bool:
+        return self.state == "settled"
+
+
+@dataclass(frozen=True, kw_only=True)
 class Account:
     id: str
+    name: str | None = None
+    """The number or UUID under which it was opened."""
     internal_id: str
     owner: str | None = None
     """None for the operator."""
@@ -79,6 +103,9 @@ class TransferRecord:
     result: str | None = None
     debit_account_id: str | None = None
     credit_account_id: str | None = None
+    debit_account_name: str | None = None
+    """The number or UUID under which the account was opened."""
+    credit_account_name: str | None = None
     amount: int
     requested_amount: int | None = None
     ledger: str
@@ -88,6 +115,9 @@ class TransferRecord:
     pending_state: str | None = None
     """One of open, posted, voided and expired."""
     resolved_by: "TransferRecord | None" = None
+    reversed_by: str | None = None
+    """The id of its reversal. Lists and the feed do not have it."""
+    abandoned: bool = False
     timeout: int = 0
     note: str | None = None
     agent: str | None = None
@@ -103,6 +133,11 @@ class TransferRecord:
     timestamp: int
     height: int
 
+    @property
+    def settled(self) -> bool:
+        """Whether it moved or held its amount. Otherwise it is a refusal, or the expiry of a hold."""
+        return self.type == "transfer_created"
+
 
 @dataclass(frozen=True, kw_only=True)
 class Change(TransferRecord):
@@ -110,7 +145,7 @@ class Change(TransferRecord):
     """Continues the feed after this change."""
 
 
-R = TypeVar("R", Ledger, RowResult, Account, TransferRecord, Change)
+R = TypeVar("R", Ledger, RowResult, TransferState, Account, TransferRecord, Change)
 
 
 def parse(kind: type[R], document: dict[str, Any]) -> R:

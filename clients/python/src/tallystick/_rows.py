@@ -71,8 +71,9 @@ class Transfer:
         """
         if timeout is None:
             raise NothingEntered("field_missing", "A hold requires a timeout in seconds; 0 for never.", field="timeout")
-        escrow = replace(self, agent=agent or self.agent, condition=condition or self.condition)
-        return replace(escrow._flagged("pending"), timeout=timeout)
+        agent = self.agent if agent is None else agent
+        condition = self.condition if condition is None else condition
+        return replace(self._flagged("pending"), timeout=timeout, agent=agent, condition=condition)
 
     @classmethod
     def post(cls, id: Id, *, pending_id: Id, amount: int | None = None, fulfilment: str | None = None) -> "Transfer":
@@ -85,6 +86,8 @@ class Transfer:
         return cls(id, pending_id=pending_id, flags=("void_pending_transfer",))
 
     def _flagged(self, flag: TransferFlag) -> "Transfer":
+        if isinstance(self.flags, str | int):
+            raise NothingEntered("value_invalid", "Pass the flags as a list of names.", field="flags")
         return self if flag in self.flags else replace(self, flags=(*self.flags, flag))
 
 
@@ -118,6 +121,9 @@ class EscrowAgent:
 
 def minor_units(amount: str | Decimal, scale: int) -> int:
     """Converts a decimal amount without rounding: minor_units("12.50", 2) is 1250."""
+    if not isinstance(scale, int) or scale < 0:
+        message = f"The scale is the ledger's number of decimal places, but is {scale!r}."
+        raise NothingEntered("value_invalid", message, field="scale")
     text = format(amount, "f") if isinstance(amount, Decimal) else amount
     digits = re.fullmatch(r"([0-9]+)(?:\.([0-9]+))?", text) if isinstance(text, str) else None
     decimals = (digits[2] or "").rstrip("0") if digits else ""

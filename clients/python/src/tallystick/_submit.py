@@ -1,34 +1,57 @@
 """Submits accounts or transfers, and gives each row its own result."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from ._api import Api, after_submission, listed
 from ._errors import NothingEntered
-from ._records import CHAIN_FAILED, RowResult, Submission, parse
+from ._late_copies import require_final
+from ._records import CHAIN_FAILED, RowResult, Submission, TransferState, parse
 from ._rows import NewAccount, Transfer
 
 ROWS_MAX = 8_190
 ACCOUNTS = "/v1/accounts"
 TRANSFERS = "/v1/transfers"
+LINKED_BIT = 1
 
 Row = dict[str, Any]
 
 
 def submit(api: Api, path: str, given: Iterable[NewAccount | Transfer]) -> Submission:
-    kind = Transfer if path == TRANSFERS else NewAccount
-    items = listed(given, "rows")
-    if not all(isinstance(item, kind) for item in items):
-        raise NothingEntered("value_invalid", f"Each row must be a {kind.__name__}.")
-    rows = [{name: value for name, value in vars(row).items() if value is not None} for row in items]
-    if len(rows) > ROWS_MAX:
-        raise NothingEntered("rows_too_many", f"A list has at most {ROWS_MAX} rows; this one has {len(rows)}.")
+    rows = _rows(Transfer if path == TRANSFERS else NewAccount, given)
     if not rows:
         return Submission([])
-    submission = api.post(path, rows, lambda response: _submission(rows, response))
+    submission, follows_loss = api.deliver(path, rows, lambda response: _submission(rows, response))
+    if follows_loss:
+        require_final(submission.rows, uses_up_ids=path == TRANSFERS)
     with after_submission():
         revealed = _reveal(api, path, rows, _hidden(rows, submission.rows))
     return Submission([revealed.get(index, row) for index, row in enumerate(submission.rows)], submission.waiting)
+
+
+def states(send: Callable[..., list[TransferState]], path: str, given: Iterable[Transfer]) -> list[TransferState]:
+    """Sends transfers to a path that reports their states."""
+    rows = _rows(Transfer, given)
+
+    def read(response: Any) -> list[TransferState]:
+        return [parse(TransferState, state) for _, state in zip(rows, response, strict=True)]
+
+    return send(path, rows, read) if rows else []
+
+
+def _rows(kind: type, given: Iterable[NewAccount | Transfer]) -> list[Row]:
+    items = listed(given, "rows")
+    if not all(isinstance(item, kind) for item in items):
+        raise NothingEntered("value_invalid", f"Each row must be a {kind.__name__}.")
+    if len(items) > ROWS_MAX:
+        raise NothingEntered("rows_too_many", f"A list has at most {ROWS_MAX} rows; this one has {len(items)}.")
+    return [{name: value for name, value in vars(row).items() if value is not None} for row in items]
+
+
+def _is_linked(row: Row) -> bool:
+    """The ledger also accepts the flags' bits as a number."""
+    flags = row.get("flags", ())
+    return bool(int(flags) & LINKED_BIT) if isinstance(flags, int | str) and str(flags).isdigit() else "linked" in flags
 
 
 def _submission(rows: list[Row], response: Any) -> Submission:
@@ -44,7 +67,7 @@ def _hidden(rows: list[Row], results: list[RowResult]) -> list[int]:
     for index, row in enumerate(rows):
         if results[first].result == "exists" and results[index].result == CHAIN_FAILED:
             hidden.append(index)
-        if "linked" not in row["flags"]:
+        if not _is_linked(row):
             first = index + 1
     return hidden
 
@@ -70,7 +93,7 @@ def _reveal(api: Api, path: str, rows: list[Row], hidden: list[int]) -> dict[int
         for index in used[start : start + ROWS_MAX // 2]:
             places[index] = len(body)
             # The second row only closes the chain, and fails with it.
-            body += [rows[index], probes[index]] if "linked" in rows[index]["flags"] else [rows[index]]
+            body += [rows[index], probes[index]] if _is_linked(rows[index]) else [rows[index]]
         answers = api.query(path, body)
         revealed |= {index: parse(RowResult, answers[place]) for index, place in places.items()}
     return revealed

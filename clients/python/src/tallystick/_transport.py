@@ -46,17 +46,20 @@ class Transport:
         parts = urlsplit(url)
         if parts.scheme not in ("http", "https") or not parts.hostname:
             raise ValueError(f"The URL must begin with http:// or https:// and a host, but is {url!r}.")
-        self.base_path = parts.path.rstrip("/")
+        self.url = url
+        self._base_path = parts.path.rstrip("/")
         self._tls = (tls or ssl.create_default_context()) if parts.scheme == "https" else None
         self._host = parts.hostname
         self._port = parts.port or (443 if self._tls else 80)
         self._timeout = timeout
         self._idle: deque[tuple[int, http.client.HTTPConnection]] = deque()
 
-    def send(self, method: str, target: str, headers: dict[str, str], body: bytes | None) -> Response:
+    def send(self, method: str, target: str, headers: dict[str, str], body: bytes | None, brief: bool) -> Response:
+        """With brief, a stalled node gets no more time than one that does not accept the connection."""
         connection = self._idle_connection() or self._connect()
         try:
-            connection.request(method, target, body, headers)
+            connection.sock.settimeout(min(self._timeout, CONNECT_TIMEOUT_SECONDS) if brief else self._timeout)
+            connection.request(method, self._base_path + target, body, headers)
             reply = connection.getresponse()
             response = Response(reply.status, reply.getheader("Retry-After", ""), reply.read())
         except (OSError, http.client.HTTPException) as failure:
@@ -82,7 +85,6 @@ class Transport:
         except OSError as failure:
             connection.close()
             raise NoResponse("connecting", failure) from failure
-        connection.sock.settimeout(self._timeout)
         return connection
 
     def _idle_connection(self) -> http.client.HTTPConnection | None:

@@ -1,0 +1,71 @@
+// Each request names its attempt: a late copy without one would take the next attempt after a refusal, and pay.
+import { unknownAfter } from './api.js';
+import { NothingEntered, OutcomeUnknown } from './errors.js';
+import { requireFinal } from './late-copies.js';
+import { isState, rowResult, transferState } from './submit.js';
+
+/** @import { Api } from './api.js' */
+/** @import { Id } from './types.js' */
+
+/**
+ * @param {Id} id travels in the query, because proxies decode a slash in a path
+ * @param {string} action
+ */
+const path = (id, action) => `/v1/transfers/-/${action}?id=${encodeURIComponent(String(id))}`;
+
+/**
+ * @param {Api} api
+ * @param {Id} id
+ */
+export async function reverse(api, id) {
+  let first;
+  try {
+    first = await send(api, id, { attempt: 1 });
+  } catch (failure) {
+    const followsLoss = failure instanceof OutcomeUnknown;
+    const last = followsLoss ? failure.cause : failure;
+    if (!(last instanceof NothingEntered) || last.code !== 'field_unknown') throw failure;
+    // Releases up to 0.5.0 choose the attempt themselves.
+    return send(api, id, {}, followsLoss).catch((later) => {
+      throw followsLoss ? unknownAfter(later) : later;
+    });
+  }
+  return first.result === 'id_already_failed' ? send(api, id, await currentAttempt(api, id)) : first;
+}
+
+/**
+ * @param {Api} api
+ * @param {Id} id
+ */
+export async function reversalState(api, id) {
+  return transferState(await api.get(path(id, 'reversal'), {}, isState));
+}
+
+/**
+ * @param {Api} api
+ * @param {Id} id
+ */
+export async function abandonReversal(api, id) {
+  return transferState(await api.post(path(id, 'reversal/abandon'), await currentAttempt(api, id), isState));
+}
+
+/**
+ * @param {Api} api
+ * @param {Id} id
+ */
+async function currentAttempt(api, id) {
+  return { attempt: (await reversalState(api, id)).attempt ?? 1 };
+}
+
+/**
+ * @param {Api} api
+ * @param {Id} id
+ * @param {{attempt?: number}} body
+ * @returns {Promise<import('./types.js').RowResult>}
+ */
+async function send(api, id, body, followsLoss = false) {
+  const delivery = await api.deliver(path(id, 'reverse'), body, (found) => 'result' in found || found.state === 'waiting');
+  const row = rowResult({ result: 'waiting', ...delivery.response });
+  if (followsLoss || delivery.followsLoss) requireFinal([row], { usesUpIds: 'attempt' in body });
+  return row;
+}
