@@ -33,7 +33,8 @@ public class ConnectionOption {
       names = "--url",
       paramLabel = "URL",
       description =
-          "URL of the server (default: environment variable TALLYSTICK_URL, else "
+          "URL of the server, or several nodes separated by commas (default: environment variable"
+              + " TALLYSTICK_URL, else "
               + ConnectionChoice.DEFAULT_URL
               + ").")
   private String url;

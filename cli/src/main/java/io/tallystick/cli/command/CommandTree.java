@@ -77,10 +77,12 @@ import io.tallystick.cli.command.recovery.RecoverCommand;
 import io.tallystick.cli.command.recovery.RestoreCommand;
 import io.tallystick.cli.command.transfer.NetCommand;
 import io.tallystick.cli.command.transfer.TraceCommand;
+import io.tallystick.cli.command.transfer.TransferAbandonCommand;
 import io.tallystick.cli.command.transfer.TransferListCommand;
 import io.tallystick.cli.command.transfer.TransferReverseCommand;
 import io.tallystick.cli.command.transfer.TransferShowCommand;
 import io.tallystick.cli.command.transfer.TransferSplitCommand;
+import io.tallystick.cli.command.transfer.TransferStateCommand;
 import io.tallystick.cli.command.transfer.TransferSubmitCommand;
 import io.tallystick.cli.command.transfer.TransferSumCommand;
 import io.tallystick.cli.console.Remedies;
@@ -214,6 +216,8 @@ public final class CommandTree {
             .alias("transfer")
             .unlessName()
             .releasedAsParent(),
+        verb("state", () -> new TransferStateCommand(console)),
+        verb("abandon", () -> new TransferAbandonCommand(console)),
         verb("reverse", () -> new TransferReverseCommand(console)),
         verb("split", () -> new TransferSplitCommand(console)).optionAlias("--to", "--payee"),
         withPeriod(verb("sum", () -> new TransferSumCommand(console))).alias("sums").unlessName(),

@@ -44,7 +44,9 @@ public abstract class ClientCommand implements Callable<Integer>, FailureReport 
 
   @Override
   public final Integer call() throws Exception {
-    ClientOptions options = server.options();
+    ClientOptions once = server.options();
+    // With several nodes, a retry can reach another one, or outlast an election.
+    ClientOptions options = once.otherUrls().isEmpty() ? once : once.retryFor(RetryOption.BRIEF);
     try (LedgerClient client = LedgerClient.connect(options)) {
       if (participantOwnsKey()) {
         server.checkKeyOwner(client, options);

@@ -37,7 +37,8 @@ public abstract class SubmissionCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
-  record Row(String id, @JsonUnwrapped Record fields, Optional<String> note) {}
+  /** A row of the request. */
+  public record Row(String id, @JsonUnwrapped Record fields, Optional<String> note) {}
 
   protected SubmissionCommand(Console console) {
     super(console);
@@ -73,7 +74,7 @@ public abstract class SubmissionCommand extends ClientCommand {
   }
 
   /** The ledger of a hold, whose scale an amount to post requires. */
-  protected final LedgerInfo ledgerOfHold(ApiClient api, String hold) {
+  public static LedgerInfo ledgerOfHold(ApiClient api, String hold) {
     JsonNode held = api.get("/v1/transfers/" + ApiClient.encode(hold));
     return Ledgers.read(api).get(Json.text(held, "ledger"));
   }
@@ -92,7 +93,7 @@ public abstract class SubmissionCommand extends ClientCommand {
 
   private JsonNode submit(ApiClient api, Row row) {
     try {
-      return RowAnswer.only(api.post("/v1/transfers", JsonText.tree(List.of(row))));
+      return RowAnswer.only(api.postTransfers(JsonText.tree(List.of(row))));
     } catch (TallystickException e) {
       boolean mayHaveSettled = e.kind() == ErrorKind.OUTCOME_UNKNOWN;
       boolean notReached = e.kind() == ErrorKind.UNAVAILABLE && e.retryAfterMs() == 0;

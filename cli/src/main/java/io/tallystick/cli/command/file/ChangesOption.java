@@ -28,7 +28,7 @@ final class ChangesOption {
       names = "--after",
       paramLabel = "CURSOR",
       description =
-          "Write the transfers after this cursor as JSON lines: the field cursor of a line, or start"
+          "Write the transfers after this cursor as JSON lines: the field cursor of a line, now, or start"
               + " (the default of --follow). A --transfers-file that has lines continues after its last one.")
   String after;
 

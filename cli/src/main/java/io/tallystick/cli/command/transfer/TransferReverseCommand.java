@@ -1,12 +1,12 @@
 package io.tallystick.cli.command.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.RowAnswer;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Reversals;
 import io.tallystick.options.Console;
 import io.tallystick.options.WaitingOption;
 import picocli.CommandLine.Command;
@@ -33,8 +33,7 @@ public final class TransferReverseCommand extends ClientCommand {
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
-    String path = "/v1/transfers/" + ApiClient.encode(id("transfer", id)) + "/reverse";
-    JsonNode answer = api.post(path, JsonNodeFactory.instance.objectNode());
+    JsonNode answer = new Reversals(api, id("transfer", id)).reverse();
     String reversal = "reversal " + Json.text(answer, "id") + " of transfer " + id;
     if (output.json) {
       output.print(console(), answer);

@@ -17,6 +17,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.program.console.action.ActionRuns;
 import io.tallystick.program.http.BoundedServer;
 import io.tallystick.program.inbox.MemberFile;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Serves a program's pages, their actions and their downloads to browsers. */
 public final class ConsoleServer implements AutoCloseable {
@@ -47,7 +49,10 @@ public final class ConsoleServer implements AutoCloseable {
 
   private final ConsoleAddress address;
   private final ProgramConsole program;
-  private final ClientOptions ledger;
+
+  /** Only finds a node for the requests that are forwarded, so it starts no threads. */
+  private final LedgerClient nodes;
+
   private final ReaderAccess access;
   private final BoundedServer server;
   private final ExecutorService reading =
@@ -64,12 +69,12 @@ public final class ConsoleServer implements AutoCloseable {
       Consumer<ActionRuns.Ended> log) {
     this.address = address;
     this.program = program;
-    this.ledger = ledger;
-    this.access = ReaderAccess.of(ledger);
+    this.nodes = LedgerClient.connect(ledger);
+    this.access = ReaderAccess.of(ledger, nodes.api()::findNode);
     address.requireSafe(access.isSigned());
     this.server = bind(address);
-    this.band = new LedgerBand(ledger);
-    this.reader = new PageReader(options(ledger.url()), reading, band::ledgerResponds);
+    this.band = new LedgerBand(ledger, nodes.api()::findNode);
+    this.reader = new PageReader(options(ledger.urls()), reading, band::ledgerResponds);
     this.actions =
         new ActionRuns(program.commands(), ledger, log.andThen(ended -> reader.forget()));
   }
@@ -106,16 +111,15 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /** Options for commands that use the same ledger. */
-  private static List<String> options(URI ledger) {
-    return ledger.toString().equals(ConnectionChoice.DEFAULT_URL)
-        ? List.of()
-        : List.of("--url", ledger.toString());
+  private static List<String> options(List<URI> urls) {
+    String text = urls.stream().map(URI::toString).collect(Collectors.joining(","));
+    return text.equals(ConnectionChoice.DEFAULT_URL) ? List.of() : List.of("--url", text);
   }
 
   /** Settings for the script. */
   private ObjectNode contents() {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("title", program.title());
-    json.put("ledger", ledger.url() + FILES);
+    json.put("ledger", nodes.api().base() + FILES);
     json.put("signed_path", access.signedPath().orElse(null));
     ArrayNode list = json.putArray("pages");
     program

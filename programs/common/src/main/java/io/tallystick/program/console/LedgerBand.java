@@ -1,5 +1,6 @@
 package io.tallystick.program.console;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
 import java.io.IOException;
 import java.net.URI;
@@ -9,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The title band of the ledger's console, which a program's pages show too. Thread-safe. */
 final class LedgerBand {
@@ -19,15 +21,15 @@ final class LedgerBand {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private final HttpClient http;
-  private final HttpRequest request;
+  private final Supplier<URI> node;
   private volatile String latest;
 
-  LedgerBand(ClientOptions ledger) {
+  LedgerBand(ClientOptions ledger, Supplier<URI> node) {
     HttpClient.Builder builder =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
     ledger.tls().ifPresent(builder::sslContext);
     this.http = builder.build();
-    this.request = HttpRequest.newBuilder(URI.create(ledger.url() + PATH)).timeout(TIMEOUT).build();
+    this.node = node;
   }
 
   /** The ledger's JSON. During an outage it is the last one, and empty if there never was one. */
@@ -40,12 +42,14 @@ final class LedgerBand {
   /** Asks once, without retries. A refusal is a response too. */
   boolean ledgerResponds() {
     try {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(node.get() + PATH)).timeout(TIMEOUT).build();
       HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() == OK) {
         latest = answer.body();
       }
       return true;
-    } catch (IOException away) {
+    } catch (IOException | TallystickException away) {
       return false;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
 
@@ -35,20 +36,20 @@ final class ReaderAccess {
   /** Null if everyone on this machine may read. */
   private final String participant;
 
-  private final URI ledger;
+  private final Supplier<URI> ledger;
   private final HttpClient http;
 
   /** The roles of the participant's keys that have passed {@link #check}. */
   private final Map<String, JsonNode> admitted = new ConcurrentHashMap<>();
 
-  private ReaderAccess(String participant, URI ledger, HttpClient http) {
+  private ReaderAccess(String participant, Supplier<URI> ledger, HttpClient http) {
     this.participant = participant;
     this.ledger = ledger;
     this.http = http;
   }
 
   /** Uses the same connection as the program. */
-  static ReaderAccess of(ClientOptions options) {
+  static ReaderAccess of(ClientOptions options, Supplier<URI> node) {
     HttpClient.Builder http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -58,7 +59,7 @@ final class ReaderAccess {
         options.signer().isPresent()
             ? participantOf(options)
             : options.tls().isPresent() ? ofCertificate(options).orElse(null) : null;
-    return new ReaderAccess(participant, options.url(), http.build());
+    return new ReaderAccess(participant, node, http.build());
   }
 
   private static String participantOf(ClientOptions options) {
@@ -113,7 +114,7 @@ final class ReaderAccess {
             || !admitted.containsKey(keyId(input)))) {
       throw keyMissing();
     }
-    return new ApprovalForwarding(ledger, http);
+    return new ApprovalForwarding(ledger.get(), http);
   }
 
   private TallystickException keyMissing() {
@@ -150,7 +151,7 @@ final class ReaderAccess {
     }
     HttpResponse<String> answer =
         http.send(
-            HttpRequest.newBuilder(URI.create(ledger + signedPath().orElseThrow()))
+            HttpRequest.newBuilder(URI.create(ledger.get() + signedPath().orElseThrow()))
                 .timeout(ApiClient.CONNECT_TIMEOUT)
                 .header("Signature-Input", input)
                 .header("Signature", signature)

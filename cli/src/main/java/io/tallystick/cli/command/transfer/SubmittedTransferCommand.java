@@ -1,0 +1,74 @@
+package io.tallystick.cli.command.transfer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.cli.command.common.ClientCommand;
+import io.tallystick.cli.command.common.SubmissionCommand;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Reversals;
+import io.tallystick.client.TransferState;
+import io.tallystick.options.Console;
+import io.tallystick.options.JsonText;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that takes the options of an earlier submission, and prints that transfer's state. */
+abstract class SubmittedTransferCommand extends ClientCommand {
+  @Option(names = "--id", paramLabel = "ID", description = "The id under which it was submitted.")
+  String id;
+
+  @Option(names = "--note", paramLabel = "TEXT", description = "The note, if it had one.")
+  String note;
+
+  @Mixin final TransferOptions transfer = new TransferOptions();
+
+  @Option(
+      names = "--reversal-of",
+      paramLabel = "ID",
+      description = "Instead of --id and the values: the current attempt to reverse this transfer.")
+  String original;
+
+  SubmittedTransferCommand(Console console) {
+    super(console);
+  }
+
+  abstract JsonNode ofRow(ApiClient api, JsonNode row);
+
+  abstract JsonNode ofReversal(Reversals reversals);
+
+  abstract int exitCode(TransferState state);
+
+  @Override
+  protected final int run(LedgerClient client) {
+    if ((id == null) == (original == null) || (original != null && transfer.namesMoney())) {
+      throw usage("give either --id with the options of the submission, or only --reversal-of");
+    }
+    ApiClient api = client.api();
+    JsonNode response =
+        original == null
+            ? ofRow(
+                api,
+                JsonText.tree(
+                    new SubmissionCommand.Row(
+                        id("--id", id), transfer.fields(this, api), Optional.ofNullable(note))))
+            : ofReversal(new Reversals(api, id("--reversal-of", original)));
+    TransferState state = TransferState.of(response);
+    if (output.json) {
+      output.print(console(), response);
+    } else {
+      String what = original == null ? "transfer " + id : "reversal of transfer " + original;
+      String reason =
+          state.isSettled() || state.result().isEmpty() ? "" : " (" + state.result() + ")";
+      console().out().println(state.state() + ": " + what + reason + consequence(state));
+    }
+    return exitCode(state);
+  }
+
+  private static String consequence(TransferState state) {
+    if (state.isSettled()) {
+      return "";
+    }
+    return state.isFinal() ? "; it can never settle" : "; it can still settle";
+  }
+}
