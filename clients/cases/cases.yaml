@@ -14,13 +14,17 @@
 #   timeout      seconds for a response
 #   key          maker (default), approver, second (of the treasury), stranger, operator, rfc-8032 or none
 #   key_mode     permissions that the participant's key file gets before the step
-#   server       proxy (default), nowhere, or tls: a node that requires client certificates
+#   server       proxy (default), prefixed (the proxy under a path), nowhere, tls (a node that requires client
+#                certificates), a list of these, or cluster: three unsigned nodes, the leader first
+#   same_client  uses the client of the step before
+#   before       late_copy: the proxy forwards the request that it kept; leader_stops: the cluster loses its leader
 #   tls          the client's TLS folder: none (default), ca, client, or operator
 #   proxy        the proxy's actions, one for each request; it passes later requests on
 #   requests     the number of requests that reach the proxy
 #
-# With `forward`, the node gets the request before the proxy acts. An action is a `status` with the `code` of a problem
-# document or a `body`, or a `fault`: close the connection, cut the node's response in half, or stall.
+# With `forward`, the node gets the request before the proxy acts; with `keep`, only in a later step. An action is a
+# `status` with the `code` of a problem document or a `body`, or a `fault`: close the connection, cut the node's response
+# in half, or stall. The proxy decodes slashes in paths if its action is `decode`.
 
 # The expected values of the first two cases were computed with OpenSSL.
 - name: signatures
@@ -204,6 +208,7 @@
     - {call: submit, with: *guarded, returns: {waiting: t-1}}
     - {call: approvals, key: approver, returns: [{approvals_needed: 1, signed: {kind: transfer, transfers: [{amount: 5}]}}]}
     - {call: approve, key: approver, retry: 60, proxy: [{forward: true}, {forward: true, fault: close}], returns: {state: settled}}
+    - {call: states, with: *guarded, returns: [{state: settled}]}
     - {call: submit, with: *guarded, returns: {rows: [{result: exists}], waiting: null}}
 
 - name: an earlier approval counts once, even if its response is lost
@@ -225,6 +230,7 @@
       returns: {rows: [{result: waiting}, {result: waiting}]}
     - {call: approvals, key: approver, returns: [{signed: {kind: chain, transfers: [{amount: 5}, {amount: 6}]}}]}
     - {call: decline, key: approver, returns: {state: declined}}
+    - {call: states, with: *declined, returns: [{state: declined, final: true}, {state: declined, final: true}]}
     - {call: submit, with: *declined, fails: {kind: NothingEntered, code: request_declined}}
 
 - name: the change feed resumes at its cursor
@@ -367,6 +373,8 @@
     - {call: method, with: [holds, 17], fails: *invalid}
     - {call: method, with: [account, main, {time: '2026-01-01T00:00:00Z'}], fails: {code: option_unknown}, requests: 0}
     - {call: method, with: [createAccounts, {id: one, ledger: EUR, code: 1}], fails: *invalid, requests: 0}
+    - {call: method, with: [reverse, t-1, {amount: 1}], fails: {code: option_unknown, field: amount}, requests: 0}
+    - {call: method, with: [reverse, t-1, 1], fails: *invalid, requests: 0}
     - {call: client, with: {retryFor: 0}, fails: {code: option_unknown, field: retryFor}}
     - call: method
       with: [submit, [{id: t-1, creditAccountId: shop, ledger: EUR, code: 1}]]
@@ -385,3 +393,150 @@
     - {call: submit, with: {rows: [{id: t, amount: 1}], times: 1001}, returns: {refused: null}}
     - {call: transfers_of, with: {id: shop}, retry: 60, proxy: [{forward: true}, {status: 502, body: <html>}], returns: {count: 1001}}
     - {call: accounts, returns: [{id: main}, {id: shop}, {id: vault}, {id: treasury}]}
+
+- name: a refusal that a late copy overturns is an unknown outcome
+  steps:
+    - call: submit
+      with: &escrow {rows: [{id: t-1, amount: 5, hold: 600, agent: agent}]}
+      retry: 60
+      proxy: &delayed [{keep: true, status: 504, body: <html>}]
+      fails: &doubtful {kind: OutcomeUnknown, code: outcome_unknown, refusal: {result: agent_account_not_found}}
+      requests: 2
+    - {call: submit, with: *escrow, returns: {refused: {result: agent_account_not_found}}}
+    - {call: states, with: *escrow, returns: [{state: not_found, final: false}]}
+    - {call: create_accounts, with: {ids: [agent]}, returns: {refused: null}}
+    - {before: late_copy, call: abandon, with: *escrow, returns: [{state: settled, final: true, settled: true}]}
+
+- name: an abandoned id never settles
+  steps:
+    - {call: submit, with: *escrow, retry: 60, proxy: *delayed, fails: *doubtful}
+    - {call: abandon, with: *escrow, proxy: [{forward: true, fault: close}], fails: *unknown}
+    - {call: abandon, with: *escrow, returns: &abandoned [{id: t-1, state: abandoned, final: true, settled: false}]}
+    - {call: create_accounts, with: {ids: [agent]}, returns: {refused: null}}
+    - {before: late_copy, call: states, with: *escrow, returns: *abandoned}
+    - {call: account, with: {id: main}, returns: {debits_pending: 0}}
+
+- name: a refusal that uses up the id is final, and its record has not settled
+  paid: 5
+  steps:
+    - call: submit
+      with: {rows: [{id: t-1, amount: 5}, {id: t-2, credit: later, amount: 6}]}
+      retry: 60
+      proxy: *delayed
+      returns: {refused: {result: credit_account_not_found}}
+    - {call: create_accounts, with: {ids: [later]}, returns: {refused: null}}
+    - {before: late_copy, call: transfer, with: {id: t-2}, returns: {settled: false}}
+    - {call: lookup_transfers, with: {ids: [t-1, t-2]}, returns: [{settled: true}, {settled: false}]}
+    - {call: transfers_of, with: {id: shop}, returns: [{settled: true}]}
+
+- name: a late copy of a refused reversal pays nothing
+  steps:
+    - {call: create_accounts, with: {ids: [till], limited: true}, returns: {refused: null}}
+    - call: submit
+      with: {rows: [{id: sale/1, credit: till, amount: 9}, {id: emptied, debit: till, amount: 9}]}
+      returns: {refused: null}
+    - {call: reverse, with: &sale {id: sale/1}, retry: 60, proxy: *delayed, returns: {result: exceeds_credits}, requests: 2}
+    - {call: submit, with: {rows: [{id: filled, credit: till, amount: 9}]}, returns: {refused: null}}
+    - {before: late_copy, call: reversal_state, with: *sale, returns: {state: not_found}}
+    - {call: abandon_reversal, with: *sale, returns: {state: abandoned, final: true}}
+    - {call: account, with: {id: main}, returns: {credits_posted: 0}}
+    - {call: reverse, with: *sale, proxy: [{decode: true}, {decode: true}, {decode: true}], returns: {result: created}}
+    - {call: reverse, with: *sale, returns: {result: exists}}
+    - {call: account, with: {id: main}, returns: {credits_posted: 9}}
+
+- name: a server that does not number attempts still reverses
+  steps:
+    - {call: submit, with: *pay, returns: {refused: null}}
+    - call: reverse
+      with: {id: t-1}
+      retry: 60
+      proxy: [{fault: close}, &unnumbered {status: 400, code: field_unknown}, {status: 200, body: '{"id":"1","result":"exceeds_credits"}'}]
+      fails: {kind: OutcomeUnknown, refusal: {result: exceeds_credits}}
+    - {call: reverse, with: {id: t-1}, retry: 60, proxy: [{fault: close}, *unnumbered, {status: 401, code: key_unknown}], fails: *unknown}
+    - {call: reverse, with: {id: t-1}, proxy: [*unnumbered], returns: {result: created}, requests: 2}
+
+- name: the state of a waiting transfer is read, and abandoning ends its request
+  paid: 0
+  steps:
+    - {call: states, with: *guarded, returns: [{state: not_found}]}
+    - {call: submit, with: *guarded, returns: {waiting: t-1}}
+    - {call: states, with: *guarded, returns: [{state: waiting, final: false}]}
+    - {call: abandon, with: *guarded, returns: *abandoned}
+    - {call: states, with: *guarded, returns: *abandoned}
+
+- name: the change feed starts now, and repeats a change whose handler failed
+  except: java
+  steps:
+    - {call: submit, with: *pay, returns: {refused: null}}
+    - {call: changes_from_now, with: {rows: [{id: t-2, amount: 2}, {id: t-3, amount: 3}]}, returns: [{name: t-2}, {name: t-3}]}
+
+- name: an empty argument is not an omitted one
+  steps:
+    - {call: holds, with: {id: ''}, fails: &no-account {kind: NothingEntered, code: value_invalid, field: account}, requests: 0}
+    - {call: escrows, with: {id: ''}, fails: *no-account, requests: 0}
+    - {call: submit, with: {rows: [{id: t-1, amount: 5, hold: 600, agent: ''}]}, fails: {kind: NothingEntered, field: agent}}
+    - {call: submit, with: {rows: [{id: t-1, amount: 5, hold: 600, condition: ''}]}, fails: {kind: NothingEntered, field: condition}}
+
+- name: a missing argument is not an omitted one, and flags may be a number
+  except: java
+  paid: 11
+  steps:
+    - {call: holds, with: {}, fails: *no-account, requests: 0}
+    - {call: escrows, with: {id: null}, fails: *no-account, requests: 0}
+    - {call: minor_units, with: {text: '12'}, fails: {code: value_invalid, field: scale}}
+    - {call: submit, with: {rows: [{id: t-1, amount: 5, flags: 1}, {id: t-2, amount: 6, flags: 0}]}, returns: {refused: null}}
+    - {call: submit, with: {rows: [{id: t-3, amount: 5, flags: 1, hold: 600}]}, fails: *invalid, requests: 0}
+
+- name: a base URL may have a path
+  paid: 5
+  steps:
+    - {call: submit, with: *pay, server: prefixed, returns: {rows: [{result: created}]}, requests: 1}
+    - {call: transfer, with: {id: t-1}, server: prefixed, returns: {amount: 5}}
+
+# With several URLs, the first request to each node reads its identity.
+- name: a client moves on from a dead or stalled node
+  paid: 11
+  steps:
+    - {call: submit, with: *pay, server: [nowhere, proxy], returns: {rows: [{result: created}]}, requests: 2}
+    - {call: submit, with: *pay, same_client: true, returns: {rows: [{result: exists}]}, requests: 1}
+    - {call: account, with: {id: main}, server: &both [proxy, prefixed], timeout: 2, retry: 60, proxy: [{fault: stall}], returns: {id: main}}
+    - call: submit
+      with: {rows: [{id: t-2, amount: 6}]}
+      server: *both
+      retry: 60
+      proxy: [{forward: true}, {forward: true, fault: close}]
+      returns: {rows: [{result: exists}]}
+      requests: 4
+    - {call: submit, with: *escrow, server: *both, retry: 60, proxy: [{forward: true}, {fault: close}], fails: *doubtful}
+    - {call: submit, with: *pay, server: *both, retry: 60, proxy: [{forward: true}, {status: 429, code: queue_full}], returns: {}, requests: 3}
+    - {call: submit, with: *pay, server: *both, retry: 60, key: stranger, fails: {kind: NothingEntered, code: key_unknown}, requests: 2}
+
+- name: a client never moves to another cluster, a lower epoch or a drill
+  paid: 0
+  steps:
+    - &returning
+      call: account
+      with: {id: main}
+      server: *both
+      retry: 60
+      proxy:
+        - &home {status: 200, body: '{"cluster_id":"a","epoch":1000,"drill":false}'}
+        - &down {status: 502, body: <html>}
+        - {status: 200, body: '{"cluster_id":"b","epoch":1000,"drill":false}'}
+        - *home
+      returns: {id: main}
+      requests: 5
+    - {<<: *returning, proxy: [*home, *down, {status: 200, body: '{"cluster_id":"a","epoch":1,"drill":false}'}, *home]}
+    - {<<: *returning, proxy: [*home, *down, &drill {status: 200, body: '{"cluster_id":"a","epoch":2000,"drill":true}'}, *home]}
+    - {<<: *returning, proxy: [*home, *down, {status: 404, code: path_unknown}, *home]}
+    - {<<: *returning, proxy: [*home, *down, {status: 200, body: '{"cluster_id":"a","epoch":2000,"drill":false}'}], requests: 4}
+    - {call: submit, with: *pay, server: *both, proxy: [*drill, *drill], fails: {kind: NothingEntered, code: ledger_differs}, requests: 2}
+
+- name: a cluster loses its leader
+  steps:
+    - {call: create_ledger, with: *euro, server: cluster, key: none, retry: 60, returns: {code: EUR}}
+    - {call: create_accounts, with: {ids: [main, shop]}, same_client: true, returns: {refused: null}}
+    - {call: submit, with: *pay, same_client: true, returns: {refused: null}}
+    - {before: leader_stops, call: submit, with: {rows: [{id: t-2, amount: 6}]}, same_client: true, returns: {refused: null}}
+    - {call: submit, with: *pay, same_client: true, returns: {rows: [{result: exists}]}}
+    - {call: account, with: {id: shop}, same_client: true, returns: {credits_posted: 11}}

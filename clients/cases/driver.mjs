@@ -4,11 +4,11 @@ import { stdin } from 'node:process';
 import { createInterface } from 'node:readline';
 import * as tallystick from 'tallystick';
 
-function transfer({ id, debit = 'main', credit = 'shop', ledger = 'EUR', note, ...row }) {
+function transfer({ id, debit = 'main', credit = 'shop', ledger = 'EUR', note, flags, ...row }) {
   const amount = 'amount' in row ? BigInt(row.amount) : row.float;
   if (row.posts) return tallystick.postHold({ id, pendingId: row.posts, amount, fulfilment: row.fulfilment });
   if (row.voids) return tallystick.voidHold({ id, pendingId: row.voids });
-  const plain = { id, debitAccountId: debit, creditAccountId: credit, amount, ledger: ledger ?? undefined, code: 1, note };
+  const plain = { id, debitAccountId: debit, creditAccountId: credit, amount, ledger: ledger ?? undefined, code: 1, note, flags };
   return 'hold' in row ? tallystick.hold({ ...plain, timeout: row.hold, agent: row.agent, condition: row.condition }) : plain;
 }
 
@@ -34,8 +34,13 @@ const calls = (client, key) => ({
   client: (options) => new tallystick.Client('http://localhost', options),
   method: ([name, ...given]) => client[name](...given),
   create_ledger: (ledger) => client.createLedger(ledger),
-  create_accounts: ({ ids }) => client.createAccounts(ids.map((id) => ({ id, ledger: 'EUR', code: 1 }))),
+  create_accounts: ({ ids, limited }) => client.createAccounts(
+    ids.map((id) => ({ id, ledger: 'EUR', code: 1, flags: limited ? ['debits_must_not_exceed_credits'] : [] }))),
   submit: (given) => client.submit(transfers(given)),
+  states: (given) => client.states(transfers(given)),
+  abandon: (given) => client.abandon(transfers(given)),
+  reversal_state: ({ id }) => client.reversalState(id),
+  abandon_reversal: ({ id }) => client.abandonReversal(id),
   reverse: ({ id }) => client.reverse(id),
   account: ({ id }) => client.account(id),
   transfer: ({ id }) => client.transfer(id),
@@ -49,6 +54,14 @@ const calls = (client, key) => ({
     const first = await list(client.changes({ follow: true }), take);
     return { first, resumed: await list(client.changes({ after: first.at(-1).cursor })) };
   },
+  changes_from_now: async (given) => {
+    const feed = client.changes({ after: 'now' });
+    await list(feed);
+    await client.submit(transfers(given));
+    // A loop that leaves ends the iterator as one that throws does.
+    await list(feed, 1);
+    return list(feed);
+  },
   approvals: () => list(client.approvals()),
   approve: async () => client.approve((await list(client.approvals()))[0]),
   decline: async () => client.decline((await list(client.approvals()))[0]),
@@ -59,11 +72,14 @@ function tlsOptions(folder) {
   return { ca: file('ca.crt'), cert: file('tls.crt'), key: file('tls.key') };
 }
 
+let connected;
+
 async function run(step) {
   const options = { tls: step.tls && tlsOptions(step.tls), retryForMs: step.retry * 1000, timeoutMs: step.timeout * 1000 };
   try {
     const key = step.key && await tallystick.readKeyFile(step.key);
-    return { returns: await calls(new tallystick.Client(step.url, { ...options, key }), key)[step.call](step.with) ?? null };
+    if (!step.same_client) connected = new tallystick.Client(step.url, { ...options, key });
+    return { returns: await calls(connected, key)[step.call](step.with) ?? null };
   } catch (failure) {
     if (!(failure instanceof tallystick.TallystickError)) throw failure;
     return { fails: { ...failure, kind: failure.name, message: failure.message } };

@@ -5,6 +5,7 @@ import json
 import ssl
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 from typing import Any
@@ -27,6 +28,7 @@ def transfer(row: dict[str, Any]) -> Transfer:
         ledger=row.get("ledger", "EUR"),
         code=1,
         note=row.get("note"),
+        flags=row.get("flags", ()),
     )
     if "hold" in row:
         return plain.hold(timeout=row["hold"], agent=row.get("agent"), condition=row.get("condition"))
@@ -47,20 +49,39 @@ def changes(client: Client, take: int) -> object:
     return {"first": first, "resumed": list(client.changes(after=first[-1].cursor))}
 
 
+def changes_from_now(client: Client, given: dict[str, Any]) -> object:
+    feed = client.changes(after="now")
+    list(feed)
+    client.submit(transfers(given))
+    with suppress(InterruptedError):
+        for _ in feed:
+            raise InterruptedError
+    return list(feed)
+
+
+def accounts(given: dict[str, Any]) -> list[NewAccount]:
+    flags: list[tallystick.AccountFlag] = ["debits_must_not_exceed_credits"] if "limited" in given else []
+    return [NewAccount(id, ledger="EUR", code=1, flags=flags) for id in given["ids"]]
+
+
 def sign(key: Key | None, given: dict[str, Any]) -> object:
     assert key
     body = given["body"].encode() if "body" in given else None
     return key.sign_request(given["method"], given["target"], body, created=given["created"], nonce=given["nonce"])
 
 
-def call(name: str, client: Client, key: Key | None, given: dict[str, Any]) -> object:
+def call(name: str, client: Client, key: Key | None, given: Any) -> object:
     calls: dict[str, Callable[[], object]] = {
         "sign": lambda: sign(key, given),
         "internal_id": lambda: tallystick.internal_id(given["id"], given["scope"]),
-        "minor_units": lambda: tallystick.minor_units(given["text"], given["scale"]),
+        "minor_units": lambda: tallystick.minor_units(given["text"], given.get("scale")),
         "create_ledger": lambda: client.create_ledger(given["code"]),
-        "create_accounts": lambda: client.create_accounts(NewAccount(id, ledger="EUR", code=1) for id in given["ids"]),
+        "create_accounts": lambda: client.create_accounts(accounts(given)),
         "submit": lambda: client.submit(transfers(given)),
+        "states": lambda: client.states(transfers(given)),
+        "abandon": lambda: client.abandon(transfers(given)),
+        "reversal_state": lambda: client.reversal_state(given["id"]),
+        "abandon_reversal": lambda: client.abandon_reversal(given["id"]),
         "reverse": lambda: client.reverse(given["id"]),
         "account": lambda: client.account(given["id"]),
         "transfer": lambda: client.transfer(given["id"]),
@@ -68,9 +89,10 @@ def call(name: str, client: Client, key: Key | None, given: dict[str, Any]) -> o
         "lookup_transfers": lambda: client.lookup_transfers(given["ids"]),
         "accounts": lambda: client.accounts(ledger="EUR"),
         "transfers_of": lambda: client.transfers_of(given["id"]),
-        "holds": lambda: client.holds(account=given["id"]),
-        "escrows": lambda: client.escrows(account=given["id"]),
+        "holds": lambda: client.holds(account=given.get("id")),
+        "escrows": lambda: client.escrows(account=given.get("id")),
         "changes": lambda: changes(client, given["take"]),
+        "changes_from_now": lambda: changes_from_now(client, given),
         "approvals": client.approvals,
         "approve": lambda: client.approve(next(client.approvals())),
         "decline": lambda: client.decline(next(client.approvals())),
@@ -86,11 +108,13 @@ def tls_context(folder: Path) -> ssl.SSLContext:
     return context
 
 
-def run(step: dict[str, Any]) -> object:
+def run(step: dict[str, Any], connected: list[Client]) -> object:
     tls = tls_context(Path(step["tls"])) if "tls" in step else None
     try:
         key = Key.from_file(step["key"]) if "key" in step else None
-        with Client(step["url"], key=key, tls=tls, retry_for=step["retry"], timeout=step["timeout"]) as client:
+        if "same_client" not in step:
+            connected[:] = [Client(step["url"], key=key, tls=tls, retry_for=step["retry"], timeout=step["timeout"])]
+        with connected[0] as client:
             return {"returns": call(step["call"], client, key, step.get("with", {}))}
     except TallystickError as failure:
         return {"fails": {"kind": type(failure).__name__, **vars(failure)}}
@@ -99,8 +123,11 @@ def run(step: dict[str, Any]) -> object:
 def as_json(value: object) -> object:
     if isinstance(value, Submission):
         return {**vars(value), "refused": value.refused}
+    if hasattr(value, "settled"):
+        return {**vars(value), "settled": value.settled}
     return vars(value) if dataclasses.is_dataclass(value) else repr(value)
 
 
+last_client: list[Client] = []
 for number, line in enumerate(sys.stdin.buffer):
-    print(number, json.dumps(run(json.loads(line)), default=as_json), flush=True)
+    print(number, json.dumps(run(json.loads(line), last_client), default=as_json), flush=True)

@@ -12,14 +12,18 @@ import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.SignedClient;
+import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The nodes, keys and certificates that the cases refer to by name. */
@@ -40,6 +44,7 @@ final class CaseSite implements AutoCloseable {
   private final FaultyProxy proxy;
   private final URI nowhere = URI.create("http://127.0.0.1:" + FreePorts.next());
   private int participants;
+  private TestCluster cluster;
 
   /** The participant of one case; {@code keys} is the folder of its key files. */
   record Bank(SignedClient maker, Path keys) {
@@ -119,7 +124,7 @@ final class CaseSite implements AutoCloseable {
     ObjectNode step = written.deepCopy();
     step.put("retry", written.path("retry").asInt(0));
     step.put("timeout", written.path("timeout").asInt(60));
-    step.put("url", url(written.path("server").asText("proxy")).toString());
+    step.put("url", urls(written.path("server")));
     String key = written.path("key").asText("maker");
     switch (key) {
       case "none" -> step.remove("key");
@@ -143,9 +148,43 @@ final class CaseSite implements AutoCloseable {
     return step;
   }
 
+  /** Does what a step's {@code before} names. */
+  void prepare(String event) throws Exception {
+    switch (event) {
+      case "" -> {}
+      case "late_copy" -> assertThat(proxy.forwardKept()).isEqualTo(200);
+      case "leader_stops" -> cluster.stop(cluster.awaitLeader());
+      default -> throw new IllegalArgumentException("unknown event " + event);
+    }
+  }
+
+  /** Stops what only the last case used. */
+  void endCase() {
+    if (cluster != null) {
+      cluster.close();
+      cluster = null;
+    }
+  }
+
+  private String urls(JsonNode servers) {
+    List<URI> urls = new ArrayList<>();
+    if (servers.asText().equals("cluster")) {
+      cluster = TestCluster.embed(folder.resolve("cluster-" + participants), 3);
+      URI leader = cluster.node(cluster.awaitLeader()).url();
+      cluster.nodes().values().forEach(member -> urls.add(member.url()));
+      Collections.swap(urls, 0, urls.indexOf(leader));
+    } else if (servers.isArray()) {
+      servers.forEach(server -> urls.add(url(server.asText())));
+    } else {
+      urls.add(url(servers.asText("proxy")));
+    }
+    return urls.stream().map(URI::toString).collect(Collectors.joining(","));
+  }
+
   private URI url(String server) {
     return switch (server) {
       case "proxy" -> proxy.url();
+      case "prefixed" -> URI.create(proxy.url() + FaultyProxy.PREFIX);
       case "tls" -> tlsNode.url();
       case "nowhere" -> nowhere;
       default -> throw new IllegalArgumentException("unknown server " + server);

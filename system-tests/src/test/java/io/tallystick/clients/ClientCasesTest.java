@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.tallystick.clients.CaseSite.Bank;
+import io.tallystick.protocol.AccountResult;
+import io.tallystick.protocol.TransferResult;
 import io.tallystick.system.Browser;
 import io.tallystick.system.Launcher;
 import java.io.IOException;
@@ -75,20 +77,46 @@ class ClientCasesTest {
     return cases("javascript", javascript());
   }
 
-  private static Stream<DynamicTest> cases(String language, Driver driver) throws IOException {
+  @Test
+  void theTableHasEveryResult() throws IOException {
+    JsonNode table = load("results.yaml");
+    assertThat(table.get("transfers").fieldNames())
+        .toIterable()
+        .containsAll(Stream.of(TransferResult.values()).map(TransferResult::wireName).toList());
+    assertThat(table.get("accounts").fieldNames())
+        .toIterable()
+        .containsAll(Stream.of(AccountResult.values()).map(AccountResult::wireName).toList());
+  }
+
+  private static JsonNode load(String file) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(1_000);
-    String text = Files.readString(Launcher.ROOT.resolve("clients/cases/cases.yaml"));
-    JsonNode cases = JSON.valueToTree(new Yaml(options).load(text));
-    return StreamSupport.stream(cases.spliterator(), false)
+    String text = Files.readString(Launcher.ROOT.resolve("clients/cases").resolve(file));
+    return JSON.valueToTree(new Yaml(options).load(text));
+  }
+
+  private static Stream<DynamicTest> cases(String language, Driver driver) throws IOException {
+    JsonNode table = load("results.yaml");
+    return Stream.concat(
+            StreamSupport.stream(load("cases.yaml").spliterator(), false),
+            Stream.of("transfers", "accounts").map(kind -> ResultCases.of(table, kind)))
         .filter(one -> !one.path("except").asText().equals(language))
         .filter(one -> one.path("only").asText(language).equals(language))
         .map(one -> dynamicTest(one.get("name").asText(), () -> run(one, language, driver)));
   }
 
   private static void run(JsonNode one, String language, Driver driver) throws Exception {
+    try {
+      runSteps(one, language, driver);
+    } finally {
+      site.endCase();
+    }
+  }
+
+  private static void runSteps(JsonNode one, String language, Driver driver) throws Exception {
     Bank bank = site.newBank();
     for (JsonNode step : one.required("steps")) {
+      site.prepare(step.path("before").asText());
       site.proxy().script(step.path("proxy"));
       JsonNode outcome = driver.call(site.resolve(step, bank));
       String expected = step.has("fails") ? "fails" : "returns";
@@ -145,9 +173,16 @@ class ClientCasesTest {
   void theJavaScriptExamplePaysOnceAndHasValidTypes() throws Exception {
     paysOnce(javascript(), "javascript", "example.mjs");
     Path tools = InstalledClient.BUILT.resolve("sources/javascript/node_modules");
-    String options = "--noEmit --checkJs --strict --module nodenext --skipLibCheck --types node";
-    String command = "\"$0/.bin/tsc\" " + options + " --typeRoots \"$0/@types\" example.mjs";
-    InstalledClient.run(javascript().folder(), "sh", "-c", command, tools).ok();
+    String node = " --lib es2022 --types node --typeRoots \"$0/@types\" example.mjs";
+    String bundler = "--module esnext --moduleResolution bundler";
+    Files.writeString(
+        javascript().folder().resolve("page.mjs"), "export { Client } from 'tallystick';");
+    // The page has the DOM's types, and not those of Node.js.
+    for (String options :
+        List.of("--module nodenext" + node, bundler + node, bundler + " page.mjs")) {
+      String command = "\"$0/.bin/tsc\" --noEmit --checkJs --strict --target es2022 " + options;
+      InstalledClient.run(javascript().folder(), "sh", "-c", command, tools).ok();
+    }
   }
 
   @Test

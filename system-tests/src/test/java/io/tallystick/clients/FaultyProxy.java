@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -24,15 +25,20 @@ import java.util.stream.Stream;
 final class FaultyProxy implements AutoCloseable {
   private static final String JSON = "application/json";
 
+  /** The API is also served under this path. */
+  static final String PREFIX = "/ledger";
+
   private final URI node;
   private final HttpServer server;
   private final Queue<JsonNode> script = new ConcurrentLinkedQueue<>();
   private final AtomicInteger requests = new AtomicInteger();
+  private volatile Callable<HttpResponse<String>> kept;
 
   FaultyProxy(URI node) throws IOException {
     this.node = node;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/v1/", this::handle);
+    server.createContext(PREFIX + "/v1/", this::handle);
     server.start();
   }
 
@@ -49,6 +55,11 @@ final class FaultyProxy implements AutoCloseable {
 
   int requests() {
     return requests.get();
+  }
+
+  /** Forwards the request of the last action with {@code keep}, and returns the node's status. */
+  int forwardKept() throws Exception {
+    return kept.call().statusCode();
   }
 
   /** Serves an empty page at {@code /page/}, and the modules of a folder beside it. */
@@ -69,12 +80,21 @@ final class FaultyProxy implements AutoCloseable {
     requests.incrementAndGet();
     byte[] body = exchange.getRequestBody().readAllBytes();
     JsonNode action = script.poll();
-    if (action == null || (action.size() == 1 && action.has("forward"))) {
-      HttpResponse<String> response = forward(exchange, body);
+    String written = exchange.getRequestURI().toString().replaceFirst("^" + PREFIX, "");
+    // A slash in the query stays encoded.
+    String target =
+        action != null && action.has("decode")
+            ? written.replaceAll("(?<!\\?.{0,999})%2F", "/")
+            : written;
+    if (action == null || !(action.has("status") || action.has("fault"))) {
+      HttpResponse<String> response = forward(exchange, target, body);
       respond(exchange, response.statusCode(), JSON, response.body());
       return;
     }
-    String ofNode = action.has("forward") ? forward(exchange, body).body() : "";
+    if (action.has("keep")) {
+      kept = () -> forward(exchange, target, body);
+    }
+    String ofNode = action.has("forward") ? forward(exchange, target, body).body() : "";
     switch (action.path("fault").asText()) {
       case "close" -> exchange.close();
       case "cut" -> cut(exchange, ofNode.getBytes(StandardCharsets.UTF_8));
@@ -103,14 +123,14 @@ final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  private HttpResponse<String> forward(HttpExchange exchange, byte[] body) throws IOException {
+  private HttpResponse<String> forward(HttpExchange exchange, String target, byte[] body)
+      throws IOException {
     Map<String, List<String>> received = exchange.getRequestHeaders();
     Map<String, String> headers =
         Stream.of("Accept", "Content-Digest", "Signature", "Signature-Input")
             .filter(received::containsKey)
             .collect(Collectors.toMap(name -> name, name -> received.get(name).get(0)));
     String method = exchange.getRequestMethod();
-    String target = exchange.getRequestURI().toString();
     try {
       return SignedClient.send(node, method, target, JSON, body.length == 0 ? null : body, headers);
     } catch (InterruptedException interrupted) {

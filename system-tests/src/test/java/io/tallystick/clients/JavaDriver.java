@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Account;
+import io.tallystick.client.AccountFlag;
 import io.tallystick.client.AccountQuery;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.ClientOptions;
@@ -18,6 +19,7 @@ import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Submission;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
+import io.tallystick.client.TransferState;
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.KeyFile;
@@ -36,6 +38,9 @@ import java.util.function.Function;
 final class JavaDriver implements Driver {
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  /** Of the last step. It is closed, which ends only its pool of threads. */
+  private LedgerClient last;
+
   private static LedgerClient connect(JsonNode step) throws IOException {
     ClientOptions options =
         ClientOptions.of(step.get("url").asText())
@@ -53,7 +58,8 @@ final class JavaDriver implements Driver {
   @Override
   public JsonNode call(JsonNode step) throws IOException {
     ObjectNode outcome = JSON.createObjectNode();
-    try (LedgerClient client = connect(step)) {
+    try (LedgerClient client = step.has("same_client") ? last : connect(step)) {
+      last = client;
       outcome.set("returns", JSON.valueToTree(call(client, step)));
     } catch (TallystickException failure) {
       boolean isUnknown = failure.kind() == ErrorKind.OUTCOME_UNKNOWN;
@@ -64,6 +70,9 @@ final class JavaDriver implements Driver {
           .put("field", failure.field())
           .put("row", failure.row())
           .put("message", failure.getMessage());
+      if (failure.getCause() instanceof TallystickException cause) {
+        outcome.withObjectProperty("fails").putObject("refusal").put("result", cause.code());
+      }
     }
     return outcome;
   }
@@ -76,8 +85,12 @@ final class JavaDriver implements Driver {
       case "internal_id" -> Id.parse(id, given.get("scope").asText()).toHex();
       case "create_ledger" -> client.createLedger(given.get("code").asText());
       case "create_accounts" ->
-          results(client.createAccounts(ids(given, name -> NewAccount.of(name, "EUR", 1))));
+          results(client.createAccounts(ids(given, name -> newAccount(name, given))));
       case "submit" -> submission(client.submit(transfers(given)));
+      case "states" -> client.states(transfers(given)).stream().map(JavaDriver::state).toList();
+      case "abandon" -> client.abandon(transfers(given)).stream().map(JavaDriver::state).toList();
+      case "reversal_state" -> state(client.reversalState(TransferId.of(id)));
+      case "abandon_reversal" -> state(client.abandonReversal(TransferId.of(id)));
       case "reverse" -> row(client.reverse(TransferId.of(id)).result());
       case "account" -> orNull(client.account(id), JavaDriver::account);
       case "transfer" -> orNull(client.transfer(TransferId.of(id)), JavaDriver::record);
@@ -180,6 +193,19 @@ final class JavaDriver implements Driver {
         .put("first_result", row.firstResult());
   }
 
+  private static NewAccount newAccount(String name, JsonNode given) {
+    NewAccount plain = NewAccount.of(name, "EUR", 1);
+    return given.has("limited") ? plain.with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS) : plain;
+  }
+
+  private static JsonNode state(TransferState state) {
+    return JSON.createObjectNode()
+        .put("id", state.id())
+        .put("state", state.state())
+        .put("final", state.isFinal())
+        .put("settled", state.isSettled());
+  }
+
   private static JsonNode account(Account account) {
     return JSON.createObjectNode()
         .put("id", account.id())
@@ -191,6 +217,7 @@ final class JavaDriver implements Driver {
   private static JsonNode record(SettledTransfer record) {
     return JSON.createObjectNode()
         .put("name", record.name())
+        .put("settled", record.isCreated())
         .put("amount", record.transfer().amount())
         .put("note", record.transfer().note())
         .put("pending_state", record.pendingState())
