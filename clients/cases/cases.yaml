@@ -507,7 +507,12 @@
       proxy: [{forward: true}, {forward: true, fault: close}]
       returns: {rows: [{result: exists}]}
       requests: 4
-    - {call: submit, with: *escrow, server: *both, retry: 60, proxy: [{forward: true}, {fault: close}], fails: *doubtful}
+    - call: submit
+      with: {rows: [{id: t-3, amount: 5, hold: 600, agent: absent}]}
+      server: *both
+      retry: 60
+      proxy: [{forward: true}, {fault: close}]
+      fails: *doubtful
     - {call: submit, with: *pay, server: *both, retry: 60, proxy: [{forward: true}, {status: 429, code: queue_full}], returns: {}, requests: 3}
     - {call: submit, with: *pay, server: *both, retry: 60, key: stranger, fails: {kind: NothingEntered, code: key_unknown}, requests: 2}
 
