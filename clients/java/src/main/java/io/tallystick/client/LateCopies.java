@@ -79,7 +79,7 @@ final class LateCopies {
     return Outcomes.unknown(
         "A response was lost, and the retry was refused with "
             + result
-            + ". The lost attempt may still settle.",
+            + ". The lost attempt may still settle, so do not use a new id.",
         TallystickException.field(ErrorKind.UNPROCESSABLE, result, null, null, row, result));
   }
 }
