@@ -67,14 +67,16 @@ public final class MemberView {
     return table;
   }
 
-  /** In the form that {@code --limit} takes. */
+  /** In the form that {@code --allow} takes. */
   private static String limits(JsonNode limits) {
     List<String> texts = new ArrayList<>();
     for (JsonNode limit : limits) {
       texts.add(
           Stream.of("kind", "code", "debit_account_code", "credit_account_code")
               .map(field -> limit.path(field).asText())
-              .collect(Collectors.joining(":")));
+              .collect(
+                  Collectors.joining(
+                      ":", "", limit.path("own_accounts").asBoolean() ? ":own" : "")));
     }
     return String.join(",", texts);
   }

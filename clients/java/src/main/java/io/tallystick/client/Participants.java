@@ -36,16 +36,21 @@ public final class Participants {
   }
 
   /**
-   * Adds limits to the row of a key. Without any the field is omitted, as earlier releases require.
+   * Adds limits to the row of a key. Fields that are not needed are omitted, as earlier releases
+   * require.
    */
   public static void putLimits(ObjectNode row, List<KeyLimit> limits) {
     for (KeyLimit limit : limits) {
-      row.withArray("limits")
-          .addObject()
-          .put("kind", limit.kind().wireName())
-          .put("code", limit.code())
-          .put("debit_account_code", limit.debitAccountCode())
-          .put("credit_account_code", limit.creditAccountCode());
+      ObjectNode item =
+          row.withArray("limits")
+              .addObject()
+              .put("kind", limit.kind().wireName())
+              .put("code", limit.code())
+              .put("debit_account_code", limit.debitAccountCode())
+              .put("credit_account_code", limit.creditAccountCode());
+      if (limit.ownAccounts()) {
+        item.put("own_accounts", true);
+      }
     }
   }
 

@@ -2543,6 +2543,7 @@ components:
               code: {type: integer}
               debit_account_code: {type: integer}
               credit_account_code: {type: integer}
+              own_accounts: {type: boolean, description: Only if true.}
         state: {type: string, x-extensible-enum: [valid, not_yet_valid, expired, replaced, revoked]}
         valid_from: {$ref: '#/components/schemas/Digits'}
         valid_until: {type: [string, 'null']}
@@ -2584,6 +2585,11 @@ components:
               code: {type: integer, minimum: 1, maximum: 65535}
               debit_account_code: {type: integer, minimum: 1, maximum: 65535}
               credit_account_code: {type: integer, minimum: 1, maximum: 65535}
+              own_accounts:
+                type: boolean
+                description: |
+                  Whether both accounts must belong to the key's participant. Without it, any participant can open an
+                  account with `credit_account_code` and be paid. Requires format 6.
         not_before: {type: string}
         not_after:
           type: string

@@ -65,7 +65,8 @@ public final class BatchDraft {
   public BatchDraft side(byte[] bytes, int offset, int count) {
     side = bytes;
     sideOffset = offset;
-    sideBytes = (int) Checks.inRange(count, 0, BatchLimits.SIDE_BYTES_MAX, "side section bytes");
+    sideBytes =
+        (int) Checks.inRange(count, 0, BatchLimits.SALTED_SIDE_BYTES_MAX, "side section bytes");
     return this;
   }
 
@@ -82,7 +83,7 @@ public final class BatchDraft {
     return this;
   }
 
-  /** Sets the balance check after the batch. */
+  /** Sets the ledger's balance check after the batch, without the salt. */
   public BatchDraft balanceCheck(long low, long high) {
     balanceCheckLow = low;
     balanceCheckHigh = high;

@@ -30,11 +30,11 @@ import java.util.UUID;
  * @param recordCount records in this batch, 0 … {@link BatchLimits#RECORDS_MAX}
  * @param eventCount events in the entry, 0 … {@link BatchLimits#EVENTS_MAX}
  * @param sideBytes length of the side section
- * @param refusalDigest see {@link RefusalDigest}
+ * @param refusalDigest see {@link RefusalDigest} and {@link Salt}
  * @param sideDigest SHA-256 of the side section
  * @param previousHash hash of the previous batch; {@link Hash#ZERO} at height 1
  * @param merkleRoot root of the log with {@code firstRecord + recordCount} records
- * @param balanceCheckLow lower half of the balance check after this batch
+ * @param balanceCheckLow lower half of the {@link BalanceField} after this batch
  * @param balanceCheckHigh upper half
  */
 public record BatchHeader(

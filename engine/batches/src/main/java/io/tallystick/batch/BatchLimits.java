@@ -31,16 +31,19 @@ public final class BatchLimits {
 
   public static final int NAME_BYTES_MAX = Id.NAME_CHARS_MAX;
 
+  /** Maximum length of a side section without its salt. */
   public static final int SIDE_BYTES_MAX = 1 << 20;
+
+  static final int SALTED_SIDE_BYTES_MAX = Salt.ITEM_BYTES + SIDE_BYTES_MAX;
 
   public static final int ENTRY_BYTES_MAX =
       EntryLayout.HEADER_BYTES
           + EVENTS_MAX * (EntryLayout.BODY_HEADER_BYTES + REQUEST_BYTES)
-          + SIDE_BYTES_MAX
+          + SALTED_SIDE_BYTES_MAX
           + EntryLayout.CHECKSUM_BYTES;
 
   public static final int SEALED_BYTES_MAX =
-      SealedBatch.PREAMBLE_BYTES + RECORDS_MAX * RECORD_BYTES + SIDE_BYTES_MAX;
+      SealedBatch.PREAMBLE_BYTES + RECORDS_MAX * RECORD_BYTES + SALTED_SIDE_BYTES_MAX;
 
   private BatchLimits() {}
 }

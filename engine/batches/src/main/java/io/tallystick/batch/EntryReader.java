@@ -88,7 +88,8 @@ public final class EntryReader {
     }
     int events = getInt(entry, offset + EntryLayout.EVENT_COUNT);
     int sideAt = covered - sideBytes;
-    return SideReader.check(entry, offset + sideAt, sideBytes, events)
+    int version = getShort(entry, offset + EntryLayout.VERSION);
+    return SideReader.checkOfVersion(version, entry, offset + sideAt, sideBytes, events)
         .map(fault -> fault.shifted(sideAt));
   }
 
@@ -117,7 +118,7 @@ public final class EntryReader {
     long sideBytes = LittleEndian.getUnsignedInt(entry, offset + EntryLayout.SIDE_BYTES);
     long sideMost =
         Math.min(
-            BatchLimits.SIDE_BYTES_MAX,
+            BatchLimits.SALTED_SIDE_BYTES_MAX,
             length - EntryLayout.HEADER_BYTES - EntryLayout.CHECKSUM_BYTES);
     if (sideBytes > sideMost) {
       return fault(EntryLayout.SIDE_BYTES, 4, "side_bytes", "0 … " + sideMost, sideBytes);
@@ -189,6 +190,11 @@ public final class EntryReader {
     return (flags() & BatchFlags.CHECKS_PAYERS) == 0
         ? version()
         : Math.max(version(), BatchFormat.LIMITS);
+  }
+
+  /** Empty before {@link BatchFormat#SALTED}. */
+  public Optional<Salt> salt() {
+    return Salt.of(bytes, sideStart, getInt(bytes, start + EntryLayout.SIDE_BYTES));
   }
 
   /** The flags that the sealed batch repeats. */

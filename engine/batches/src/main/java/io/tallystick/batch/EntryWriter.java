@@ -37,6 +37,9 @@ public final class EntryWriter {
   private boolean annotated;
   private int rowsVersion;
 
+  /** Null if the entry has none. */
+  private Salt salt;
+
   /**
    * @param initialBytes initial length of the array, which grows as needed
    */
@@ -56,6 +59,7 @@ public final class EntryWriter {
     lastBodyFirstEvent = 0;
     annotated = false;
     rowsVersion = BatchFormat.FIRST;
+    salt = null;
   }
 
   /**
@@ -124,7 +128,22 @@ public final class EntryWriter {
   public void addSide(int kind, int row, byte[] value, int offset, int valueBytes) {
     side.add(kind, eventOf(row), value, offset, valueBytes);
     annotated |= kind == SideKind.NOTE;
-    rowsVersion = Math.max(rowsVersion, BatchFormat.ofValue(kind));
+    rowsVersion = Math.max(rowsVersion, BatchFormat.ofValue(kind, value, offset, valueBytes));
+  }
+
+  /** Whether its content requires a version that has a salt. */
+  public boolean requiresSalt() {
+    return rowsVersion >= BatchFormat.SALTED;
+  }
+
+  /** Sets the salt, at any time before {@link #finish}. */
+  public void salt(Salt fresh) {
+    salt = fresh;
+    rowsVersion = Math.max(rowsVersion, BatchFormat.SALTED);
+  }
+
+  private int saltBytes() {
+    return salt == null ? 0 : Salt.ITEM_BYTES;
   }
 
   private int eventOf(int row) {
@@ -151,16 +170,20 @@ public final class EntryWriter {
     Checks.inRange(stampNs, BatchStamps.stampMin(eventCount), Long.MAX_VALUE, "stamp");
     Checks.that((flags & ~BatchFlags.KNOWN_IN_ENTRIES) == 0, "batch flags are known");
     Checks.inRange(pendingsMax, 0, LedgerLimits.PENDINGS_MAX_MAX, "pendingsMax of a batch");
+    Checks.that(salt != null || !requiresSalt(), "an entry of version 6 has a salt");
     int total = entryBytes();
     ensure(total);
-    System.arraycopy(side.bytes(), 0, buffer, length, side.length());
+    if (salt != null) {
+      salt.writeItem(buffer, length);
+    }
+    System.arraycopy(side.bytes(), 0, buffer, length + saltBytes(), side.length());
     putShort(buffer, EntryLayout.VERSION, version());
     putShort(buffer, EntryLayout.FLAGS, flags);
     putInt(buffer, EntryLayout.ENTRY_BYTES, total);
     putLong(buffer, EntryLayout.STAMP, stampNs);
     putInt(buffer, EntryLayout.EVENT_COUNT, eventCount);
     putInt(buffer, EntryLayout.BODY_COUNT, bodyCount);
-    putInt(buffer, EntryLayout.SIDE_BYTES, side.length());
+    putInt(buffer, EntryLayout.SIDE_BYTES, saltBytes() + side.length());
     putInt(buffer, EntryLayout.PENDINGS_MAX, pendingsMax);
     int covered = total - EntryLayout.CHECKSUM_BYTES;
     checksum.reset();
@@ -193,7 +216,7 @@ public final class EntryWriter {
 
   /** Length of the entry if it were finished now. */
   public int entryBytes() {
-    return length + side.length() + EntryLayout.CHECKSUM_BYTES;
+    return length + saltBytes() + side.length() + EntryLayout.CHECKSUM_BYTES;
   }
 
   /** The array that contains the entry from 0 on; reused after the next {@link #begin()}. */

@@ -20,7 +20,8 @@ import io.tallystick.protocol.hash.Sha256;
  * </pre>
  *
  * <p>Numbers are little-endian, and {@code exists} counts as a refusal. A replay of entries
- * computes the digest; a replay of sealed batches uses the stored one.
+ * computes the digest; a replay of sealed batches uses the stored one. From format 6 on, the header
+ * has its hash with the {@link Salt}.
  */
 public final class RefusalDigest {
   public static final int ITEM_BYTES = 16 + BatchLimits.REQUEST_BYTES;

@@ -57,7 +57,7 @@ public final class SealedBatch {
   public static int lengthAt(byte[] bytes, int offset) {
     long records = LittleEndian.getUnsignedInt(bytes, offset + BatchHeader.RECORD_COUNT);
     long sideBytes = LittleEndian.getUnsignedInt(bytes, offset + BatchHeader.SIDE_BYTES);
-    if (records > BatchLimits.RECORDS_MAX || sideBytes > BatchLimits.SIDE_BYTES_MAX) {
+    if (records > BatchLimits.RECORDS_MAX || sideBytes > BatchLimits.SALTED_SIDE_BYTES_MAX) {
       return 0;
     }
     return (int) (PREAMBLE_BYTES + records * BatchLimits.RECORD_BYTES + sideBytes);
@@ -121,6 +121,11 @@ public final class SealedBatch {
     SideReader side = new SideReader();
     side.wrap(bytes, sideOffset(), header.sideBytes());
     return side;
+  }
+
+  /** Empty before format 6. */
+  public Optional<Salt> salt() {
+    return Salt.of(bytes, sideOffset(), header.sideBytes());
   }
 
   /** A fault of all records together; of the header's root if there are none. */

@@ -53,7 +53,8 @@ public final class SealedBatchChecker {
       return digest;
     }
     Optional<BatchFault> side =
-        SideReader.check(bytes, offset + sideAt, sideBytes, records)
+        SideReader.checkOfVersion(
+                getShort(bytes, offset), bytes, offset + sideAt, sideBytes, records)
             .map(fault -> fault.shifted(sideAt));
     return side.isPresent() ? side : RecordChecks.check(bytes, offset);
   }
@@ -121,9 +122,13 @@ public final class SealedBatchChecker {
       return fault(BatchHeader.RECORD_COUNT, 4, "record_count", "0 … " + recordsMost, records);
     }
     long sideBytes = LittleEndian.getUnsignedInt(bytes, offset + BatchHeader.SIDE_BYTES);
-    if (sideBytes > BatchLimits.SIDE_BYTES_MAX) {
+    if (sideBytes > BatchLimits.SALTED_SIDE_BYTES_MAX) {
       return fault(
-          BatchHeader.SIDE_BYTES, 4, "side_bytes", "0 … " + BatchLimits.SIDE_BYTES_MAX, sideBytes);
+          BatchHeader.SIDE_BYTES,
+          4,
+          "side_bytes",
+          "0 … " + BatchLimits.SALTED_SIDE_BYTES_MAX,
+          sideBytes);
     }
     int stated = SealedBatch.lengthAt(bytes, offset);
     if (stated != length) {

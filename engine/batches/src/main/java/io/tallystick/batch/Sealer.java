@@ -3,8 +3,10 @@ package io.tallystick.batch;
 import io.tallystick.base.Checks;
 import io.tallystick.batch.merkle.MerkleLog;
 import io.tallystick.batch.merkle.SubtreeStore;
+import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.Sha256;
+import java.util.Optional;
 
 /**
  * Seals batches one after the other: adds the records to the Merkle log, links the header to the
@@ -42,6 +44,13 @@ public final class Sealer {
         (long) draft.eventCount() + BatchLimits.EXPIRED_MAX,
         "records of a batch");
     Checks.that((draft.flags() & ~BatchFlags.KNOWN) == 0, "batch flags are known");
+    Optional<Salt> salt = Salt.of(draft.side(), draft.sideOffset(), draft.sideBytes());
+    Checks.that(
+        salt.isPresent() == (draft.formatVersion() >= BatchFormat.SALTED),
+        "a batch has a salt from version 6 on");
+    BalanceField balances =
+        BalanceField.of(draft.balanceCheckLow(), draft.balanceCheckHigh(), salt);
+    Hash refusals = draft.refusalDigest();
     log.append(draft.records(), draft.recordsOffset(), draft.recordCount());
     log.root(digest, 0);
     BatchHeader header =
@@ -58,12 +67,12 @@ public final class Sealer {
             draft.recordCount(),
             draft.eventCount(),
             draft.sideBytes(),
-            draft.refusalDigest(),
+            salt.map(present -> present.hideRefusals(refusals)).orElse(refusals),
             sideDigest(draft),
             head.hash(),
             Hash.of(digest, 0),
-            draft.balanceCheckLow(),
-            draft.balanceCheckHigh());
+            balances.low(),
+            balances.high());
     head.check(header)
         .ifPresent(fault -> Checks.that(false, "a draft follows its chain: " + fault));
     header.encode(preamble, 0);

@@ -5,6 +5,7 @@ import static io.tallystick.base.LittleEndian.getShort;
 import static io.tallystick.batch.BatchLimits.SIDE_VALUE_BYTES_MAX;
 
 import io.tallystick.base.LittleEndian;
+import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.ledger.format.SideKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -12,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads a checked side section. Starts before the first item and copies nothing. */
+/**
+ * Reads a checked side section. Starts before the first item after the salt, and copies nothing.
+ */
 public final class SideReader {
   private static final int DELETE = 127;
 
@@ -24,13 +27,13 @@ public final class SideReader {
   /** Opens a checked section. */
   void wrap(byte[] section, int offset, int length) {
     bytes = section;
-    next = offset;
+    next = offset + (Salt.begins(section, offset, length) ? Salt.ITEM_BYTES : 0);
     end = offset + length;
     item = -1;
   }
 
   /**
-   * A reader of an unchecked section.
+   * A reader of an unchecked section, which must have no salt.
    *
    * @param indexLimit upper bound of the indices, exclusive
    * @return empty if the section is invalid
@@ -130,8 +133,22 @@ public final class SideReader {
     }
   }
 
+  /** Like {@link #check}, for an entry or sealed batch: its version decides if it has a salt. */
+  static Optional<BatchFault> checkOfVersion(
+      int version, byte[] bytes, int offset, int length, int indexLimit) {
+    if (version < BatchFormat.SALTED) {
+      return check(bytes, offset, length, indexLimit);
+    }
+    if (!Salt.begins(bytes, offset, length)) {
+      return Optional.of(
+          new BatchFault(0, Math.min(length, Salt.ITEM_BYTES), "side_salt", "a salt", "none"));
+    }
+    return check(bytes, offset + Salt.ITEM_BYTES, length - Salt.ITEM_BYTES, indexLimit)
+        .map(fault -> fault.shifted(Salt.ITEM_BYTES));
+  }
+
   /**
-   * Checks a whole section.
+   * Checks a whole section without a salt.
    *
    * @param indexLimit upper bound of the indices, exclusive
    * @return the first fault, with bytes counted from the section's start

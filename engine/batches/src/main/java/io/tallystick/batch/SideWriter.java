@@ -16,12 +16,22 @@ import java.util.Arrays;
 public final class SideWriter {
   private byte[] bytes = new byte[1024];
   private int length;
+  private int bytesMax;
   private long lastKey;
 
   /** Starts an empty section. */
   public void clear() {
     length = 0;
+    bytesMax = SIDE_BYTES_MAX;
     lastKey = -1;
+  }
+
+  /** Adds the salt, before any other item. */
+  public void addSalt(Salt salt) {
+    Checks.equal(length, 0, "side bytes before the salt");
+    salt.writeItem(bytes, 0);
+    length = Salt.ITEM_BYTES;
+    bytesMax = BatchLimits.SALTED_SIDE_BYTES_MAX;
   }
 
   public SideWriter() {
@@ -36,9 +46,9 @@ public final class SideWriter {
     long key = ((long) index << 8) | kind;
     Checks.that(key > lastKey, "side items ascend by index and kind");
     int end = length + SideLayout.HEADER_BYTES + valueBytes;
-    Checks.inRange(end, 0, SIDE_BYTES_MAX, "side section bytes");
+    Checks.inRange(end, 0, bytesMax, "side section bytes");
     if (end > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(end, Math.min(SIDE_BYTES_MAX, 2 * bytes.length)));
+      bytes = Arrays.copyOf(bytes, Math.max(end, Math.min(bytesMax, 2 * bytes.length)));
     }
     bytes[length] = (byte) kind;
     putInt(bytes, length + SideLayout.INDEX, index);

@@ -42,7 +42,11 @@ class GoldenBatchTest {
 
   /** Lines of the resource that start with this word, as bytes. */
   static List<byte[]> golden(String word) {
-    try (InputStream in = GoldenBatchTest.class.getResourceAsStream("golden-chain-v1.txt")) {
+    return golden("golden-chain-v1.txt", word);
+  }
+
+  static List<byte[]> golden(String file, String word) {
+    try (InputStream in = GoldenBatchTest.class.getResourceAsStream(file)) {
       return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
           .lines()
           .filter(line -> line.startsWith(word + " "))

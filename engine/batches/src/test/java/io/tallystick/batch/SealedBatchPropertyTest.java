@@ -136,7 +136,7 @@ class SealedBatchPropertyTest {
 
   @Example
   void the_largest_sealed_batch_is_within_the_named_limit() {
-    assertThat(SealedBatch.lengthOf(BatchLimits.RECORDS_MAX, BatchLimits.SIDE_BYTES_MAX))
+    assertThat(SealedBatch.lengthOf(BatchLimits.RECORDS_MAX, BatchLimits.SALTED_SIDE_BYTES_MAX))
         .isEqualTo(BatchLimits.SEALED_BYTES_MAX);
   }
 }

@@ -40,11 +40,14 @@ final class KeyLimitRules {
   }
 
   private boolean permits(TransferEvent t, int code, int debitSlot, int creditSlot) {
+    boolean own =
+        t.mayDecideFor(accounts.owner(debitSlot)) && t.mayDecideFor(accounts.owner(creditSlot));
     for (int i = 0; i < t.limits.size(); i++) {
       KeyLimit limit = t.limits.get(i);
       if (limit.code() == code
           && limit.debitAccountCode() == accounts.code(debitSlot)
           && limit.creditAccountCode() == accounts.code(creditSlot)
+          && (own || !limit.ownAccounts())
           && limit.covers(t.buffer, t.at)) {
         return true;
       }

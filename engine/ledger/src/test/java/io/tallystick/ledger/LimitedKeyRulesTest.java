@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -94,6 +95,26 @@ class LimitedKeyRulesTest {
             + "restart\n"
             + row
             + " => transfer_not_permitted\ntransfer t card issuer 0 code=8 => created");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "transfer:7:20:21,     transfer t card theirs-too 1 code=7,               created",
+    "transfer:7:20:21:own, transfer t card theirs-too 1 code=7,               transfer_not_permitted",
+    "transfer:7:20:21:own, transfer t card issuer 1 code=7,                   created",
+    "hold:7:20:21:own,     transfer t card theirs-too 1 code=7 flags=pending, transfer_not_permitted",
+    "post:7:20:21,         post t of=for-them,                                created",
+    "post:7:20:21:own,     post t of=for-them,                                transfer_not_permitted",
+    "post:9:20:21:own,     post t of=other-code,                              created",
+    "mark:7:20:21:own mark:7:20:21, transfer t card theirs-too 0 code=7,      created"
+  })
+  void aConfinedLimitAdmitsOnlyTheParticipantsOwnAccounts(
+      String limits, String row, String result) {
+    Script.run(
+        ACCOUNTS
+            + "by 1\ntransfer for-them card theirs-too 1 flags=pending code=7 => created\n"
+            + ("key 1 " + limits + " => created\nrestart\n")
+            + (row + " => " + result));
   }
 
   @Test

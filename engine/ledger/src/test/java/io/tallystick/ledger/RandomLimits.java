@@ -38,7 +38,13 @@ final class RandomLimits {
   private List<KeyLimit> limits() {
     KeyLimit.Kind[] kinds = KeyLimit.Kind.values();
     return Stream.generate(
-            () -> new KeyLimit(kinds[random.nextInt(kinds.length)], code(), code(), code()))
+            () ->
+                new KeyLimit(
+                    kinds[random.nextInt(kinds.length)],
+                    code(),
+                    code(),
+                    code(),
+                    random.nextInt(3) == 0))
         .limit(1 + random.nextInt(8))
         .toList();
   }

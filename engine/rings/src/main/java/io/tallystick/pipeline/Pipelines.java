@@ -26,6 +26,7 @@ import io.tallystick.pipeline.thread.ParkingWaitStrategy;
 import io.tallystick.pipeline.thread.RingThreads;
 import io.tallystick.pipeline.thread.SleepTime;
 import io.tallystick.settlement.HoldShares;
+import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
@@ -90,6 +91,7 @@ public final class Pipelines implements AutoCloseable {
                 parts.store(),
                 parts.ordering(),
                 parts.format(),
+                new SecureRandom(),
                 parts.checkpoints(),
                 background),
             new Stages.Clocks(parts.wallNanos(), System::nanoTime, new SleepTime()),

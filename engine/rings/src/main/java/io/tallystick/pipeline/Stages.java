@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /**
  * The connected stages of a node (batcher, apply and seal) with everything that they share. {@link
@@ -58,6 +59,7 @@ final class Stages {
    *
    * @param termBase added to the log's terms in headers
    * @param format the format that all replicas can read
+   * @param salts source of the entries' salts
    * @param background commits checkpoints
    */
   record Parts(
@@ -68,6 +70,7 @@ final class Stages {
       SealedBatchStore store,
       Ordering ordering,
       GroupFormat format,
+      RandomGenerator salts,
       CheckpointTarget checkpoints,
       Executor background) {}
 
@@ -162,7 +165,8 @@ final class Stages {
         clocks.monotonic(),
         () -> apply.gauge().nextExpiry(),
         room,
-        parts.format());
+        parts.format(),
+        parts.salts());
   }
 
   /** Whether an empty batch is due, because a journal unit is open or a hold has expired. */

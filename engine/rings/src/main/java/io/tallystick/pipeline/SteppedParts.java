@@ -10,12 +10,14 @@ import io.tallystick.pipeline.checkpoint.CheckpointTarget;
 import io.tallystick.pipeline.commit.LedgerPast;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /**
  * The parts of {@link SteppedPipelines}, recovered up to the same batch.
  *
  * @param past the lookup with which the ledger was created
  * @param format the format that all replicas can read
+ * @param salts source of the entries' salts
  * @param checkpoints stores checkpoints
  * @param background commits a checkpoint in a later step
  * @param wallNanos nanoseconds since 1970
@@ -30,6 +32,7 @@ public record SteppedParts(
     SealedBatchStore store,
     Ordering ordering,
     GroupFormat format,
+    RandomGenerator salts,
     CheckpointTarget checkpoints,
     Executor background,
     LongSupplier wallNanos,

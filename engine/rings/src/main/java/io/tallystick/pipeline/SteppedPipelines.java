@@ -50,6 +50,7 @@ public final class SteppedPipelines {
                 parts.store(),
                 parts.ordering(),
                 parts.format(),
+                parts.salts(),
                 parts.checkpoints(),
                 parts.background()),
             new Stages.Clocks(parts.wallNanos(), parts.nanoTime(), () -> 0),

@@ -63,7 +63,8 @@ class GoldenBatchesTest {
         "golden-chain-v1.txt",
         "golden-members-v1.txt",
         "golden-claims-v1.txt",
-        "golden-annotations-v2.txt"
+        "golden-annotations-v2.txt",
+        "golden-salted-v6.txt"
       })
   void areStoredByteForByte(String file) throws Exception {
     List<byte[]> entries = golden(file, "entry");

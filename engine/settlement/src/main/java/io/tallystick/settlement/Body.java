@@ -111,7 +111,8 @@ public record Body(
   public int rowsFormat() {
     int format = BatchFormat.ofRows(kind.wireNumber(), rows, records, 0);
     for (Value value : values) {
-      format = Math.max(format, BatchFormat.ofValue(value.kind));
+      format =
+          Math.max(format, BatchFormat.ofValue(value.kind, value.bytes, 0, value.bytes.length));
     }
     return format;
   }
@@ -122,7 +123,8 @@ public record Body(
         switch (rowsFormat()) {
           case BatchFormat.RESTRICTED -> "restricted accounts";
           case BatchFormat.CONTRACTS -> "escrows, issued ledgers and private ledgers";
-          default -> "limited keys and net debit caps";
+          case BatchFormat.LIMITS -> "limited keys and net debit caps";
+          default -> "limits to own accounts";
         });
   }
 

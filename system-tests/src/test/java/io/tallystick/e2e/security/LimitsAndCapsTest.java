@@ -252,6 +252,30 @@ class LimitsAndCapsTest {
   }
 
   @Test
+  void aConfinedKeyPaysNoStrangerAndAnUnconfinedOneIsWarnedOf() throws Exception {
+    open(member("wallets"), "shop", "EUR", 20, "");
+    open(member("impostor"), "shop", "EUR", 20, "");
+    SignedClient confined = new SignedClient(node.url(), SigningKey.generate());
+    SignedClient unconfined = new SignedClient(node.url(), SigningKey.generate());
+    String add =
+        "participant key add wallets --roles submit --allow transfer:1:1:20%s --public-key %s";
+    assertThat(
+            command(add.formatted(":own", PublicKeyText.write(confined.key.publicKey())))
+                .ok()
+                .text())
+        .doesNotContain("warning");
+    assertThat(
+            command(add.formatted("", PublicKeyText.write(unconfined.key.publicKey()))).ok().text())
+        .contains("warning: transfer:1:1:20 admits any participant's account");
+    assertThat(command("participant key list wallets").ok().out()).contains("transfer:1:1:20:own");
+
+    String toStranger = payment("out", "main", "@impostor/shop", 1);
+    assertThat(confined.result(TRANSFERS, payment("sale", "main", "shop", 1))).isEqualTo("created");
+    assertThat(confined.result(TRANSFERS, toStranger)).isEqualTo("transfer_not_permitted");
+    assertThat(unconfined.result(TRANSFERS, toStranger)).isEqualTo("created");
+  }
+
+  @Test
   void aLimitedKeyRequestsApprovalsOnlyForItsOwnKinds() throws Exception {
     SignedClient bank = member("guarded");
     SignedClient approver = node.banks().key("guarded", "approve");

@@ -4,19 +4,13 @@ import static io.tallystick.system.SignedClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.system.SignedBanks;
 import io.tallystick.system.SignedClient;
 import io.tallystick.system.TestNode;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -200,37 +194,6 @@ class OutsiderTest {
     assertThat(get(outsider, "/v1/transfers/g1").path("agent_owner").asText()).isEqualTo("holder");
     assertThat(send(outsider, row("g2", "main", "@holder/main", 0, escrow.formatted("share-2"))))
         .containsExactly("agent_account_not_found");
-  }
-
-  @Test
-  void aSideDigestConfirmsAGuessedNameButNotOneWithARandomPart() throws Exception {
-    String random = "invoice-18-" + UUID.randomUUID();
-    String uuid = UUID.randomUUID().toString();
-    for (String id : List.of("invoice-17", random, uuid)) {
-      send(bank, row(id, "main", "@holder/main", 1, ""));
-    }
-    assertThat(guess("invoice-17")).contains("invoice-17");
-    assertThat(guess(random)).isEmpty();
-    assertThat(guess(uuid)).isEmpty();
-  }
-
-  /** Tries invoice numbers and key numbers against the header of a transfer's batch. */
-  private static Optional<String> guess(String transfer) throws Exception {
-    JsonNode height = get(bank, "/v1/transfers/" + transfer).path("height");
-    String digest = get(outsider, "/v1/batches/" + height).path("side_digest").asText();
-    for (int invoice = 10; invoice < 100; invoice++) {
-      byte[] name = ("invoice-" + invoice).getBytes(StandardCharsets.US_ASCII);
-      for (int key = 1; key < 10; key++) {
-        ByteBuffer side = ByteBuffer.allocate(64).order(ByteOrder.LITTLE_ENDIAN);
-        side.put((byte) 1).putInt(0).putShort((short) name.length).put(name);
-        side.put((byte) 2).putInt(0).putShort((short) Integer.BYTES).putInt(key);
-        byte[] hash = Sha256.of(side.array(), 0, side.position()).toBytes();
-        if (HexFormat.of().formatHex(hash).equals(digest)) {
-          return Optional.of("invoice-" + invoice);
-        }
-      }
-    }
-    return Optional.empty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.acceptor.AcceptorKey;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.LedgerClient;
@@ -11,6 +12,7 @@ import io.tallystick.client.TransferFlag;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.protocol.member.Roles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +39,12 @@ class AcceptorKeyTest {
       String register = "cards acceptor-key " + folder.resolve("acceptor.pem");
       assertThat(network.run(0, register)).startsWith("registered");
       assertThat(network.run(0, register)).startsWith("was registered before");
+      assertThat(network.run(0, register))
+          .contains("hold:650:650:650:own")
+          .doesNotContain("Rotate");
+      assertThat(network.run(0, "cards acceptor-key " + unconfinedKey(network)))
+          .contains("was registered before", "Rotate it")
+          .doesNotContain(":own");
       assertThat(network.run(1, "cards acceptor-key " + folder.resolve("cards/anna.pem")))
           .contains("key_refused");
       new RemoteLedger(network.anna, Code::isOurs).open(card.drafts());
@@ -73,6 +81,18 @@ class AcceptorKeyTest {
           .containsPattern("card credit +1.00 EUR +iss:B:EUR")
           .contains("Unbacked credits: 1.");
     }
+  }
+
+  /** Registers a key as the command did before format 6. */
+  private Path unconfinedKey(Network network) throws IOException {
+    SigningKey key = SigningKey.generate();
+    Path file = folder.resolve("unconfined.pem");
+    KeyFile.write(file, key);
+    network
+        .anna
+        .participants()
+        .addKey("cards", key.publicKey(), Roles.SUBMIT | Roles.READ, AcceptorKey.UNCONFINED);
+    return file;
   }
 
   private SignedDesk start() throws IOException {

@@ -18,7 +18,7 @@ final class KeyLimitOption {
       split = ",",
       paramLabel = "LIMIT",
       description =
-          "Limit the key to reading and to these transfers: up to 16 of KIND:CODE:DEBIT:CREDIT, with the codes of the transfer and its accounts. Kinds: transfer, balancing, mark, hold, post, void. A rotation without it keeps the old key's limits.")
+          "Limit the key to reading and to these transfers: up to 16 of KIND:CODE:DEBIT:CREDIT[:own], with the codes of the transfer and its accounts; :own admits only the participant's own accounts. Kinds: transfer, balancing, mark, hold, post, void. A rotation without it keeps the old key's limits.")
   List<String> limits = new ArrayList<>();
 
   @Spec(Spec.Target.MIXEE)
@@ -26,6 +26,18 @@ final class KeyLimitOption {
 
   void put(ObjectNode row) {
     Participants.putLimits(row, limits.stream().map(this::parse).toList());
+  }
+
+  /** One line for each limit under which the key can pay other participants. */
+  List<String> warnings() {
+    return limits.stream()
+        .map(this::parse)
+        .filter(limit -> !limit.ownAccounts())
+        .map(
+            limit ->
+                "warning: %s admits any participant's account with the code %d; write %s for own accounts only"
+                    .formatted(limit.text(), limit.creditAccountCode(), limit.confined().text()))
+        .toList();
   }
 
   private KeyLimit parse(String text) {

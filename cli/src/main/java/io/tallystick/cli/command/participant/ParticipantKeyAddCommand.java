@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
       "  ./tallystick participant key add bank-a --public-key desk.pem \\",
       "      --roles submit --not-before 2027-01-01 --not-after 2028-01-01",
       "  ./tallystick participant key add bank-a --public-key till.pem \\",
-      "      --roles submit,read --allow hold:7:100:200,void:7:100:200"
+      "      --roles submit,read --allow hold:7:100:200:own,void:7:100:200:own"
     })
 public final class ParticipantKeyAddCommand extends KeyChangeCommand {
   @Mixin final NewKeyOption added = new NewKeyOption();
@@ -34,6 +34,7 @@ public final class ParticipantKeyAddCommand extends KeyChangeCommand {
     ObjectNode row = JsonNodeFactory.instance.objectNode().put("action", "add");
     added.put(row);
     limits.put(row);
+    limits.warnings().forEach(this::note);
     return submit(client.api(), row, "added");
   }
 }

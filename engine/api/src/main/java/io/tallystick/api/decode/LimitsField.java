@@ -15,10 +15,11 @@ import java.util.Set;
 final class LimitsField {
   private static final List<String> CODES =
       List.of("code", "debit_account_code", "credit_account_code");
+  private static final String OWN_ACCOUNTS = "own_accounts";
   private static final String RULE =
       "an array of 1 to "
           + KeyLimit.PER_KEY_MAX
-          + " objects with kind, code, debit_account_code and credit_account_code; codes are 1 to 65535";
+          + " objects with kind, code, debit_account_code and credit_account_code, and optionally own_accounts; codes are 1 to 65535";
 
   private LimitsField() {}
 
@@ -44,16 +45,20 @@ final class LimitsField {
 
   private static KeyLimit limit(RowInput in) throws IOException {
     KeyLimit.Kind kind = null;
+    boolean own = false;
     int[] codes = new int[CODES.size()];
     Set<String> seen = new HashSet<>();
     while (in.next() != JsonToken.END_OBJECT) {
       String name = in.fieldName();
       in.next();
-      if (!seen.add(name) || !(name.equals("kind") || CODES.contains(name))) {
+      if (!seen.add(name)
+          || !(name.equals("kind") || name.equals(OWN_ACCOUNTS) || CODES.contains(name))) {
         throw in.refused("limits_malformed", name, RULE);
       }
       if (name.equals("kind")) {
         kind = kind(in);
+      } else if (name.equals(OWN_ACCOUNTS)) {
+        own = in.flag();
       } else {
         codes[CODES.indexOf(name)] = (int) in.unsigned(KeyLimit.CODE_MAX);
       }
@@ -61,7 +66,7 @@ final class LimitsField {
     if (kind == null || Arrays.stream(codes).anyMatch(code -> code == 0)) {
       throw in.refused("limits_malformed", null, RULE);
     }
-    return new KeyLimit(kind, codes[0], codes[1], codes[2]);
+    return new KeyLimit(kind, codes[0], codes[1], codes[2], own);
   }
 
   private static KeyLimit.Kind kind(RowInput in) throws IOException {

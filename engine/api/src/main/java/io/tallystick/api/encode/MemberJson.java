@@ -99,6 +99,9 @@ public final class MemberJson {
       json.writeNumberField("code", limit.code());
       json.writeNumberField("debit_account_code", limit.debitAccountCode());
       json.writeNumberField("credit_account_code", limit.creditAccountCode());
+      if (limit.ownAccounts()) {
+        json.writeBooleanField("own_accounts", true);
+      }
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -2,6 +2,7 @@ package io.tallystick.batch.verify;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.BalanceField;
 import io.tallystick.batch.BatchFault;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.SealedBatch;
@@ -67,18 +68,11 @@ public final class LedgerRecordReplay implements RecordReplay {
   private Optional<BatchFault> balanceFault(SealedBatch batch) {
     LedgerReads reads = ledger.reads();
     BatchHeader header = batch.header();
-    if (header.balanceCheckLow() == reads.balanceCheckLow()
-        && header.balanceCheckHigh() == reads.balanceCheckHigh()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        batch.headerFault(
-            "balance_check",
-            hex(reads.balanceCheckHigh(), reads.balanceCheckLow()),
-            hex(header.balanceCheckHigh(), header.balanceCheckLow())));
-  }
-
-  private static String hex(long high, long low) {
-    return "0x%016x%016x".formatted(high, low);
+    BalanceField expected =
+        BalanceField.of(reads.balanceCheckLow(), reads.balanceCheckHigh(), batch.salt());
+    BalanceField found = new BalanceField(header.balanceCheckLow(), header.balanceCheckHigh());
+    return found.equals(expected)
+        ? Optional.empty()
+        : Optional.of(batch.headerFault("balance_check", expected.toString(), found.toString()));
   }
 }

@@ -21,7 +21,7 @@ import java.util.List;
  * <pre>
  * u8   kind (BodyKind's wire number)
  * u8   flags: 1 balances are wanted, 2 notes or names stand beside transfers,
- *      4 the rows require format 3, 8 they require format 4, 16 format 5
+ *      4 the rows require format 3, 8 they require format 4, 16 format 5, 32 format 6
  * i32  rows, 1 … 8190
  *      rows × 128 bytes, the request records as they are
  * i32  names; each: i32 row (ascending), u8 length 1 … 64, that many bytes of UTF-8
@@ -41,6 +41,7 @@ final class BodyCodec {
   private static final int RESTRICTED = 4;
   private static final int CONTRACTS = 8;
   private static final int LIMITS = 16;
+  private static final int SALTED = 32;
   private static final int FIXED_BYTES = 2 + 3 * Integer.BYTES;
   private static final int NAME_HEAD_BYTES = Integer.BYTES + 1;
 
@@ -89,6 +90,7 @@ final class BodyCodec {
     flags |= format >= BatchFormat.RESTRICTED ? RESTRICTED : 0;
     flags |= format >= BatchFormat.CONTRACTS ? CONTRACTS : 0;
     flags |= format >= BatchFormat.LIMITS ? LIMITS : 0;
+    flags |= format >= BatchFormat.SALTED ? SALTED : 0;
     out.u8(body.kind().wireNumber()).u8(flags).i32(body.rows());
     out.bytes(body.records(), 0, body.rows() * Body.RECORD_BYTES);
     List<String> names = body.names();
@@ -114,7 +116,7 @@ final class BodyCodec {
   static Body read(WireReader in) throws Unknown {
     BodyKind kind = kind(in.u8());
     int flags = in.u8();
-    if ((flags & ~(BALANCES | ANNOTATED | RESTRICTED | CONTRACTS | LIMITS)) != 0) {
+    if ((flags & ~(BALANCES | ANNOTATED | RESTRICTED | CONTRACTS | LIMITS | SALTED)) != 0) {
       throw new Unknown("a body with the unknown flags " + flags);
     }
     int rows = in.count(1, Body.ROWS_MAX, "rows of a body");

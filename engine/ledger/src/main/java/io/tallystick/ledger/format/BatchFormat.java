@@ -4,6 +4,7 @@ import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.member.KeyLimit;
 
 /**
  * Format versions of entries and sealed batches (docs/internals/batch-format.md, "Versions"). Each
@@ -26,8 +27,11 @@ public final class BatchFormat {
   /** Adds limited keys and net debit caps; see also {@code BatchFlags.CHECKS_PAYERS}. */
   public static final int LIMITS = 5;
 
+  /** Adds the salt, which every entry of this version has, and limits to own accounts. */
+  public static final int SALTED = 6;
+
   /** The newest version that this release reads and writes. */
-  public static final int NEWEST = LIMITS;
+  public static final int NEWEST = SALTED;
 
   private BatchFormat() {}
 
@@ -74,11 +78,12 @@ public final class BatchFormat {
     return FIRST;
   }
 
-  /** The lowest version whose rules cover a side item, by its {@link SideKind}. */
-  public static int ofValue(int kind) {
+  /** The lowest version whose rules cover a side item of a {@link SideKind}. */
+  public static int ofValue(int kind, byte[] value, int offset, int length) {
     return switch (kind) {
       case SideKind.FULFILMENT, SideKind.DECISION -> CONTRACTS;
-      case SideKind.LIMITS, SideKind.CAPS -> LIMITS;
+      case SideKind.LIMITS -> KeyLimit.anyConfined(value, offset, length) ? SALTED : LIMITS;
+      case SideKind.CAPS -> LIMITS;
       default -> FIRST;
     };
   }

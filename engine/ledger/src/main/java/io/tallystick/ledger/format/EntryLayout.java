@@ -4,14 +4,14 @@ package io.tallystick.ledger.format;
  * Offsets of an entry, the form of a batch in the Raft log. Little-endian:
  *
  * <pre>
- *  0  format version  u16  1 … 5
+ *  0  format version  u16  1 … 6
  *  2  flags           u16  1 closes its journal unit, 2 participants share the limit on open
  *                          holds, 4 the rules of version 5 apply
  *  4  entry bytes     u32  including the checksum
  *  8  T               u64  at least events + 8,190, below 2^63
  * 16  events          u32  0 … 8,190: the rows of all bodies
  * 20  bodies          u32
- * 24  side bytes      u32  0 … 1,048,576
+ * 24  side bytes      u32  0 … 1,048,576, and 23 more for the salt
  * 28  pendings max    u32  the leader's limit on open holds, up to 134,217,728; 0: 4,000,000
  * 32  the bodies, the side section, and the CRC-32C (u32) of all bytes before it
  * </pre>

@@ -7,6 +7,11 @@ import io.tallystick.protocol.member.ValueKind;
  * which kinds a batch may contain.
  */
 public final class SideKind {
+  /**
+   * The batch's salt. It belongs to no row, so it is outside the range and readers start after it.
+   */
+  public static final int SALT = 0;
+
   /** The name by which an account was created: printable UTF-8. */
   public static final int NAME = 1;
 

@@ -295,14 +295,14 @@ public final class NaiveLedger {
     if (!t.resolves()) {
       NaiveAccount dr = accounts.get(t.debit());
       return NaiveLimits.permit(
-          keyLimits, t, null, row.actsFor(dr) ? dr : null, accounts.get(t.credit()));
+          keyLimits, row, null, row.actsFor(dr) ? dr : null, accounts.get(t.credit()));
     }
     NaiveTransfer hold =
         open.containsKey(t.pendingId()) ? transfers.get(t.pendingId()).request() : null;
     return (hold == null || escrows.party(row, hold) != null)
-        ? NaiveLimits.permit(keyLimits, t, null, null, null)
+        ? NaiveLimits.permit(keyLimits, row, null, null, null)
         : NaiveLimits.permit(
-            keyLimits, t, hold, accounts.get(hold.debit()), accounts.get(hold.credit()));
+            keyLimits, row, hold, accounts.get(hold.debit()), accounts.get(hold.credit()));
   }
 
   private NaiveRules.Payer payer(int submitter, NaiveAccount cr, BigInteger amount) {

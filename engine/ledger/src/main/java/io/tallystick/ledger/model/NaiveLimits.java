@@ -26,10 +26,11 @@ final class NaiveLimits {
    */
   static boolean permit(
       List<KeyLimit> limits,
-      NaiveTransfer t,
+      NaiveEscrows.Row row,
       NaiveTransfer hold,
       NaiveAccount dr,
       NaiveAccount cr) {
+    NaiveTransfer t = row.transfer();
     return limits.isEmpty()
         || limits.stream()
             .filter(limit -> kinds(t).contains(limit.kind()))
@@ -40,7 +41,8 @@ final class NaiveLimits {
                     dr == null
                         || cr == null
                         || (limit.debitAccountCode() == dr.code()
-                            && limit.creditAccountCode() == cr.code()));
+                            && limit.creditAccountCode() == cr.code()
+                            && (!limit.ownAccounts() || (row.actsFor(dr) && row.actsFor(cr)))));
   }
 
   private static Set<Kind> kinds(NaiveTransfer t) {

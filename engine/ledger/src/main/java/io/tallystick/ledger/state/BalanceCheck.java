@@ -3,7 +3,8 @@ package io.tallystick.ledger.state;
 /**
  * The balance check of a batch header: a 128-bit sum over all accounts that tells diverged replicas
  * apart. It is linear in the balances, so that a transfer costs a few multiplications; it is no
- * security measure.
+ * security measure. The difference of two sums reveals a payment, so from format 6 on a header has
+ * only a salted hash of it.
  *
  * <p>Let {@code key(s, f) = mix((8 s + f) · 0x9e3779b97f4a7c15 mod 2^64)}, {@code mix} as in {@link
  * IdHash#mix}. For the account of slot {@code s} (accounts count from 0 in order of creation) with

@@ -2,6 +2,7 @@ package io.tallystick.ledger.state;
 
 import io.tallystick.base.Checks;
 import io.tallystick.ledger.format.BatchFormat;
+import io.tallystick.ledger.format.SideKind;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.CapChange;
@@ -351,7 +352,7 @@ public final class LedgerState {
   public void limitKey(int key, List<KeyLimit> limits) {
     byte[] bytes = KeyLimit.write(limits);
     keys.limits(key, names.add(bytes, 0, bytes.length));
-    requireFormat(BatchFormat.LIMITS);
+    requireFormat(BatchFormat.ofValue(SideKind.LIMITS, bytes, 0, bytes.length));
   }
 
   /** The limits of a key; empty if it has none, and for {@link KeyTable#NO_KEY}. */

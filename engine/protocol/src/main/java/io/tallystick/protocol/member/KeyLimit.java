@@ -19,13 +19,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A kind of transfer that a limited key may submit, written {@code hold:630:20:20}. The limits of a
- * key accompany its row ({@link ValueKind#LIMITS}), each as four little-endian u16: the kind's
- * number, then the three codes.
+ * A kind of transfer that a limited key may submit, written {@code hold:630:20:20:own}. The limits
+ * of a key accompany its row ({@link ValueKind#LIMITS}), each as four little-endian u16: the kind's
+ * number, plus 256 with {@code ownAccounts}, then the three codes.
  *
  * @param code the transfer's code, 1 … 65,535 like the others; for a post or void, that of the hold
+ * @param ownAccounts whether both accounts must belong to the key's participant. Each participant
+ *     chooses its own codes, so without this any of them can open an account that the key may pay
  */
-public record KeyLimit(Kind kind, int code, int debitAccountCode, int creditAccountCode) {
+public record KeyLimit(
+    Kind kind, int code, int debitAccountCode, int creditAccountCode, boolean ownAccounts) {
   /** Maximum number of limits of a key. */
   public static final int PER_KEY_MAX = 16;
 
@@ -35,8 +38,10 @@ public record KeyLimit(Kind kind, int code, int debitAccountCode, int creditAcco
   public static final int ROLES = Roles.SUBMIT | Roles.READ | Roles.AUDITOR;
 
   private static final int BYTES = 4 * Short.BYTES;
+  private static final int OWN_ACCOUNTS = 0x100;
+  private static final String OWN = ":own";
   private static final Pattern TEXT =
-      Pattern.compile("([a-z]+):([0-9]{1,5}):([0-9]{1,5}):([0-9]{1,5})");
+      Pattern.compile("([a-z]+):([0-9]{1,5}):([0-9]{1,5}):([0-9]{1,5})(" + OWN + ")?");
   private static final int BALANCING_FLAGS =
       TransferFlags.BALANCING_DEBIT | TransferFlags.BALANCING_CREDIT;
 
@@ -93,6 +98,16 @@ public record KeyLimit(Kind kind, int code, int debitAccountCode, int creditAcco
         "the codes of a limit are 1 to 65535");
   }
 
+  /** A limit that admits every participant's accounts. */
+  public KeyLimit(Kind kind, int code, int debitAccountCode, int creditAccountCode) {
+    this(kind, code, debitAccountCode, creditAccountCode, false);
+  }
+
+  /** The same limit, confined to the accounts of the key's participant. */
+  public KeyLimit confined() {
+    return new KeyLimit(kind, code, debitAccountCode, creditAccountCode, true);
+  }
+
   private static boolean isCode(int code) {
     return code >= 1 && code <= CODE_MAX;
   }
@@ -109,7 +124,14 @@ public record KeyLimit(Kind kind, int code, int debitAccountCode, int creditAcco
   }
 
   public String text() {
-    return kind.wireName() + ":" + code + ":" + debitAccountCode + ":" + creditAccountCode;
+    return kind.wireName()
+        + ":"
+        + code
+        + ":"
+        + debitAccountCode
+        + ":"
+        + creditAccountCode
+        + (ownAccounts ? OWN : "");
   }
 
   /**
@@ -125,29 +147,46 @@ public record KeyLimit(Kind kind, int code, int debitAccountCode, int creditAcco
                 Kind.ofName(parts.group(1)),
                 Integer.parseInt(parts.group(2)),
                 Integer.parseInt(parts.group(3)),
-                Integer.parseInt(parts.group(4)))
+                Integer.parseInt(parts.group(4)),
+                parts.group(5) != null)
             : Optional.empty();
     return limit.orElseThrow(
         () ->
             TallystickException.of(
                 ErrorKind.INVALID,
                 "limit_malformed",
-                "write KIND:CODE:DEBIT_ACCOUNT_CODE:CREDIT_ACCOUNT_CODE, with codes from 1 to 65535 and one of the kinds "
+                "write KIND:CODE:DEBIT_ACCOUNT_CODE:CREDIT_ACCOUNT_CODE[:own], with codes from 1 to 65535 and one of the kinds "
                     + Kind.names()));
   }
 
-  private static Optional<KeyLimit> of(Optional<Kind> kind, int code, int debit, int credit) {
+  private static Optional<KeyLimit> of(
+      Optional<Kind> kind, int code, int debit, int credit, boolean own) {
     return kind.filter(known -> isCode(code) && isCode(debit) && isCode(credit))
-        .map(known -> new KeyLimit(known, code, debit, credit));
+        .map(known -> new KeyLimit(known, code, debit, credit, own));
   }
 
   public static byte[] write(List<KeyLimit> limits) {
     ByteBuffer out = ByteBuffer.allocate(limits.size() * BYTES).order(ByteOrder.LITTLE_ENDIAN);
     for (KeyLimit limit : limits) {
-      out.putShort((short) limit.kind.number).putShort((short) limit.code);
+      int number = limit.kind.number | (limit.ownAccounts ? OWN_ACCOUNTS : 0);
+      out.putShort((short) number).putShort((short) limit.code);
       out.putShort((short) limit.debitAccountCode).putShort((short) limit.creditAccountCode);
     }
     return out.array();
+  }
+
+  /** Whether any of these encoded limits has {@link #ownAccounts}. */
+  public static boolean anyConfined(byte[] bytes, int offset, int length) {
+    for (int at = offset; at + BYTES <= offset + length; at += BYTES) {
+      if (isConfined(bytes, at)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isConfined(byte[] bytes, int at) {
+    return (getShort(bytes, at) & OWN_ACCOUNTS) != 0;
   }
 
   /** Decodes 1 … {@link #PER_KEY_MAX} limits; empty if the bytes are malformed. */
@@ -157,10 +196,15 @@ public record KeyLimit(Kind kind, int code, int debitAccountCode, int creditAcco
     }
     List<KeyLimit> limits = new ArrayList<>();
     for (int at = 0; at < bytes.length; at += BYTES) {
-      int number = getShort(bytes, at);
+      int number = getShort(bytes, at) & ~OWN_ACCOUNTS;
       Optional<Kind> kind =
           Arrays.stream(Kind.values()).filter(one -> one.number == number).findFirst();
-      of(kind, getShort(bytes, at + 2), getShort(bytes, at + 4), getShort(bytes, at + 6))
+      of(
+              kind,
+              getShort(bytes, at + 2),
+              getShort(bytes, at + 4),
+              getShort(bytes, at + 6),
+              isConfined(bytes, at))
           .ifPresent(limits::add);
     }
     return limits.size() * BYTES == bytes.length

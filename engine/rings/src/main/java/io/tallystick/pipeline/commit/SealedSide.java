@@ -45,6 +45,7 @@ final class SealedSide {
       entry.rewind();
     }
     side.clear();
+    entry.salt().ifPresent(side::addSalt);
     annotated = submitters.count() > 0;
     int run = 0;
     Iterator<ValuesBeside.Value> values = output.beside().iterator();

@@ -7,6 +7,7 @@ import io.tallystick.batch.BatchFlags;
 import io.tallystick.batch.BatchStamps;
 import io.tallystick.batch.BodyFlags;
 import io.tallystick.batch.EntryWriter;
+import io.tallystick.batch.Salt;
 import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
@@ -15,6 +16,7 @@ import io.tallystick.settlement.BodyKind;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /**
  * Combines waiting bodies into proposals and assigns timestamps. It takes all available bodies
@@ -32,6 +34,7 @@ public final class Batcher implements EventHandler<IngressSlot> {
   private final LongSupplier nextExpiry;
   private final LedgerRoom room;
   private final GroupFormat format;
+  private final RandomGenerator salts;
   private PendingBatch pending = new PendingBatch();
 
   /** T of the newest batch proposed here, or applied before this node led; never decreases. */
@@ -49,6 +52,7 @@ public final class Batcher implements EventHandler<IngressSlot> {
   /**
    * @param room limits of the ledger's growth, for all replicas while this node leads
    * @param format the format that all replicas can read
+   * @param salts source of the entries' salts
    */
   public Batcher(
       Ordering ordering,
@@ -58,7 +62,8 @@ public final class Batcher implements EventHandler<IngressSlot> {
       LongSupplier nanoTime,
       LongSupplier nextExpiry,
       LedgerRoom room,
-      GroupFormat format) {
+      GroupFormat format,
+      RandomGenerator salts) {
     this.ordering = ordering;
     this.flight = flight;
     this.clock = clock;
@@ -67,6 +72,7 @@ public final class Batcher implements EventHandler<IngressSlot> {
     this.nextExpiry = nextExpiry;
     this.room = room;
     this.format = format;
+    this.salts = salts;
   }
 
   /**
@@ -255,6 +261,10 @@ public final class Batcher implements EventHandler<IngressSlot> {
     int named = most == LedgerLimits.PENDINGS_MAX_DEFAULT ? 0 : most;
     int rules =
         (shares ? BatchFlags.SHARES_PENDINGS : 0) | (checksPayers ? BatchFlags.CHECKS_PAYERS : 0);
+    // The group's format can fall again between gathering a body and this call.
+    if (format.allows(GroupFormat.SALTED) || entry.requiresSalt()) {
+      entry.salt(Salt.draw(salts));
+    }
     entry.finish(stamp, flags | rules, named);
   }
 

@@ -25,6 +25,7 @@ import io.tallystick.simulation.disk.SimulatedFileAccess;
 import io.tallystick.simulation.disk.SimulatedLogFiles;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
@@ -262,6 +263,7 @@ final class NodeLife {
         stores.store,
         order,
         format,
+        new SplittableRandom(((long) number << Integer.SIZE) + machine.process().life()),
         stores.checkpoints,
         work -> machine.later(machine.pace().diskNanos(), work),
         machine.clock()::wallNanos,

@@ -21,6 +21,7 @@ import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -70,7 +72,8 @@ class BatcherTest {
               OptionalInt.of(LedgerLimits.PENDINGS_MAX_DEFAULT),
               () -> gauge,
               submitter -> accountsOfSubmitter),
-          format);
+          format,
+          new SplittableRandom(1));
 
   /** Settles every proposal immediately. */
   private final class Order extends DelegatingOrdering {
@@ -264,6 +267,41 @@ class BatcherTest {
     assertThat(settled).extracting(EntryReader::rulesFormat).containsExactly(1, 2, 5, 1);
     assertThat(settled).extracting(EntryReader::version).containsExactly(1, 2, 2, 1);
     assertThat(settled.get(2).headerFlags()).isZero();
+  }
+
+  @Test
+  void everyEntryGetsAFreshSaltOnceEveryNodeReadsFormatSix() throws Exception {
+    format.reported(2, GroupFormat.LIMITS, 0);
+    submit();
+    format.reported(2, GroupFormat.SALTED, 0);
+    submit();
+    submit();
+    unit.resumeOpen(nanoTime.get());
+    batcher.onEvent(new IngressSlot(), 0, true);
+
+    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 1, 6, 6, 6);
+    assertThat(settled.get(4).eventCount()).isZero();
+    assertThat(settled.stream().flatMap(entry -> entry.salt().stream()).distinct()).hasSize(3);
+  }
+
+  @Test
+  void confinedLimitsWaitUntilEveryNodeReadsFormatSix() throws Exception {
+    byte[] limits =
+        KeyLimit.write(List.of(KeyLimit.parse("mark:1:1:1"), KeyLimit.parse("hold:1:1:1:own")));
+    Body body =
+        new Body(BodyKind.KEYS, 1, new byte[Body.RECORD_BYTES], List.of(), false)
+            .with(List.of(new Body.Value(0, SideKind.LIMITS, limits)));
+    format.reported(2, GroupFormat.LIMITS, 0);
+    CompletableFuture<Outcome> refused = new CompletableFuture<>();
+    submit(body, refused, Long.MAX_VALUE);
+    assertThat(refused)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withMessageContaining("limits to own accounts can be stored once all nodes");
+
+    format.reported(2, GroupFormat.SALTED, 0);
+    submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
+    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 6);
   }
 
   /** The stages pass the version of a batch to the group as its format. */

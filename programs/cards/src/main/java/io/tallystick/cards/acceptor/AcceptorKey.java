@@ -15,9 +15,9 @@ public final class AcceptorKey {
   /**
    * Cards, their debts and their issuers share one account code, so the kinds are what keeps the
    * key from funding a card: it can post nothing, and a repayment credits only an account that
-   * owes.
+   * owes. Keys that were registered before format 6 have these limits.
    */
-  public static final List<KeyLimit> LIMITS =
+  public static final List<KeyLimit> UNCONFINED =
       List.of(
           new KeyLimit(KeyLimit.Kind.HOLD, Code.HOLD, CARDS, CARDS),
           new KeyLimit(KeyLimit.Kind.VOID, Code.HOLD, CARDS, CARDS),
@@ -26,6 +26,9 @@ public final class AcceptorKey {
           new KeyLimit(KeyLimit.Kind.MARK, Code.MESSAGE, MARKS, MARKS),
           new KeyLimit(KeyLimit.Kind.MARK, Code.WRONG_EXPIRY, MARKS, MARKS),
           new KeyLimit(KeyLimit.Kind.MARK, Codes.SNAPSHOT_ANCHOR, MARKS, MARKS));
+
+  /** Confined, since any participant can open an account with the code of a card. */
+  public static final List<KeyLimit> LIMITS = UNCONFINED.stream().map(KeyLimit::confined).toList();
 
   private AcceptorKey() {}
 }

@@ -13,6 +13,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.member.KeyLimit;
+import io.tallystick.protocol.member.KeyResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,13 @@ final class AcceptorKeyCommand extends LedgerCommand {
     new Catalogue(ledger).membersAsOf(Long.MAX_VALUE);
     // The key cannot open the accounts that vouch for its snapshots.
     ledger.open(SharedAccounts.anchors());
-    RowResult result = connection.addLimitedKey(publicKey, AcceptorKey.LIMITS);
+    List<KeyLimit> registered = AcceptorKey.LIMITS;
+    RowResult result = connection.addLimitedKey(publicKey, registered);
+    if (result.result().equals(KeyResult.KEY_ALREADY_USED.wireName())) {
+      // The key is known, so this adds nothing: it only compares the limits.
+      registered = AcceptorKey.UNCONFINED;
+      result = connection.addLimitedKey(publicKey, registered);
+    }
     if (!result.isSettled()) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
@@ -51,7 +58,11 @@ final class AcceptorKeyCommand extends LedgerCommand {
           "the ledger refused the key in %s: %s. It takes signed requests, and a key that was never registered otherwise: create one with ./tallystick key create"
               .formatted(file, result.result()));
     }
-    List<String> limits = AcceptorKey.LIMITS.stream().map(KeyLimit::text).toList();
+    if (!registered.equals(AcceptorKey.LIMITS)) {
+      warn(
+          "This key can also hold funds in favour of other participants' accounts. Rotate it: register a new key with this command, restart the acceptors with it, and revoke this one.");
+    }
+    List<String> limits = registered.stream().map(KeyLimit::text).toList();
     if (connection.isJson()) {
       ObjectNode answer = JsonNodeFactory.instance.objectNode().put("result", result.result());
       limits.forEach(answer.putArray("limits")::add);

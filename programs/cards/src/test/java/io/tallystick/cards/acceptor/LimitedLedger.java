@@ -22,7 +22,7 @@ final class LimitedLedger extends ForwardingLedger {
       KeyLimit limit =
           new KeyLimit(
               kind(row), row.code(), code(row.movement().debit()), code(row.movement().credit()));
-      if (!AcceptorKey.LIMITS.contains(limit) || !AcceptorCodes.includes(row.code())) {
+      if (!AcceptorKey.LIMITS.contains(limit.confined()) || !AcceptorCodes.includes(row.code())) {
         throw new IllegalStateException("not permitted: " + limit.text());
       }
     }

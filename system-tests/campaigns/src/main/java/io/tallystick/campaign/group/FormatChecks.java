@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.batch.BatchHeader;
 import io.tallystick.campaign.history.Findings;
 import io.tallystick.client.Participants;
+import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.protocol.key.PublicKeyText;
@@ -13,6 +15,7 @@ import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,6 +26,8 @@ final class FormatChecks {
   private static final String PARTICIPANTS = "/v1/participants";
   private static final String ACCOUNTS = "/v1/accounts";
   private static final String RESTRICTIONS = ACCOUNTS + "/restrictions";
+  private static final List<KeyLimit> MARKS = List.of(KeyLimit.parse("mark:1:1:1"));
+  private static final List<KeyLimit> CONFINED = List.of(KeyLimit.parse("transfer:1:1:1:own"));
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
@@ -38,23 +43,37 @@ final class FormatChecks {
     return new JsonClient(plan.url(node), plan.operator().orElse(null));
   }
 
-  /** Whether a node's release has format 3. */
-  boolean knowsRestrictions(int node) throws IOException {
+  /** The newest format of a node's release, as far as these checks distinguish them. */
+  int newestFormat(int node) throws IOException {
     try (JsonClient client = operator(node)) {
-      return client.require(ACCOUNTS + "/campaign:1").has("restricted");
+      if (client.text("/openapi.yaml").orElse("").contains("debit_account_code")) {
+        return BatchFormat.LIMITS;
+      }
+      boolean restricts = client.require(ACCOUNTS + "/campaign:1").has("restricted");
+      return restricts ? BatchFormat.RESTRICTED : BatchFormat.FIRST;
     }
+  }
+
+  /** The format version of the newest batch that a node has sealed. */
+  private static int lastVersion(JsonClient client) throws IOException {
+    long height = client.require("/v1/status").path("sealed_height").asLong();
+    String header = client.require("/v1/batches/" + height).path("header").asText();
+    return BatchHeader.decode(HexFormat.of().parseHex(header), 0).formatVersion();
   }
 
   /**
    * While a node runs the earlier release, nothing new is stored, whichever node leads.
    *
-   * @param restricts whether that release {@link #knowsRestrictions}
+   * @param earlier the {@link #newestFormat} of that release
    */
-  void requireWaiting(int node, boolean restricts) throws IOException {
+  void requireWaiting(int node, int earlier) throws IOException {
     Map<String, String> requests = new TreeMap<>();
-    requests.put(PARTICIPANTS, participant("too-early", 1, "\"5\""));
-    requests.put(PARTICIPANTS + "/too-early/keys", key(SigningKey.generate(), true));
-    if (!restricts) {
+    requests.put(PARTICIPANTS + "/not-yet/keys", key(SigningKey.generate(), CONFINED));
+    if (earlier < BatchFormat.LIMITS) {
+      requests.put(PARTICIPANTS, participant("too-early", 1, "\"5\""));
+      requests.put(PARTICIPANTS + "/too-early/keys", key(SigningKey.generate(), MARKS));
+    }
+    if (earlier < BatchFormat.RESTRICTED) {
       requests.put(
           ACCOUNTS,
           "{\"id\": \"too-early\", \"ledger\": \"EUR\", \"code\": 1, \"restricted\": true}");
@@ -69,6 +88,9 @@ final class FormatChecks {
                   "node " + node + " does not refuse " + body + " in a mixed group: " + answer);
             }
           });
+      if (lastVersion(client) >= BatchFormat.SALTED) {
+        findings.add("node " + node + " has a salted batch in a mixed group");
+      }
     }
   }
 
@@ -77,6 +99,11 @@ final class FormatChecks {
     annotate(node);
     restrict(node);
     limit(node);
+    try (JsonClient client = operator(node)) {
+      if (lastVersion(client) < BatchFormat.SALTED) {
+        findings.add("node " + node + " has no salted batch after the upgrade");
+      }
+    }
   }
 
   /** Sets a cap and limits a key; with signed requests, also tries them. */
@@ -88,8 +115,8 @@ final class FormatChecks {
         JsonClient member = new JsonClient(plan.url(node), new RequestSigner(free));
         JsonClient till = new JsonClient(plan.url(node), new RequestSigner(limited))) {
       expect(operator, PARTICIPANTS, participant(code, 1, "null"), "created");
-      expect(operator, PARTICIPANTS + "/" + code + "/keys", key(free, false), "created");
-      expect(operator, PARTICIPANTS + "/" + code + "/keys", key(limited, true), "created");
+      expect(operator, PARTICIPANTS + "/" + code + "/keys", key(free, List.of()), "created");
+      expect(operator, PARTICIPANTS + "/" + code + "/keys", key(limited, CONFINED), "created");
       expect(operator, PARTICIPANTS, participant(code, 2, "\"5\""), "created");
       if (plan.operator().isPresent()) {
         String payee = "payee:" + node;
@@ -119,10 +146,10 @@ final class FormatChecks {
         .formatted(code, version, cap);
   }
 
-  private static String key(SigningKey key, boolean limited) {
+  private static String key(SigningKey key, List<KeyLimit> limits) {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
     row.put("public_key", PublicKeyText.write(key.publicKey())).putArray("roles").add("submit");
-    Participants.putLimits(row, limited ? List.of(KeyLimit.parse("mark:1:1:1")) : List.of());
+    Participants.putLimits(row, limits);
     return row.toString();
   }
 

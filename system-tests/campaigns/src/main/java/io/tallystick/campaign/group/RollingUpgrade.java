@@ -78,7 +78,7 @@ final class RollingUpgrade implements AutoCloseable {
     clients.start(CLIENTS, ROWS_PER_SECOND);
     clients.resume();
     bench.pause(loadMs, loadMs);
-    boolean restricts = formats.knowsRestrictions(1);
+    int earlier = formats.newestFormat(1);
     // The first leader is upgraded last, as operators do it.
     int leader = group.awaitLeader();
     List<Integer> order = new ArrayList<>(plan.numbers());
@@ -91,7 +91,7 @@ final class RollingUpgrade implements AutoCloseable {
       for (int next : moves(node, waiting)) {
         lead(next);
         if (!waiting.isEmpty()) {
-          formats.requireWaiting(node, restricts);
+          formats.requireWaiting(node, earlier);
         }
         if (findings.count() > 0) {
           return findings;
