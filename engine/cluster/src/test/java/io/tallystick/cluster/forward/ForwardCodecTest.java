@@ -12,6 +12,8 @@ import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
+import io.tallystick.protocol.member.KeyLimit;
+import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -239,11 +241,23 @@ class ForwardCodecTest {
   }
 
   @Test
+  void aConfinedLimitHasAFlagThatEarlierReleasesRefuse() {
+    byte[] limits = KeyLimit.write(List.of(KeyLimit.parse("hold:1:1:1:own")));
+    Body body =
+        new Body(BodyKind.KEYS, 1, new byte[Body.RECORD_BYTES], List.of(), false)
+            .with(List.of(new Body.Value(0, ValueKind.LIMITS, limits)));
+    int flagsAt = 24 + 4 + ADDRESS.length() + 8 + 4 + 1;
+    byte[] bytes = bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, body));
+    assertThat(bytes[flagsAt] & 32).isEqualTo(32);
+    assertThat(read(bytes)).isInstanceOf(Forward.class);
+  }
+
+  @Test
   void aBodyWithAFlagOrKindThatIsNotKnownIsNotTakenWithoutIt() {
     byte[] good = bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, Samples.transfers(1)));
     int kindAt = 24 + 4 + ADDRESS.length() + 8 + 4;
     byte[] flagged = good.clone();
-    flagged[kindAt + 1] = 32;
+    flagged[kindAt + 1] = 64;
     byte[] otherKind = good.clone();
     otherKind[kindAt] = 99;
     for (byte[] bytes : List.of(flagged, otherKind)) {

@@ -32,15 +32,16 @@ class GroupFormatTest {
       textBlock =
           """
           node 1 alone is upgraded                 |         | 0 | 1 | 2 3
-          node 3 runs the first release or is down | 2=5     | 0 | 1 | 3
-          node 3 reads format 2                    | 2=5 3=2 | 2 | 2 | 3
-          node 3 reads format 3                    | 2=5 3=3 | 2 | 3 | 3
-          node 3 reads format 4                    | 2=5 3=4 | 2 | 4 | 3
-          all have reported                        | 2=5 3=5 | 0 | 5 |
-          node 3 runs a later release              | 2=5 3=6 | 0 | 5 |
-          stored batches have it                   |         | 5 | 5 |
+          node 3 runs the first release or is down | 2=6     | 0 | 1 | 3
+          node 3 reads format 2                    | 2=6 3=2 | 2 | 2 | 3
+          node 3 reads format 3                    | 2=6 3=3 | 2 | 3 | 3
+          node 3 reads format 4                    | 2=6 3=4 | 2 | 4 | 3
+          node 3 reads format 5                    | 2=6 3=5 | 5 | 5 | 3
+          all have reported                        | 2=6 3=6 | 0 | 6 |
+          node 3 runs a later release              | 2=6 3=7 | 0 | 6 |
+          stored batches have it                   |         | 6 | 6 |
           stored batches have format 2             |         | 2 | 2 | 2 3
-          stored batches are of the first release  | 2=5     | 1 | 1 | 3
+          stored batches are of the first release  | 2=6     | 1 | 1 | 3
           """)
   void aNewerFormatIsWrittenOnceAllReadIt(
       String when, String reported, int stored, int written, String waitsFor) {
