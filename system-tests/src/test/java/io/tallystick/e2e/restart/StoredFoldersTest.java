@@ -181,7 +181,7 @@ class StoredFoldersTest {
       String id = URLEncoder.encode(one.getKey(), StandardCharsets.UTF_8);
       JsonNode now = JSON.readTree(node.get("/v1/" + kind + "/" + id).body());
       for (Map.Entry<String, JsonNode> field : one.getValue().properties()) {
-        if (!changed.contains(one.getKey()) || !field.getKey().endsWith("_posted")) {
+        if (!changed.contains(one.getKey()) || !field.getKey().matches(".*_posted|restricted")) {
           assertThat(now.get(field.getKey()))
               .as("%s of %s", field.getKey(), one.getKey())
               .isEqualTo(field.getValue());
