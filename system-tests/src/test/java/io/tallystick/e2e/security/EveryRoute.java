@@ -1,11 +1,14 @@
 package io.tallystick.e2e.security;
 
+import static java.util.Map.entry;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,34 +25,36 @@ final class EveryRoute {
   private static final List<String> ACCOUNTS = List.of("customer:1", "@bank%2Fa", "@bank%2Fc");
   private static final List<String> NUMBERS = List.of("0", "1");
 
+  private static final List<String> HEIGHTS =
+      IntStream.rangeClosed(1, TwinLedger.HEIGHTS).mapToObj(Integer::toString).toList();
+
   /** By the path up to the parameter, or else by the parameter alone. */
   private static final Map<String, List<String>> IN_PATH =
-      Map.of(
-          "/v1/accounts/{id}", ACCOUNTS,
-          "/v1/transfers/{id}", List.of("t-1", "@bank%2Finvoice-17", "@bank%2Fheld-17"),
-          "/v1/ledgers/{id}", List.of("EUR", "CLUB", "30002"),
-          "{code}", List.of("outsider", "bank"),
-          "{height}",
-              Stream.iterate(1, h -> h + 1).limit(TwinLedger.HEIGHTS).map(String::valueOf).toList(),
-          "{what}", List.of("t-1", "@bank%2Finvoice-17"),
-          "{node}", List.of("1"),
-          "{level}", NUMBERS,
-          "{number}", NUMBERS,
-          "{file}", List.of("format.js"));
+      Map.ofEntries(
+          entry("/v1/accounts/{id}", ACCOUNTS),
+          entry("/v1/transfers/{id}", List.of("t-1", "@bank%2Finvoice-17", "@bank%2Fheld-17")),
+          entry("/v1/ledgers/{id}", List.of("EUR", "CLUB", "30002")),
+          entry("{code}", List.of("outsider", "bank")),
+          entry("{height}", HEIGHTS),
+          entry("{what}", List.of("t-1", "@bank%2Finvoice-17")),
+          entry("{node}", List.of("1")),
+          entry("{level}", NUMBERS),
+          entry("{number}", NUMBERS),
+          entry("{file}", List.of("format.js")));
 
   /** Filters that match the hidden data of only one of the ledgers, and starts of lists. */
   private static final Map<String, List<String>> IN_QUERY =
-      Map.of(
-          "account", ACCOUNTS,
-          "ledger", List.of("EUR", "30002"),
-          "submitter", List.of("bank"),
-          "code", List.of("17"),
-          "user_data_64", List.of("17"),
-          "amount_min", List.of("5000000"),
-          "amount_max", List.of("5000000"),
-          "name_prefix", List.of("a", "@bank%2F"),
-          "limit", List.of("1"),
-          "after", List.of("0"));
+      Map.ofEntries(
+          entry("account", ACCOUNTS),
+          entry("ledger", List.of("EUR", "30002")),
+          entry("submitter", List.of("bank")),
+          entry("code", List.of("17")),
+          entry("user_data_64", List.of("17")),
+          entry("amount_min", List.of("5000000")),
+          entry("amount_max", List.of("5000000")),
+          entry("name_prefix", List.of("a", "@bank%2F")),
+          entry("limit", List.of("1")),
+          entry("after", List.of("0")));
 
   /** Bodies of operations whose description has no example. */
   private static final Map<String, String> BODIES =
