@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,15 +48,12 @@ public final class LinkMesh implements Network, AutoCloseable {
     LinkMesh mesh = new LinkMesh(folder);
     int nodes = remotingPorts.size();
     for (int from = 1; from <= nodes; from++) {
-      StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
-      hosts.append(LISTENING_HOST).append(' ').append(name(from)).append('\n');
       for (int to = 1; to <= nodes; to++) {
         if (to != from) {
           mesh.link(from, to, remotingPorts.get(to - 1), seed + from * nodes + to);
-          hosts.append(address(from, to)).append(' ').append(name(to)).append('\n');
         }
       }
-      Files.writeString(mesh.hosts(from), hosts);
+      mesh.resolveNames(from, true);
     }
     return mesh;
   }
@@ -86,6 +84,19 @@ public final class LinkMesh implements Network, AutoCloseable {
   @Override
   public List<String> javaOptions(int node) {
     return List.of("-Djdk.net.hosts.file=" + hosts(node));
+  }
+
+  /** Sets whether a node can resolve the other nodes' names. Its open connections stay. */
+  public void resolveNames(int node, boolean resolves) throws IOException {
+    List<String> lines = new ArrayList<>();
+    lines.add("127.0.0.1 localhost");
+    lines.add(LISTENING_HOST + " " + name(node));
+    links.stream()
+        .filter(link -> resolves && link.from == node)
+        .forEach(link -> lines.add(address(node, link.to) + " " + name(link.to)));
+    // A running node must never read half of the file.
+    Path next = Files.write(folder.resolve("hosts.next"), lines);
+    Files.move(next, hosts(node), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Changes one link in one direction. */

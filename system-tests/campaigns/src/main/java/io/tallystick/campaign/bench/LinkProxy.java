@@ -1,9 +1,11 @@
 package io.tallystick.campaign.bench;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.process.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -27,6 +29,8 @@ public final class LinkProxy implements AutoCloseable {
     HELD,
     /** Closes all existing and new connections. */
     BROKEN,
+    /** Closes all existing connections and accepts no new ones, so that the receiver looks dead. */
+    REFUSED,
     /** Closes connections at random, with the data in flight. */
     LOSSY,
     /** Passes each piece of data after a delay. */
@@ -35,12 +39,13 @@ public final class LinkProxy implements AutoCloseable {
 
   private static final int PIECE_BYTES = 64 * 1024;
   private static final int CONNECT_MS_MAX = 1_000;
+  private static final long RELEASE_MS_MAX = 60_000;
   private static final long SLOW_MS = 25;
 
   /** On a lossy link, one piece in this many closes its connection. */
   private static final int LOST_ONE_IN = 40;
 
-  private final ServerSocket listener;
+  private final SocketAddress at;
   private final SocketAddress target;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -48,9 +53,11 @@ public final class LinkProxy implements AutoCloseable {
   private final RandomGenerator random;
   private Mode mode = Mode.OPEN;
   private boolean closed;
+  private ServerSocket listener;
+  private Thread acceptor;
 
-  private LinkProxy(ServerSocket listener, SocketAddress target, long seed) {
-    this.listener = listener;
+  private LinkProxy(SocketAddress at, SocketAddress target, long seed) {
+    this.at = at;
     this.target = target;
     this.random = new SplittableRandom(seed);
   }
@@ -64,32 +71,55 @@ public final class LinkProxy implements AutoCloseable {
    */
   public static LinkProxy start(InetSocketAddress at, InetSocketAddress target, long seed)
       throws IOException {
-    ServerSocket listener = new ServerSocket();
-    listener.setReuseAddress(true);
-    listener.bind(at);
-    LinkProxy proxy = new LinkProxy(listener, target, seed);
-    proxy.thread(proxy::accept, "accept");
+    LinkProxy proxy = new LinkProxy(at, target, seed);
+    proxy.listen();
     return proxy;
   }
 
-  private void thread(Runnable task, String what) {
-    Thread thread = new Thread(task, "link-" + listener.getLocalSocketAddress() + "-" + what);
+  private void listen() throws IOException {
+    ServerSocket socket = new ServerSocket();
+    socket.setReuseAddress(true);
+    socket.bind(at);
+    listener = socket;
+    acceptor = thread(() -> accept(socket), "accept");
+  }
+
+  /** The port stays bound until the thread that accepts on it has woken up. */
+  private void stopListening() throws IOException {
+    listener.close();
+    Checks.that(Waiting.until(() -> !acceptor.isAlive(), RELEASE_MS_MAX), "the port is free");
+  }
+
+  private Thread thread(Runnable task, String what) {
+    Thread thread = new Thread(task, "link-" + at + "-" + what);
     thread.setDaemon(true);
     thread.start();
+    return thread;
   }
 
   /** Changes the behaviour, also for open connections. */
   public void mode(Mode next) {
     lock.lock();
     try {
+      if (next == Mode.REFUSED) {
+        stopListening();
+      } else if (mode == Mode.REFUSED && !closed) {
+        listen();
+      }
       mode = next;
-      if (next == Mode.BROKEN) {
+      if (isCut()) {
         endAll();
       }
       changed.signalAll();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean isCut() {
+    return closed || mode == Mode.BROKEN || mode == Mode.REFUSED;
   }
 
   private void endAll() {
@@ -97,10 +127,10 @@ public final class LinkProxy implements AutoCloseable {
     open.clear();
   }
 
-  private void accept() {
-    while (!listener.isClosed()) {
+  private void accept(ServerSocket socket) {
+    while (!socket.isClosed()) {
       try {
-        Socket from = listener.accept();
+        Socket from = socket.accept();
         // Connecting may be slow while the target does not respond.
         thread(() -> connect(from), "connect");
       } catch (IOException e) {
@@ -129,7 +159,7 @@ public final class LinkProxy implements AutoCloseable {
   private boolean enter(Socket from, Socket to) {
     lock.lock();
     try {
-      if (closed || mode == Mode.BROKEN) {
+      if (isCut()) {
         return false;
       }
       open.add(from);
@@ -180,7 +210,7 @@ public final class LinkProxy implements AutoCloseable {
         changed.awaitNanos(TimeUnit.MILLISECONDS.toNanos(SLOW_MS));
       }
       boolean lost = mode == Mode.LOSSY && random.nextInt(LOST_ONE_IN) == 0;
-      return !closed && !lost && mode != Mode.BROKEN;
+      return !lost && !isCut();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -205,9 +235,9 @@ public final class LinkProxy implements AutoCloseable {
       closed = true;
       endAll();
       changed.signalAll();
+      listener.close();
     } finally {
       lock.unlock();
     }
-    listener.close();
   }
 }

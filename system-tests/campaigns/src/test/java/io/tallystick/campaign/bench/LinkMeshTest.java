@@ -39,6 +39,10 @@ final class LinkMeshTest {
       assertThat(passes("127.77.2.1", one)).isTrue();
       mesh.setAll(LinkProxy.Mode.OPEN);
       assertThat(passes("127.77.1.2", two)).isTrue();
+      mesh.resolveNames(1, false);
+      assertThat(Files.readString(folder.resolve("hosts-1")))
+          .contains("tallystick-1")
+          .doesNotContain("tallystick-2");
     }
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tallystick.base.process.Ports;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -96,6 +97,21 @@ final class LinkProxyTest {
         again.client.getOutputStream().write(5);
         assertThat(again.server.getInputStream().read()).isEqualTo(5);
       }
+    }
+  }
+
+  @Test
+  void refusedEndsOpenConnectionsAndAcceptsNoneUntilItIsOpen() throws IOException {
+    try (Pair pair = connect();
+        Socket refused = new Socket()) {
+      proxy.mode(LinkProxy.Mode.REFUSED);
+      assertThat(pair.client.getInputStream().read()).isEqualTo(-1);
+      assertThatThrownBy(() -> refused.connect(at, WAIT_MS)).isInstanceOf(ConnectException.class);
+    }
+    proxy.mode(LinkProxy.Mode.OPEN);
+    try (Pair again = connect()) {
+      again.client.getOutputStream().write(5);
+      assertThat(again.server.getInputStream().read()).isEqualTo(5);
     }
   }
 
