@@ -6,6 +6,7 @@ import io.tallystick.campaign.fault.FaultCommand;
 import io.tallystick.campaign.group.GroupCampaignCommand;
 import io.tallystick.campaign.group.UpgradeCommand;
 import io.tallystick.campaign.nodes.NodesCommand;
+import io.tallystick.campaign.operator.OperatorCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -20,10 +21,7 @@ public final class Campaigns {
     String[] options = Arrays.copyOfRange(arguments, 1, arguments.length);
     RunCommand command =
         switch (arguments[0]) {
-          case "campaign" ->
-              GroupCampaignCommand.isMeant(options)
-                  ? new GroupCampaignCommand()
-                  : new CampaignCommand();
+          case "campaign" -> campaign(options);
           case "faults" -> new FaultCommand();
           case "nodes" -> new NodesCommand();
           case "upgrade" -> new UpgradeCommand();
@@ -32,5 +30,14 @@ public final class Campaigns {
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, false, StandardCharsets.UTF_8);
     System.exit(command.execute(out, err, options));
+  }
+
+  private static RunCommand campaign(String[] options) {
+    if (Arrays.asList(options).contains("--operator")) {
+      return new OperatorCommand();
+    }
+    return GroupCampaignCommand.isMeant(options)
+        ? new GroupCampaignCommand()
+        : new CampaignCommand();
   }
 }

@@ -16,6 +16,7 @@ import picocli.CommandLine.Mixin;
       "Repeatedly kills a real node and its Cassandra under load, and checks that every"
           + " acknowledged transfer exists exactly once.",
       "For faults in a group of three nodes: load-tests/campaign --nodes 3 --help",
+      "For an operator's mistakes: load-tests/campaign --operator --help",
       "Example: load-tests/campaign --rounds 30 --seed 7 --report"
           + " load-tests/target/campaign.md"
     })
