@@ -60,6 +60,7 @@ final class Cases {
         }
         heal();
         start(all, SETTLE_MS);
+        awaitOneHistory();
       }
     }
   }
@@ -121,6 +122,7 @@ final class Cases {
       recovery = required(operator.recover(machine, List.of(), List.of(), List.of()));
     }
     start(all, NodeProcess.START_MS_MAX);
+    awaitOneHistory();
     rejoin(all.get(all.size() - 1), recovery, false);
   }
 
@@ -140,6 +142,7 @@ final class Cases {
   private void round(SplittableRandom random) throws IOException {
     if (random.nextBoolean()) {
       heal();
+      awaitOneHistory();
     }
     for (int faults = random.nextInt(3); faults > 0; faults--) {
       Machine machine = pick(random, all);
@@ -243,6 +246,13 @@ final class Cases {
     say.accept(
         machines.stream().map(one -> one.describe(sinceMs)).collect(Collectors.joining("; ")));
     return machines.stream().allMatch(one -> one.runs() && one.servedAfter(sinceMs));
+  }
+
+  /** Keeps two histories in contact for long enough that one of them must have stopped. */
+  private void awaitOneHistory() {
+    Waiting.until(
+        () -> all.stream().flatMap(one -> one.history().stream()).distinct().count() < 2,
+        SETTLE_MS);
   }
 
   private void startAndRequire(List<Machine> machines) {

@@ -42,6 +42,11 @@ record Evidence(
    * @param inSources the transfers that the recovery's sources were known to have
    */
   record History(int number, long epoch, Loss named, Set<String> inSources) {
+    /** Whether this history is the other one, or began later to replace it. */
+    boolean succeeds(History other) {
+      return number >= other.number && epoch >= other.epoch;
+    }
+
     boolean givesUp(String id) {
       return named == Loss.ANY || (named == Loss.BEYOND_SOURCES && !inSources.contains(id));
     }
@@ -77,8 +82,8 @@ record Evidence(
   }
 
   /**
-   * Invariant 1: no acknowledged transfer is lost unless an option named the loss. An earlier epoch
-   * need not have the transfers of a later one, unless it has replaced that epoch on the same disk.
+   * Invariant 1: no acknowledged transfer is lost unless an option named the loss. A history need
+   * not have the transfers of a later one, unless it has replaced that one on the same disk.
    */
   private Stream<String> lost(Reading reading) {
     History history = reading.history;
@@ -88,7 +93,7 @@ record Evidence(
         "lost in " + history + ", and no option named the loss",
         acks.stream()
             .filter(ack -> ack.answeredMs < reading.startMs && !reading.ids.contains(ack.id))
-            .filter(ack -> ack.history.epoch <= history.epoch || ack.disk.equals(reading.disk))
+            .filter(ack -> history.succeeds(ack.history) || ack.disk.equals(reading.disk))
             .filter(ack -> ancestry.stream().noneMatch(one -> excuses(one, ack))));
   }
 

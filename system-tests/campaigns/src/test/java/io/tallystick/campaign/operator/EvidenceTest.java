@@ -37,6 +37,7 @@ final class EvidenceTest {
         arguments("acknowledged after going back", ack("paid", GOES_BACK, 10), GOES_BACK, true),
         arguments("an earlier recovery named it", ack("paid", FIRST, 10), LATER, false),
         arguments("acknowledged after all earlier recoveries", ack("paid", LATER, 10), LATER, true),
+        arguments("a rival began later", ack("paid", GIVES_UP, 10), UNASKED, false),
         arguments("an old folder lacks a later epoch", ack("paid", LATER, 10), FIRST, false),
         arguments(
             "a later epoch was set aside", new Ack("paid", LATER, "reader", 9, 10), FIRST, true));
