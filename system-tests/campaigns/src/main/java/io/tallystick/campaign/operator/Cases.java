@@ -23,8 +23,8 @@ final class Cases {
   static final List<String> NAMES =
       List.of("lost-disk", "drill", "old-folders", "every-node", RANDOM);
 
-  /** Wait for nodes that may never serve. Longer than the time that a fence may take. */
-  private static final long SETTLE_MS = Site.GRACE_MS + 10_000;
+  /** Wait for nodes that have started, but may never serve. */
+  private static final long SETTLE_MS = 15_000;
 
   /** Time for the archives to receive some payments. */
   private static final long ARCHIVE_MS = 4_000;
@@ -240,6 +240,7 @@ final class Cases {
   private boolean start(List<Machine> machines, long timeoutMs) {
     long sinceMs = site.seen.nowMs();
     machines.forEach(Machine::start);
+    machines.forEach(Machine::awaitStarted);
     Waiting.until(
         () -> machines.stream().allMatch(one -> !one.runs() || one.servedAfter(sinceMs)),
         timeoutMs);
@@ -252,7 +253,7 @@ final class Cases {
   private void awaitOneHistory() {
     Waiting.until(
         () -> all.stream().flatMap(one -> one.history().stream()).distinct().count() < 2,
-        SETTLE_MS);
+        Site.GRACE_MS + SETTLE_MS);
   }
 
   private void startAndRequire(List<Machine> machines) {

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** One node with its disk, settings and client. Only the operator's thread changes it. */
 final class Machine {
   private static final long COMMAND_MS_MAX = 300_000;
+  private static final long START_MS_MAX = 60_000;
 
   /** How a command ended. */
   record Output(int exitCode, String text) {}
@@ -55,6 +56,10 @@ final class Machine {
 
   Path data() {
     return plan.data(node);
+  }
+
+  boolean hasFolder() {
+    return Files.exists(data().resolve("group"));
   }
 
   Path config() {
@@ -144,6 +149,13 @@ final class Machine {
       process = start(data(), plan.ports().http(node), plan.folder().nodeLog(node), options);
       payer = new Payer(this, process, plan.url(node), seen);
       paying = CompletableFuture.runAsync(payer, task -> new Thread(task, "payer-" + node).start());
+    }
+  }
+
+  /** Waits until the node listens or has ended. An empty node may wait for its peers for ever. */
+  void awaitStarted() {
+    if (hasFolder()) {
+      process.awaitListening(START_MS_MAX);
     }
   }
 

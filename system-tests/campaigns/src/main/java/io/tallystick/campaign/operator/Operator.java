@@ -111,8 +111,7 @@ final class Operator {
 
   /** Continues the machine's folder, or fills an empty one from Cassandra. */
   Optional<Recovery> rebuild(Machine machine) throws IOException {
-    String from =
-        Files.exists(machine.data().resolve("group")) ? "--from-survivor" : "--from-cassandra";
+    String from = machine.hasFolder() ? "--from-survivor" : "--from-cassandra";
     List<String> words = new ArrayList<>(List.of("rebuild", from));
     words.addAll(newEpoch(machine, List.of()));
     return type(machine, words, Set.of(machine.disk(), machine.keyspace()));
@@ -140,7 +139,7 @@ final class Operator {
   private Optional<Recovery> type(Machine machine, List<String> words, Set<String> sources)
       throws IOException {
     Set<String> known = inSources(machine, words, sources);
-    Loss named = Loss.namedBy(words, Files.exists(machine.data().resolve("group")));
+    Loss named = Loss.namedBy(words, machine.hasFolder());
     String command = words.get(0);
     List<String> all = new ArrayList<>(words);
     all.addAll(namesEpochs || command.equals("recover") ? machine.place() : List.of());
