@@ -7,6 +7,7 @@ import io.tallystick.campaign.operator.Site.Cut;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.Sleep;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -193,10 +194,13 @@ final class Cases {
       default -> {
         List<Machine> folders = some(random, site.others(machine));
         List<Machine> archives = some(random, site.others(machine));
-        List<String> more = command == 5 ? List.of("--until", "20") : List.of();
+        List<String> more = new ArrayList<>(command == 5 ? List.of("--until", "20") : List.of());
         Optional<Recovery> done = operator.recover(machine, folders, archives, more);
-        boolean insists = done.isEmpty() && !operator.remedy().isEmpty();
-        return insists ? operator.recover(machine, folders, archives, operator.remedy()) : done;
+        // The operator adds whatever option a refusal suggests.
+        while (done.isEmpty() && operator.addRemedy(more)) {
+          done = operator.recover(machine, folders, archives, more);
+        }
+        return done;
       }
     }
     return Optional.empty();

@@ -37,7 +37,7 @@ final class Operator {
 
   /** An option that a refusal suggests. */
   private static final Pattern REMEDY =
-      Pattern.compile("(--ignore|--keep-source) ([\\w/-]+(?:\\.[\\w/-]+)*)");
+      Pattern.compile("(?:with|add|one:) (--ignore|--keep-source) ([\\w/-]+(?:\\.[\\w/-]+)*)");
 
   /** Wrong usage, and an internal error. */
   private static final Set<Integer> EXIT_CODES_OF_DEFECTS = Set.of(2, 12);
@@ -103,10 +103,12 @@ final class Operator {
     return done;
   }
 
-  /** The option that the last command's refusal suggests; empty if there is none. */
-  List<String> remedy() {
+  /** Adds the option that the last command's refusal suggests. Returns false if none is new. */
+  boolean addRemedy(List<String> options) {
     Matcher option = REMEDY.matcher(report().path("obstacles").toString());
-    return option.find() ? List.of(option.group(1), option.group(2)) : List.of();
+    return option.find()
+        && !options.contains(option.group(1))
+        && options.addAll(List.of(option.group(1), option.group(2)));
   }
 
   /** Continues the machine's folder, or fills an empty one from Cassandra. */
