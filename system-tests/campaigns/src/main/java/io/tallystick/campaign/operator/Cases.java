@@ -30,6 +30,9 @@ final class Cases {
   /** Time for the archives to receive some payments. */
   private static final long ARCHIVE_MS = 4_000;
 
+  /** Damaged data, although no case damages any, and an internal error. */
+  private static final Set<Integer> EXIT_CODES_OF_DEFECTS = Set.of(11, 12);
+
   private final Site site;
   private final Operator operator;
   private final SplittableRandom seeds;
@@ -250,6 +253,12 @@ final class Cases {
         timeoutMs);
     say.accept(
         machines.stream().map(one -> one.describe(sinceMs)).collect(Collectors.joining("; ")));
+    for (Machine one : machines) {
+      Required.that(
+          !EXIT_CODES_OF_DEFECTS.contains(one.exitCode().orElse(0)),
+          "node_failed",
+          one.describe(sinceMs));
+    }
     return machines.stream().allMatch(one -> one.runs() && one.servedAfter(sinceMs));
   }
 
