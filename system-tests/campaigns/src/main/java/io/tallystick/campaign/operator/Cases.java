@@ -244,7 +244,7 @@ final class Cases {
   /**
    * Starts the stopped nodes, and waits until each has served or ended. Returns whether all serve.
    */
-  private boolean start(List<Machine> machines, long timeoutMs) {
+  private boolean start(List<Machine> machines, long timeoutMs) throws IOException {
     long sinceMs = site.seen.nowMs();
     machines.forEach(Machine::start);
     machines.forEach(Machine::awaitStarted);
@@ -254,6 +254,10 @@ final class Cases {
     say.accept(
         machines.stream().map(one -> one.describe(sinceMs)).collect(Collectors.joining("; ")));
     for (Machine one : machines) {
+      if (one.refusedArchive()) {
+        operator.replaceArchive(one);
+        continue;
+      }
       Required.that(
           !EXIT_CODES_OF_DEFECTS.contains(one.exitCode().orElse(0)),
           "node_failed",
@@ -269,7 +273,7 @@ final class Cases {
         Site.GRACE_MS + SETTLE_MS);
   }
 
-  private void startAndRequire(List<Machine> machines) {
+  private void startAndRequire(List<Machine> machines) throws IOException {
     Required.that(
         start(machines, NodeProcess.START_MS_MAX),
         "group_not_ready",

@@ -36,6 +36,7 @@ final class Machine {
   private final AtomicInteger disks = new AtomicInteger(1);
   private CompletableFuture<Void> paying = CompletableFuture.completedFuture(null);
   private Path config;
+  private long logOffset;
   private volatile NodeSettings settings;
   private volatile NodeProcess process;
   private volatile Payer payer;
@@ -118,6 +119,13 @@ final class Machine {
     return process != null && process.alive();
   }
 
+  /** Whether the last process has refused an archive of an ended epoch. */
+  boolean refusedArchive() {
+    return !runs()
+        && LogEnd.from(plan.folder().nodeLog(node), logOffset)
+            .contains("but this node's epoch began after");
+  }
+
   /** Of the last process; empty while it runs. */
   OptionalInt exitCode() {
     return process == null ? OptionalInt.empty() : process.awaitExit(0);
@@ -146,6 +154,7 @@ final class Machine {
       kill();
       List<String> options = new ArrayList<>(place);
       options.addAll(List.of("--config", config.toString()));
+      logOffset = plan.folder().nodeLog(node).toFile().length();
       process = start(data(), plan.ports().http(node), plan.folder().nodeLog(node), options);
       payer = new Payer(this, process, plan.url(node), seen);
       paying = CompletableFuture.runAsync(payer, task -> new Thread(task, "payer-" + node).start());

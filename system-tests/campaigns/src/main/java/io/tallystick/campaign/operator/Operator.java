@@ -63,10 +63,21 @@ final class Operator {
 
   /** The guide's row for one lost or refused folder. */
   void repair(Machine machine) throws IOException {
-    if (type(machine, List.of("recover", "--apply"), Set.of()).isEmpty()
-        && report().path("applied").asBoolean()) {
+    if (type(machine, List.of("recover", "--apply"), Set.of()).isPresent()) {
+      return;
+    }
+    if (report().path("applied").asBoolean()) {
       seen.contains(machine.disk(), Set.of());
     }
+    for (JsonNode setting : report().path("settings")) {
+      machine.configure(setting.asText() + "\n");
+    }
+  }
+
+  /** The remedy for a node that was started with an archive which cannot continue. */
+  void replaceArchive(Machine machine) throws IOException {
+    say.accept("node " + machine.node + ": gets a new archive");
+    machine.configure(newArchive(machine));
   }
 
   /**
@@ -194,14 +205,13 @@ final class Operator {
     Path group = Files.createDirectories(copy).resolve("group.conf");
     Files.writeString(group, command.equals("restore") ? keyspaces : "");
     if (command.equals("restore")) {
-      machine.configure(Machine.include(group) + newArchive(machine, history));
+      machine.configure(Machine.include(group) + newArchive(machine));
     }
     return copy;
   }
 
-  private String newArchive(Machine machine, History history) throws IOException {
-    Path folder =
-        Files.createDirectories(plan.file("archive-" + machine.node + "-" + history.number()));
+  private String newArchive(Machine machine) throws IOException {
+    Path folder = Files.createTempDirectory(plan.folder().root(), "archive-" + machine.node + "-");
     return "tallystick.archive.folder = \"" + folder + "\"\n";
   }
 
@@ -212,7 +222,7 @@ final class Operator {
    */
   void follow(Machine machine, Recovery recovery, boolean repairs) throws IOException {
     machine.kill();
-    String archive = namesEpochs ? "" : newArchive(machine, recovery.history);
+    String archive = namesEpochs ? "" : newArchive(machine);
     machine.configure(Machine.include(recovery.settings.resolve("group.conf")) + archive);
     if (repairs) {
       repair(machine);
