@@ -28,12 +28,13 @@ public final class TransferView {
     table.fact("note", Json.text(transfer, "note"));
     String result = Json.text(transfer, "result");
     boolean refused = isRefused(transfer);
-    table.fact("result", refused ? "refused: " + result : result);
-    table.fact("why", refused ? Refusals.words(result) : "");
+    boolean abandoned = transfer.path("abandoned").asBoolean();
+    table.fact("result", abandoned ? "abandoned" : refused ? "refused: " + result : result);
+    table.fact("why", refused && !abandoned ? Refusals.words(result) : "");
     table.fact("debit account", Json.text(transfer, "debit_account_id"));
     table.fact("credit account", Json.text(transfer, "credit_account_id"));
-    // A refused post or void names no ledger.
-    String unit = ledger.code().equals("0") ? "minor units" : ledger.code();
+    // An abandoned transfer names no ledger, nor does a refused post or void.
+    String unit = abandoned || ledger.code().equals("0") ? "minor units" : ledger.code();
     table.fact("amount", ledger.amount(amountOf(transfer)) + " " + unit);
     table.fact("code", Json.text(transfer, "code"));
     table.fact("flags", String.join(", ", Json.texts(transfer, "flags")));

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lost response is distinguished from a refusal, and the outcome is looked up if possible. */
 final class LostOutcomeTest {
@@ -103,6 +105,18 @@ final class LostOutcomeTest {
                     TallystickException.of(ErrorKind.UNAVAILABLE, "no_leader", "no leader"));
     HttpResponse<String> refused = server.post("/v1/transfers", row("s-2"));
     assertThat(refused.statusCode()).as("a refusal says nothing of the first time").isEqualTo(504);
+    assertThat(sent).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EXCEEDS_NET_DEBIT_CAP, 504", "TOO_MANY_PENDING, 504", "EXCEEDS_CREDITS, 200"})
+  void a_refusal_of_the_second_attempt_counts_only_if_it_uses_up_the_id(
+      TransferResult refusal, int status) throws Exception {
+    AtomicInteger sent = new AtomicInteger();
+    Outcome refused = new Outcome(0, new int[] {refusal.number()}, new long[1], null, null, null);
+    server.engine.intake =
+        body -> sent.incrementAndGet() == 1 ? lost() : CompletableFuture.completedStage(refused);
+    assertThat(server.post("/v1/transfers", row("late")).statusCode()).isEqualTo(status);
     assertThat(sent).hasValue(2);
   }
 

@@ -130,6 +130,25 @@ class LostReplicaTest {
   }
 
   @Test
+  void aRefusalOfTheRetryLeavesTheOutcomeUnknown(@TempDir Path folder) throws Exception {
+    try (TestNode node = TestNode.in(folder).embed();
+        Losing losing = new Losing(node.url(), false);
+        TestNode gateway = TestNode.relayTo(losing.url(), node.url()).embed()) {
+      await("a payment is lost with the proxy")
+          .atMost(PATIENCE)
+          .pollInSameThread()
+          .until(
+              () -> {
+                int status =
+                    gateway.post("/v1/transfers", SignedBanks.transfer("t", "a", "b")).statusCode();
+                boolean wasLost = losing.lost.get() > 0;
+                assertThat(status).isEqualTo(wasLost ? 504 : 200);
+                return wasLost;
+              });
+    }
+  }
+
+  @Test
   void withoutAnotherNodeTheFateStaysUnknownUntilTheDeadline(@TempDir Path folder)
       throws Exception {
     try (TestNode node = TestNode.in(folder).embed();

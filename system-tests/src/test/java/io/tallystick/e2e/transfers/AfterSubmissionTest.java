@@ -255,6 +255,23 @@ class AfterSubmissionTest {
   }
 
   @Test
+  void abandoningADeclinedReversalOpensTheNextAttempt() throws Exception {
+    guard("deposits", 600);
+    assertThat(result(bank, SUBMIT, row("deposit", "main", "deposits", 9, "")))
+        .isEqualTo("created");
+    String reverse = "/v1/transfers/deposit/reverse";
+    post(bank, reverse, "{'attempt':1}");
+    vote("deposits", "declines");
+    assertThat(result(bank, reverse, "{'attempt':1}")).isEqualTo("request_declined");
+
+    post(bank, "/v1/transfers/deposit/reversal/abandon", "{'attempt':1}");
+    assertThat(result(bank, reverse, "{'attempt':1}")).isEqualTo("id_already_failed");
+    post(bank, reverse, "{'attempt':2}");
+    vote("deposits", "approvals");
+    assertThat(result(bank, reverse, "{'attempt':2}")).isEqualTo("exists");
+  }
+
+  @Test
   void aReversalWithoutUserDataIsStillItsOwnRepeat() throws Exception {
     SignedClient operator = node.operator();
     guard("refunds", 3_600);

@@ -1,23 +1,29 @@
 package io.tallystick.api.endpoint.gateway;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.endpoint.Edge;
 import io.tallystick.api.endpoint.submission.LostOutcome;
+import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
  * Forwards a request whose rows have ids. If a replica is lost before it responds, the next one
- * gets the same bytes. The ledger treats that as a retry: nothing settles twice, and the response
- * contains the outcome of each row.
+ * gets the same bytes. The ledger treats that as a retry, so nothing settles twice. The caller gets
+ * a retry's response only if it refuses no row: the lost copy can still arrive and settle that row.
  */
 final class RepeatedRows {
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Set<String> SETTLED = Set.of("created", "exists");
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
   private static final int GATEWAY_TIMEOUT = 504;
@@ -91,7 +97,7 @@ final class RepeatedRows {
             return;
           }
           int status = response.status();
-          if (response.isSuccess() || status == GATEWAY_TIMEOUT) {
+          if ((response.isSuccess() && refusesNoRow(response)) || status == GATEWAY_TIMEOUT) {
             answer.complete(response);
             return;
           }
@@ -101,5 +107,24 @@ final class RepeatedRows {
             answer.completeExceptionally(lost);
           }
         });
+  }
+
+  /** False also for a response that is not JSON. */
+  private static boolean refusesNoRow(Response response) {
+    if (!(response.content() instanceof Response.Whole body)) {
+      return false;
+    }
+    try (JsonParser json = Json.factory().createParser(body.bytes())) {
+      while (json.nextToken() != null) {
+        boolean isResult =
+            json.hasToken(JsonToken.VALUE_STRING) && "result".equals(json.currentName());
+        if (isResult && !SETTLED.contains(json.getText())) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException notJson) {
+      return false;
+    }
   }
 }

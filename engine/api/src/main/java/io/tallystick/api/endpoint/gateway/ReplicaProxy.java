@@ -96,10 +96,7 @@ public final class ReplicaProxy implements OpenStreams {
     return edge.bodies().collect(request, bytesMax).thenCompose(body -> send(request, body));
   }
 
-  /**
-   * Forwards rows with ids. If a replica is lost before it responds, the next one gets the same
-   * rows, and its response contains their outcome.
-   */
+  /** Forwards rows with ids, see {@link RepeatedRows}. */
   public CompletionStage<Answer> rows(ApiRequest request) {
     int bytesMax = edge.settings().limits().jsonBodyBytesMax();
     return edge.bodies()

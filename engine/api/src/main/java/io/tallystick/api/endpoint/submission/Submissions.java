@@ -23,6 +23,7 @@ import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Views.MemberRow;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,14 @@ import java.util.function.Function;
 public final class Submissions {
   /** Extra time for the engine's result after the deadline. */
   private static final long GRACE_MS = 250;
+
+  /** A chain fails with its deciding row, so {@code linked_event_failed} adds no doubt. */
+  private static final Set<TransferResult> DECIDED =
+      Set.of(
+          TransferResult.CREATED,
+          TransferResult.EXISTS,
+          TransferResult.ID_ALREADY_FAILED,
+          TransferResult.LINKED_EVENT_FAILED);
 
   private final EdgeContext context;
   private final Lookups lookups;
@@ -183,7 +192,7 @@ public final class Submissions {
   /**
    * Resubmits a body whose rows were not found, as clients are told to do, since an account's actor
    * may just have moved to another node. A refusal of this second attempt says nothing about the
-   * first.
+   * first, which can still settle unless the refusal has used up the id.
    */
   private CompletionStage<Answer> repeat(
       Answer found,
@@ -197,13 +206,24 @@ public final class Submissions {
             && remaining(deadlineNanos).toMillis() > 0;
     return again
         ? attempt(body, deadlineNanos)
-            .thenCompose(answered -> answer(answered, body, ids, encode))
+            .thenCompose(
+                answered ->
+                    answered.outcome() == null || decidesIds(answered.outcome())
+                        ? answer(answered, body, ids, encode)
+                        : CompletableFuture.completedStage(found))
             .exceptionally(refused -> found)
         : CompletableFuture.completedStage(found);
   }
 
-  /** The response for an unknown outcome, see {@link LostOutcome}. */
-  CompletionStage<Answer> lookUp(Body body, List<String> ids, Function<Outcome, Answer> encode) {
+  private static boolean decidesIds(Outcome outcome) {
+    return Arrays.stream(outcome.results())
+        .mapToObj(TransferResult::of)
+        .allMatch(result -> DECIDED.contains(result) || result.transientResult());
+  }
+
+  /** The response from stored records alone, see {@link LostOutcome}. */
+  public CompletionStage<Answer> lookUp(
+      Body body, List<String> ids, Function<Outcome, Answer> encode) {
     return Deadline.within(
             context.system(),
             lostOutcome.resolve(body, ids, encode),

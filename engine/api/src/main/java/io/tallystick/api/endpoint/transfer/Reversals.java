@@ -56,8 +56,9 @@ public final class Reversals {
    *
    * @param isHidden whether the transfer has not been reversed and the sender cannot reverse it.
    *     Its attempts would then reveal that the payee lacks funds
+   * @param isUsedUp whether a refusal has used up the attempt's id
    */
-  private record Target(Reversal reversal, boolean isHidden) {}
+  private record Target(Reversal reversal, boolean isHidden, boolean isUsedUp) {}
 
   /** The response if the attempt exists in its other form. */
   private record OfOtherForm(Answer answer) implements Answer {
@@ -80,11 +81,22 @@ public final class Reversals {
     return context
         .jsonBody(request)
         .thenCompose(body -> target(request, ReversalOrder.read(body)))
-        .thenCompose(
-            target ->
-                target.isHidden()
-                    ? CompletableFuture.completedStage(notOwned(target.reversal()))
-                    : submit(request, target.reversal()));
+        .thenCompose(target -> reverse(request, target));
+  }
+
+  private CompletionStage<Answer> reverse(ApiRequest request, Target target) {
+    Reversal reversal = target.reversal();
+    if (target.isHidden()) {
+      return CompletableFuture.completedStage(notOwned(reversal));
+    }
+    if (!target.isUsedUp()) {
+      return submit(request, reversal);
+    }
+    // A guarded account would repeat its decline, which hides that the next attempt is open.
+    return submissions.lookUp(
+        body(request, reversal, inherits()),
+        List.of(reversal.id().toHex()),
+        outcome -> result(reversal, outcome));
   }
 
   /** {@code GET /v1/transfers/{id}/reversal}. */
@@ -150,7 +162,10 @@ public final class Reversals {
       Reversal first, CurrentAttempt current, OptionalInt asked, boolean mayDebit) {
     if (!mayDebit) {
       boolean isReversed = current.settled().isPresent();
-      return new Target(first.at(isReversed ? current.number() : asked.orElse(1)), !isReversed);
+      return new Target(
+          first.at(isReversed ? current.number() : asked.orElse(1)),
+          !isReversed,
+          /* isUsedUp= */ false);
     }
     int attempt = asked.orElse(current.number());
     if (attempt > current.number()) {
@@ -162,7 +177,7 @@ public final class Reversals {
           TallystickException.NO_ROW,
           "no refusal has used up attempt " + current.number() + ": send that one");
     }
-    return new Target(first.at(attempt), false);
+    return new Target(first.at(attempt), /* isHidden= */ false, attempt < current.number());
   }
 
   private boolean inherits() {
