@@ -28,7 +28,7 @@ const HOLD_STATES = {
 };
 
 /** @param {Transfer} row */
-export const refusalReason = (row) => REASONS[row.result] ?? row.result.replaceAll('_', ' ');
+export const refusalReason = (row) => (row.abandoned ? 'Abandoned' : REASONS[row.result] ?? row.result.replaceAll('_', ' '));
 
 const isHold = (row) => row.type === 'transfer_created' && row.flags.includes('pending');
 const endsHold = (row) => row.type === 'pending_expired' || (row.type === 'transfer_created' && row.flags.some((flag) => flag.endsWith('_pending_transfer')));
@@ -68,7 +68,7 @@ async function addHolds(rows) {
  * @param {number} attempts
  */
 export async function reversedBy(row, attempts) {
-  const isBare = !row.name && !row.note && row.flags.length === 0 && row.user_data_64 === '0' && row.user_data_32 === 0;
+  const isBare = !row.name && !row.note && row.flags.length === 0;
   if (!isBare || !row.id?.startsWith('0x') || row.user_data_128 === '0') return undefined;
   const ids = await Promise.all(Array.from({ length: attempts }, (unused, i) => reversalId(row.user_data_128, i + 1)));
   return ids.includes(hexId(row.id)) ? hexId(row.user_data_128) : undefined;
@@ -103,6 +103,7 @@ export const isEscrow = (row) => Boolean(row.agent || row.condition) && row.flag
  */
 export function kind(row) {
   if (row.type === 'pending_expired') return ['Expiry', 'quiet'];
+  if (row.abandoned) return ['Abandoned', 'quiet'];
   if (row.type === 'transfer_refused') return ['Declined', 'bad'];
   if (isMarker(row)) return ['Record', 'quiet'];
   if (row.flags.includes('pending')) {
@@ -135,7 +136,9 @@ export function amountText(row) {
   if (row.type !== 'transfer_refused') return money(row.amount, row);
   const resolves = row.flags.some((flag) => flag.endsWith('_pending_transfer'));
   if (resolves && (row.amount === ANY_AMOUNT || row.amount === '0')) return 'All that is held';
-  return row.amount === ANY_AMOUNT && row.flags.some((flag) => flag.startsWith('balancing')) ? 'All that is available' : money(row.amount, row);
+  return row.amount === ANY_AMOUNT && row.flags.some((flag) => flag.startsWith('balancing')) ? 'All that is available'
+    // The ledger of an abandoned transfer is only a placeholder.
+    : money(row.amount, row.abandoned ? { ledger: '0' } : row);
 }
 
 /** @param {string} id */

@@ -122,15 +122,17 @@ function terms(escrow, transfer) {
 function details(transfer, known) {
   const isReduced = transfer.flags.some((flag) => flag.startsWith('balancing')) && transfer.requested_amount !== transfer.amount;
   const asked = transfer.requested_amount === ANY_AMOUNT ? 'all that is available' : money(transfer.requested_amount, transfer);
-  const data = ['128', '64', '32'].map((bits) => [`User data ${bits}`, String(transfer[`user_data_${bits}`] ?? 0)]);
+  // In these two, the node has set the 128 bits itself.
+  const sizes = transfer.reverses || transfer.abandoned ? ['64', '32'] : ['128', '64', '32'];
+  const data = sizes.map((bits) => [`User data ${bits}`, String(transfer[`user_data_${bits}`] ?? 0)]);
   return [
     facts(!isMarker(transfer) && ['From', accountLink(transfer.debit_account_id)], !isMarker(transfer) && ['To', accountLink(transfer.credit_account_id)],
       ['Note', known ? known.detail : transfer.note], ['Asked for', isReduced && asked],
-      ['Refusal', transfer.type === 'transfer_refused' && h('code', null, transfer.result)],
+      ['Refusal', transfer.type === 'transfer_refused' && !transfer.abandoned && h('code', null, transfer.result)],
       ['Code', known ? `${transfer.code}, ${known.name}` : transfer.code || null], ['Flags', transfer.flags.join(', ')],
       ['Time', fullTime(transfer.time)], ['Timestamp', transfer.timestamp], ['Name', transfer.name], ['Id', h('code', null, transfer.id)],
       ['Sent by', transfer.submitter], ['Signed with key', transfer.key && h('code', null, transfer.key)],
-      ...data.filter(([, value]) => value !== '0' && !transfer.reverses),
+      ...data.filter(([, value]) => value !== '0'),
       ['Batch', link('batches', transfer.height)], ['Record', transfer.number]),
     known && transfer.note !== known.detail && h('details', null, h('summary', null, 'The note as the program stored it'), h('code', null, transfer.note)),
   ];

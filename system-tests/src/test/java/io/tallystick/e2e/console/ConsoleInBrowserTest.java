@@ -212,6 +212,16 @@ class ConsoleInBrowserTest {
 
     page(base + "#/declines", "No such hold", "declines");
     assertThat(firstCells()).hasSize(2);
+    node.post(
+        "/v1/transfers/abandon",
+        """
+        {"id":"given-up","debit_account_id":"a:eur","credit_account_id":"bank","amount":"15",
+         "ledger":"EUR","code":1}""");
+    browser.open(base + "#/transfer/given-up");
+    browser.await("Abandoned");
+    assertThat(browser.text())
+        .contains("15 minor units")
+        .doesNotContain("ledger_not_found", "of ledger");
     browser.open(base + "#/accounts/empty");
     browser.await("Declined debits");
     assertThat(browser.text()).containsPattern("too-much\\s+Insufficient funds");
@@ -341,7 +351,7 @@ class ConsoleInBrowserTest {
           "ledger":"EUR","code":2,"flags":["pending"]},
          {"id":"clear-3","pending_id":"auth-3","flags":["post_pending_transfer"]},
          {"id":"undone","debit_account_id":"a:eur","credit_account_id":"bank","amount":"300",
-          "ledger":"EUR","code":3},
+          "ledger":"EUR","code":3,"user_data_64":"77"},
          {"id":"large","debit_account_id":"a:usd","credit_account_id":"b:usd",
           "amount":"9007199254739908","ledger":"USD","code":4},
          {"id":"fx-1:eur","debit_account_id":"bank","credit_account_id":"shop:7","amount":"1000",
