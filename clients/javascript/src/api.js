@@ -152,7 +152,7 @@ export class Api {
    */
   async #attemptOnNode(call, timeoutMs) {
     const check = { method: 'GET', target: IDENTITY, submits: false, isExpected: isIdentity };
-    // A stalled node gets no more time than one that does not accept the connection.
+    // The connect timeout also limits the wait for a stalled node.
     const checkMs = Math.min(timeoutMs, CONNECT_TIMEOUT_MS);
     const base = await this.#nodes.choose(async (other) => (await this.#attempt(other, check, checkMs)).response);
     try {

@@ -359,7 +359,7 @@ public final class ApiClient {
     }
   }
 
-  /** A stalled node gets no more time than one that does not accept the connection. */
+  /** The connect timeout also limits the wait for a stalled node. */
   private NodeIdentity identify(URI node) {
     NodeExchange brief =
         new NodeExchange(new TimedExchange(http, connectTimeout(answerTimeout)), node, false);

@@ -150,7 +150,7 @@ class TwinLedgersTest {
             salted(field, salt(batch(height + 1)), guess));
   }
 
-  /** What a field is computed from, apart from the salt. */
+  /** The inputs of a field, apart from the salt. */
   private static byte[] guess(String field, SealedBatch batch) throws Exception {
     return switch (field) {
       case "side_digest" ->

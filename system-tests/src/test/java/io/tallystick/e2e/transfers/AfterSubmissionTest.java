@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a participant can learn and do after a submission, by plain HTTP. */
+/** Reading states, abandoning and reversing after a submission, by plain HTTP. */
 class AfterSubmissionTest {
   private static final String SUBMIT = "/v1/transfers";
   private static final String STATE = "/v1/transfers/state";

@@ -121,7 +121,7 @@ final class Examination {
     return lacksLog ? Optional.of("its log is damaged or incomplete") : Optional.empty();
   }
 
-  /** What an operator must know before a history is kept. */
+  /** Warnings for the operator about the history to be kept. */
   List<String> warnings(KeptHistory kept) {
     List<String> warnings = new ArrayList<>(kept.warnings());
     warnings.addAll(kept.logNotes());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a node of three concludes from the others' {@link Answers}. */
+/** The decisions of one node of three, given the others' {@link Answers}. */
 class EpochRulesTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(

@@ -44,7 +44,7 @@ final class Site implements AutoCloseable {
       tallystick.archive { folder = "%s", interval = 500ms }
       """;
 
-  /** What a machine can be cut off from. */
+  /** The connections of a machine that can be cut. */
   enum Cut {
     PEERS,
     NAMES,
