@@ -132,6 +132,20 @@ tests:
     alert_rule_test:
       - {alertname: TallystickVoterMissing, eval_time: 30m, exp_alerts: []}
 
+  # A recovered node alone for two days, and then with its peers.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 1x2880 3x20}
+      - {series: 'tallystick_raft_voters_expected{job="t",instance="a"}', values: 3x2901}
+    alert_rule_test:
+      - alertname: TallystickTooFewVoters
+        eval_time: 47h
+        exp_alerts:
+          - exp_labels: {job: t, severity: critical}
+            exp_annotations:
+              summary: Listed nodes have no vote, so fewer disks have each transfer. Start them, or take them out of --peers.
+      - {alertname: TallystickTooFewVoters, eval_time: 48h10m, exp_alerts: []}
+
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_term{job="t",instance="a"}', values: 1+1x40}
@@ -386,20 +400,6 @@ tests:
       - {series: 'tallystick_policies_lost{job="t",instance="a"}', values: 0x40}
     alert_rule_test:
       - {alertname: TallystickPoliciesLost, eval_time: 30m, exp_alerts: []}
-
-  # A recovered node alone for two days, and then with its peers.
-  - interval: 1m
-    input_series:
-      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 1x2880 3x20}
-      - {series: 'tallystick_raft_voters_expected{job="t",instance="a"}', values: 3x2901}
-    alert_rule_test:
-      - alertname: TallystickTooFewVoters
-        eval_time: 47h
-        exp_alerts:
-          - exp_labels: {job: t, severity: critical}
-            exp_annotations:
-              summary: Listed nodes have no vote, so fewer disks have each transfer. Start them, or take them out of --peers.
-      - {alertname: TallystickTooFewVoters, eval_time: 48h10m, exp_alerts: []}
 
   - interval: 1m
     input_series:

@@ -38,6 +38,7 @@ final class BuildScriptTest {
           "support/base/src/main",
           "persistence/src/main",
           "cluster-config/src/main",
+          "dist/src/main/launcher",
           "bin"
         }) {
       Files.createDirectories(project.resolve(folder));
@@ -49,6 +50,8 @@ final class BuildScriptTest {
           project.resolve("load-tests").resolve(script),
           StandardCopyOption.COPY_ATTRIBUTES);
     }
+    String shared = "dist/src/main/launcher/commands.sh";
+    Files.copy(Path.of("..", shared), project.resolve(shared));
     script(
         "mvnw",
         "echo build >>builds; mkdir -p load-tests/target system-tests/campaigns/target; echo >"
