@@ -96,7 +96,7 @@ public final class LogFolders {
               + " are stored: this replica's acknowledgements and votes are lost with its log. Restore"
               + " the log, or run recover --apply with this node's options: while a majority runs, it sets the files of "
               + root
-              + " aside, and the node then copies everything from the others");
+              + " aside, and the node then copies everything from the others and regains its vote");
     }
   }
 
