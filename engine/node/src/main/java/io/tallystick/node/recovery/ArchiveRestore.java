@@ -56,11 +56,7 @@ public final class ArchiveRestore {
     Discards discards = kept.discards();
     BatchHead head = kept.sealed();
     if (writes) {
-      head =
-          epoch.begin(
-              new NewEpoch.Terms(false, true, false, epoch.canKeepSegments(), true),
-              discards,
-              run.space());
+      head = epoch.begin(epoch.restoreTerms(), discards, run.space());
     }
     return new RestoreReport(
         writes,

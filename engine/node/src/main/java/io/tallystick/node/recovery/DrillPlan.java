@@ -44,9 +44,7 @@ record DrillPlan(RecoverOptions options, Examination found, KeptHistory kept) {
       Drill.mark(data);
       NewEpoch epoch = new NewEpoch(found, kept, settings, number);
       try (RestoreSpace space = RestoreSpace.of(data, settings, changes)) {
-        NewEpoch.Terms terms =
-            new NewEpoch.Terms(false, true, false, epoch.canKeepSegments(), true);
-        epoch.begin(terms, discards, space, chosen::write, () -> {});
+        epoch.begin(epoch.restoreTerms(), discards, space, chosen::write, () -> {});
       }
       warnings.addAll(epoch.notes());
     }

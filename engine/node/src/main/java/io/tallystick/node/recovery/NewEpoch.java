@@ -121,6 +121,16 @@ final class NewEpoch {
     return kept.contains(sources.own()) && found.hasIntactSegments();
   }
 
+  /** The terms of a restore or drill: neither the journal nor the public log continues. */
+  Terms restoreTerms() {
+    return new Terms(
+        /* continuesJournal= */ false,
+        /* needsEmptyJournal= */ true,
+        /* setsChildAside= */ false,
+        canKeepSegments(),
+        /* endsOrigin= */ true);
+  }
+
   /** For a recovery that chooses no settings and fences nothing. */
   BatchHead begin(Terms terms, Discards discards, RestoreSpace space) {
     return begin(terms, discards, space, () -> {}, () -> {});
