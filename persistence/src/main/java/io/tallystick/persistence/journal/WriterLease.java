@@ -90,7 +90,7 @@ public final class WriterLease {
     }
   }
 
-  /** Whether a writer renews its lease within a little more than one heartbeat. Changes nothing. */
+  /** Whether a writer renews its lease before it counts as gone. Changes nothing. */
   public static boolean isRenewed(
       CqlSession session, JournalSettings settings, HistoryRow history) {
     if (!hasTable(session, settings)) {
@@ -98,7 +98,9 @@ public final class WriterLease {
     }
     WriterTable table = new WriterTable(session, settings.keyspace());
     Optional<WriterRow> first = table.find(history.persistenceId());
-    for (long ms = 0; first.isPresent() && ms < settings.beatMs() + 3 * LOOK_MS; ms += LOOK_MS) {
+    for (long ms = 0;
+        first.isPresent() && ms < SILENT_BEATS_MAX * settings.beatMs();
+        ms += LOOK_MS) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
       if (!table.find(history.persistenceId()).equals(first)) {
         return true;
