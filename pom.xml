@@ -98,6 +98,8 @@
     <!-- Maven builds gatling/ with its parent (.mvn/maven.config), which has no simulation. -->
     <gatling.skip>true</gatling.skip>
     <lint.of.release/>
+    <!-- JUnit's expression for the tests to run. A test without a tag is in the first tier (docs/internals/testing.md). -->
+    <test.tags>none() | verify</test.tags>
     <test.heap>2g</test.heap>
     <test.heap.initial>256m</test.heap.initial>
     <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so one is the rule. The chain of
@@ -298,6 +300,7 @@
           <version>3.5.3</version>
           <configuration>
             <forkCount>${test.jvms}</forkCount>
+            <groups>${test.tags}</groups>
             <!-- One logging configuration for the tests of all modules: without any, libraries log every step they take. -->
             <!-- With nodelay servers that stand in for nodes answer at once: the JDK's wait 40 ms for the other side's word. -->
             <!-- With the quick compiler alone the code cache would have 48 MiB, which the system tests fill again and again. -->
@@ -319,14 +322,10 @@
               <googleJavaFormat><version>${google.java.format.version}</version></googleJavaFormat>
             </java>
           </configuration>
-          <executions>
-            <execution><id>formatting</id><phase>validate</phase><goals><goal>check</goal></goals></execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId></plugin>
@@ -335,21 +334,21 @@
 
   <profiles>
     <profile>
-      <!-- Tests with this tag run at full size, and the long system tests run. .ci/run does both at once, with the next two profiles. -->
-      <id>thorough</id>
-      <activation><property><name>thorough</name></property></activation>
-      <modules><module>system-tests/generated-client</module></modules>
-      <properties><groups>thorough</groups></properties>
+      <!-- A class named by -Dtest runs whatever its tier is. -->
+      <id>named</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><test.tags>any() | none()</test.tags></properties>
     </profile>
     <profile>
-      <!-- The modules in system-tests override this property. -->
-      <id>system-tests-only</id>
-      <properties><skipTests>true</skipTests></properties>
-    </profile>
-    <profile>
-      <!-- Tests the classes of the last build without writing to them, so that another build can read them meanwhile. -->
-      <id>no-compile</id>
-      <properties><maven.gitcommitid.skip>true</maven.gitcommitid.skip></properties>
+      <!-- For the scripts in .ci: runs the tests of one tier on the last build. It comes after "named", which it overrides. -->
+      <id>tier</id>
+      <activation><property><name>tier</name></property></activation>
+      <properties>
+        <test.tags>${tier}</test.tags>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+        <maven.clean.skip>true</maven.clean.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
       <build>
         <plugins>
           <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
@@ -364,10 +363,19 @@
       <properties><lint.of.release>,-this-escape</lint.of.release></properties>
     </profile>
     <profile>
-      <!-- Off with -Dquick, for the launcher's first build: Error Prone takes longer than the compiler itself. -->
-      <id>error-prone</id>
-      <activation><property><name>!quick</name></property></activation>
+      <!-- Error Prone and Spotless take longer than the compiler itself, so only .ci/run turns them on. -->
+      <id>ci</id>
+      <modules><module>system-tests/generated-client</module></modules>
       <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution><id>formatting</id><phase>validate</phase><goals><goal>check</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
         <pluginManagement>
           <plugins>
             <plugin>

@@ -7,7 +7,7 @@
   <name>Tallystick: the package to install</name>
   <properties>
     <root>${project.basedir}/..</root>
-    <!-- Compressing takes as long as the short system tests, which only need target/package. See the profiles. -->
+    <!-- Compressing takes as long as the system tests of ./mvnw verify, which only need target/package. See the profiles. -->
     <archives.skip>true</archives.skip>
   </properties>
   <!-- For the order of the build alone: the assembly takes the folders of jars that these modules run with. -->
@@ -219,8 +219,7 @@
       <properties><archives.skip>false</archives.skip></properties>
     </profile>
     <profile>
-      <id>archives-for-all-tests</id>
-      <activation><property><name>thorough</name></property></activation>
+      <id>ci</id>
       <properties><archives.skip>false</archives.skip></properties>
     </profile>
   </profiles>

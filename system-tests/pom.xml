@@ -10,13 +10,8 @@
     <!-- An embedded node takes over 100 MiB, and one test can start a dozen. -->
     <test.heap>4g</test.heap>
     <test.heap.initial>1500m</test.heap.initial>
-    <!-- Overrides the profile system-tests-only, but not -DskipTests. -->
-    <skipTests>false</skipTests>
-    <!-- JUnit's expression for the tests to run. -->
-    <system.tags>short</system.tags>
     <elections.skip>true</elections.skip>
-    <!-- See src/test/java-home/bin/java. The long tests keep the class lists of the short ones. -->
-    <outdated.archives>class-archives</outdated.archives>
+    <side-by-side.tags>${test.tags}</side-by-side.tags>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -48,6 +43,7 @@
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Only for its axe.min.js. -->
@@ -65,11 +61,11 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- A class data archive only works with the jars that it was built from. -->
+            <!-- A class data archive only works with the jars that it was built from. See src/test/java-home/bin/java. -->
             <id>forget-old-class-path</id>
             <phase>process-test-classes</phase>
             <configuration>
-              <filesets><fileset><directory>${project.build.directory}/${outdated.archives}</directory></fileset></filesets>
+              <filesets><fileset><directory>${project.build.directory}/class-archives</directory></fileset></filesets>
             </configuration>
           </execution>
         </executions>
@@ -86,12 +82,32 @@
           <execution>
             <!-- Tests with the real election timers run alone, before the others. -->
             <id>default-test</id>
-            <configuration><skip>${elections.skip}</skip><groups>elections</groups><forkCount>1</forkCount></configuration>
+            <configuration><skip>${elections.skip}</skip><groups>(${test.tags}) &amp; elections</groups><forkCount>1</forkCount></configuration>
           </execution>
           <execution>
             <id>side-by-side</id>
             <goals><goal>test</goal></goals>
-            <configuration><groups>${system.tags}</groups></configuration>
+            <configuration><groups>${side-by-side.tags}</groups></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- This module is the last, so the list ends the build. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>list-skipped-tests</id>
+            <phase>verify</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>${project.basedir}/src/test/java/io/tallystick/system/SkippedTests.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${maven.build.timestamp}</argument>
+              </arguments>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -99,19 +115,12 @@
   </build>
   <profiles>
     <profile>
-      <id>thorough</id>
-      <activation><property><name>thorough</name></property></activation>
+      <id>tier</id>
+      <activation><property><name>tier</name></property></activation>
       <properties>
-        <system.tags>!short &amp; !elections</system.tags>
         <elections.skip>false</elections.skip>
-        <outdated.archives>class-archives/built</outdated.archives>
+        <side-by-side.tags>(${test.tags}) &amp; !elections</side-by-side.tags>
       </properties>
-    </profile>
-    <profile>
-      <!-- A class named by -Dtest runs whatever its tags are. -->
-      <id>named</id>
-      <activation><property><name>test</name></property></activation>
-      <properties><system.tags>any() | none()</system.tags><elections.skip>true</elections.skip></properties>
     </profile>
   </profiles>
 </project>

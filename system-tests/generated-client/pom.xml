@@ -4,8 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.5.0</version><relativePath>../../engine/pom.xml</relativePath></parent>
   <artifactId>tallystick-generated-client</artifactId>
   <name>Tallystick: tests of a client that is generated from openapi.yaml</name>
-  <!-- Built only with -Dthorough, and then all of its tests run. -->
-  <properties><groups/><skipTests>false</skipTests></properties>
+  <!-- Built only with -Pci: the generator is a large download. -->
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp</artifactId><version>${okhttp.version}</version><scope>test</scope></dependency>

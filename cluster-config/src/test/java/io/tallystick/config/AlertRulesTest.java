@@ -13,11 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The alert rules and the dashboard's queries, as Prometheus's own tool reads them. The tag makes
- * {@code .ci/run} run this class again once it has installed promtool.
- */
-@Tag("thorough")
+/** The alert rules and the dashboard's queries, as Prometheus's own tool reads them. */
 final class AlertRulesTest {
   private static final Path RULES = Path.of("src/main/resources/prometheus-alerts.yml");
   private static final Path CASES = Path.of("src/test/prometheus/alerts-test.yml");
@@ -39,11 +35,13 @@ final class AlertRulesTest {
     assertThat(matches("alertname: (\\w+), .* exp_alerts: \\[]", CASES)).isEqualTo(alerts);
   }
 
+  @Tag("ci")
   @Test
   void theAlertsFireAsTheirCasesSay() throws Exception {
     Programs.succeed("promtool", "test", "rules", CASES.toString());
   }
 
+  @Tag("ci")
   @Test
   void theDashboardsQueriesAreValid(@TempDir Path folder) throws Exception {
     List<String> queries = matches("\"expr\": (\".*\"), \"legendFormat\"", DASHBOARD);

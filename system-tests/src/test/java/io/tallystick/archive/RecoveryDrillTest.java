@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * sends transfers throughout, and the servers of cards and the desk run.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("recovery")
 class RecoveryDrillTest {
   private static final String EUR = " --ledger EUR --code 1";
 

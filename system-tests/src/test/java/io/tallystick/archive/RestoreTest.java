@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A single node's archive: who may write it, and what a restore does with a damaged one. */
+@Tag("recovery")
 class RestoreTest {
   private static final int LIVES = 3;
 

@@ -8,10 +8,12 @@ import io.tallystick.node.archive.S3Packs;
 import io.tallystick.persistence.archive.PackStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Packs in a real store that speaks S3. */
+@Tag("recovery")
 class S3CopyTest {
   @Test
   void packsAreListedAndReadAndReplacedOnlyOnPurpose(@TempDir Path folder) throws IOException {

@@ -6,6 +6,7 @@ import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Running;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Short runs of {@code cards-kill} and {@code authorise-kill} on the package. Requires Python. */
 @EnabledOnOs(OS.LINUX)
+@Tag("programs")
 final class CardsKillTest {
   @Test
   void everyRecordCountsOnceWhenTheProgramOrItsNodeIsKilled(@TempDir Path folder) {

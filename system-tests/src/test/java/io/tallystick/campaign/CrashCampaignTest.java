@@ -2,10 +2,12 @@ package io.tallystick.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Running;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@code load-tests/campaign} on the package, with the node's own Cassandra. */
 @EnabledOnOs(OS.LINUX)
+@Tag("campaigns")
 final class CrashCampaignTest {
   @Test
   void nothingIsLostWhenTheNodeOrItsCassandraIsKilled(@TempDir Path folder) {
@@ -26,7 +29,7 @@ final class CrashCampaignTest {
                 "--port=" + FreePorts.next(),
                 "--rounds=2",
                 "--seconds=2",
-                "--seed=1",
+                "--seed=" + Seeds.or(1),
                 "--rows-per-second=2000")) {
       assertThat(campaign.awaitEnd().ok().out())
           .containsPattern("acknowledged rows checked \\| [1-9]")

@@ -16,10 +16,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The two loads of {@code load-tests/nodes} and their checks, on a node without faults. */
+@Tag("campaigns")
 final class FailoverClientsTest {
   private static final long WAIT_MS = 240_000;
   private static final long LIMIT = 2;

@@ -2,6 +2,7 @@ package io.tallystick.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.cli.cluster.ClusterPorts;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A short run of {@code load-tests/campaign --nodes 3} on the package. */
 @EnabledOnOs(OS.LINUX)
 @Tag("elections")
+@Tag("campaigns")
 final class GroupCampaignTest {
   @Test
   void nothingIsLostWhenTheLeaderIsKilled(@TempDir Path folder) {
@@ -30,7 +32,7 @@ final class GroupCampaignTest {
                 "--nodes=3",
                 "--rounds=1",
                 "--seconds=1",
-                "--seed=1",
+                "--seed=" + Seeds.or(1),
                 "--clients=3",
                 "--rows-per-second=600",
                 "--fault=kill-leader",

@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands start, show, repair and stop a cluster. */
+@Tag("cluster")
 final class ClusterCommandsTest extends ClusterCase {
   @Test
   void threeNodesStartAreShownAndStop() throws IOException {

@@ -10,11 +10,13 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that cannot succeed report why, and stop no running node. */
+@Tag("cluster")
 final class ClusterRefusalsTest extends ClusterCase {
   @Test
   void aSecondStartWhileOneIsUnderWayIsRefusedAndStopsNothing() {

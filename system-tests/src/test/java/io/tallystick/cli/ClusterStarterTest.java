@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code cluster start} in the foreground, whose process may exit before its cluster. */
+@Tag("cluster")
 final class ClusterStarterTest extends ClusterCase {
   @Test
   void aStarterThatIsEndedStopsEverythingAndAKilledOneLeavesTheNodes() throws Exception {

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The heap and collector that a real JVM has when the package's launchers start it. */
+@Tag("packages")
 final class JavaOptionsTest {
   private static final Path SOURCES = Launcher.ROOT.resolve("dist/src/main/launcher");
   private static final Pattern COLLECTOR =

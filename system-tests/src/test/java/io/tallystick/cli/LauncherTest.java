@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The script {@code ./tallystick} in a small copy of the project, with fake Maven and Java
  * programs.
  */
+@Tag("packages")
 final class LauncherTest {
   private static final Path SCRIPT = Path.of("..", "tallystick").toAbsolutePath().normalize();
 

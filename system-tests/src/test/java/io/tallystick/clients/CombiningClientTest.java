@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With signed requests, a combining client returns what a plain one does for the same calls. */
+@Tag("ci")
 class CombiningClientTest {
   private static final int ROUNDS = 40;
 

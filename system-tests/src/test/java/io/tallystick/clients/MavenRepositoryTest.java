@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A project outside the checkout that follows docs/guides/java-client.md, with only the package.
  */
+@Tag("packages")
 class MavenRepositoryTest {
   private static final String PROJECT =
       """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The transcripts leave out no command and no example. This test only reads them. */
-@Tag("short")
+@Tag("verify")
 final class CommandCoverageTest {
   private static final Pattern CALL = Pattern.compile("\\./tallystick ([^|;)]*)");
   private static final Pattern EXAMPLE =

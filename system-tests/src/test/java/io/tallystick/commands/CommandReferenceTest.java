@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * docs/reference/commands.md matches the help texts. With {@code -Drewrite} this test writes it
  * first.
  */
-@Tag("short")
+@Tag("verify")
 final class CommandReferenceTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "commands.md");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Each command's help ends with examples that can be pasted into a shell. */
-@Tag("short")
+@Tag("verify")
 final class HelpExamplesTest {
   private static final int SCREEN_LINES = 24;
   private static final int SCREEN_COLUMNS = 80;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Every released command line still parses, to the same command with the same options. */
-@Tag("short")
+@Tag("verify")
 final class ReleasedCommandsTest {
   private static final String CONNECTION =
       "[--url=] [--key=] [--participant=] [--certificate=] [--tls=]";

@@ -21,12 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Remoting over TLS as {@code tallystick-tls.conf} sets it, with certificates of {@code tls dev}.
  */
+@Tag("cluster")
 final class ArteryTlsTest {
   private static final Duration ANSWERED = Duration.ofSeconds(60);
   private static final Duration NEVER = Duration.ofSeconds(4);

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Gatling archive, unpacked outside the checkout, with {@code tallystick} on the PATH. */
+@Tag("ci")
 final class GatlingArchiveTest {
   private static final String SHORT_RUN =
       " --quiet --without-cassandra -Drate=50 -Dseconds=3 -DwarmUpSeconds=1 -Dp99Ms=60000";

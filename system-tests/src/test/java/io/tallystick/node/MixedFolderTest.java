@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Parts of a data folder that do not belong together, for example after a partial restore. The node
  * names them, and neither continues with them nor overwrites settled data.
  */
+@Tag("ci")
 class MixedFolderTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(1_024);
   private static final NodeSettings OTHER_NAME =

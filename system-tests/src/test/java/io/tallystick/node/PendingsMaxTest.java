@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code ledger.pendings-max} affects what a leader orders from now on, but not existing entries.
  * Three holds were requested where two can be open, and every entry is applied again.
  */
+@Tag("ci")
 class PendingsMaxTest {
   private static final int HOLDS_HEIGHT = 3;
   private static final int LIMIT_IN_ENTRY = 28;

@@ -10,10 +10,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with its history on disk does not wait for its Cassandra to start. */
+@Tag("recovery")
 class SlowCassandraTest {
   @TempDir Path folder;
 

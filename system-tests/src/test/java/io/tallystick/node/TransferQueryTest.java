@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares {@code GET /v1/transfers} of a real node with a naive filter over the records of its
  * batches.
  */
+@Tag("ci")
 class TransferQueryTest {
   private static final int COLUMN_RECORDS = 1_024;
   private static final int ROWS = 400;

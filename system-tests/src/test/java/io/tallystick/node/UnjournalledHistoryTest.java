@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that starts to journal when it already has a long history. */
+@Tag("recovery")
 class UnjournalledHistoryTest {
   /** More than the smallest limit of the backlog, by the size of the records. */
   private static final int BODIES = 12;

@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An operator's commands, right and wrong, on three nodes that each have an archive and t-1 to t-5.
  */
+@Tag("recovery")
 class ClusterRecoveryTest {
   @TempDir Path folder;
 
@@ -113,6 +115,8 @@ class ClusterRecoveryTest {
     group.stop(3);
     lose(3);
     pay(6, 10);
+    // A new cluster settles for some seconds before it begins to write its journal.
+    group.node(group.awaitLeader()).awaitJournalled();
     // The first host is malformed, so it fails to resolve without a query.
     String cutOff =
         "1=[1::2::3]:1,2=127.0.0.1:%d,3=%s"

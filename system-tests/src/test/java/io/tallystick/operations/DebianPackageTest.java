@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The .deb, installed into a scratch root: nothing on this machine changes. */
+@Tag("packages")
 class DebianPackageTest {
   @TempDir Path root;
 

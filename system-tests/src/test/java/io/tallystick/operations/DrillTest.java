@@ -18,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code recover --drill} beside a live node with a journal, an archive and log keys. */
+@Tag("recovery")
 class DrillTest {
   @TempDir Path folder;
 

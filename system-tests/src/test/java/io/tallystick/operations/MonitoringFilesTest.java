@@ -27,12 +27,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shipped alert rules and dashboard, against the metrics of a real node with every feature. */
+@Tag("cluster")
 class MonitoringFilesTest {
   /** Those of programs are checked in {@code CommandsOnNodeTest}. */
   private static final Pattern METRIC =

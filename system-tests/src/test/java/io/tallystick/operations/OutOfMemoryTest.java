@@ -7,10 +7,12 @@ import io.tallystick.system.Launcher;
 import io.tallystick.system.Ran;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that runs out of memory exits with 12, so that no supervisor restarts it. */
+@Tag("packages")
 class OutOfMemoryTest {
   @TempDir Path folder;
 

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What orchestrators and operators see of a real group. */
+@Tag("cluster")
 class ReadyGroupTest {
   @Test
   void aNodeIsReadyOnlyWithAVoteALeaderAndTheHistory(@TempDir Path folder) throws Exception {

@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two of three disks are lost, and the remedy of docs/guides/recovery.md is applied to the third.
  */
+@Tag("recovery")
 class SurvivorTest {
   private static final List<String> DERIVED =
       List.of("segments", "index", "columns", "checkpoints");

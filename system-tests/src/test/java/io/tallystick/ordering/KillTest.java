@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process while it writes, repeatedly on the same folder. */
+@Tag("cluster")
 class KillTest {
   private static final int ROUNDS = 3;
 

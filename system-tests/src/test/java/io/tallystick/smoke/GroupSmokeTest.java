@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes of the built package with one journal. */
-@Tag("short")
+@Tag("ci")
 class GroupSmokeTest {
   private static final String TRANSFER =
       """

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Card clearing and the currency desk on one node with Cassandra, all from the built package. */
-@Tag("short")
+@Tag("verify")
 class SingleNodeSmokeTest {
   @TempDir Path folder;
 

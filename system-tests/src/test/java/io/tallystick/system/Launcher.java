@@ -68,7 +68,7 @@ public final class Launcher {
             "REAL_JAVA_HOME", System.getProperty("java.home"),
             "PACKAGE", PACKAGE.toString(),
             "CLASS_ARCHIVES", ROOT.resolve("system-tests/target/class-archives").toString(),
-            "THOROUGH", Boolean.toString(Boolean.getBoolean("thorough")),
+            "TIER", System.getProperty("tier", "verify"),
             "TALLYSTICK_WARM_UP", "off",
             "TALLYSTICK_JAVA_OPTS", JAVA_OPTIONS));
   }

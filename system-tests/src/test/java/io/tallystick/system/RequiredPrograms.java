@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Programs without which tests fail instead of skipping, such as {@code
- * -Drequired.programs=chromium,weed}. {@code .ci/run} lists all that it installs.
+ * -Drequired.programs=chromium,weed}. The scripts in {@code .ci} list all that they install.
  */
 public final class RequiredPrograms {
   private RequiredPrograms() {}

@@ -2,16 +2,15 @@ package io.tallystick.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pending transfers that expire at the same time are released in limited steps. */
-@Tag("thorough")
 class MassExpiryTest {
   private static final int ACCOUNTS = 1_000;
-  private static final int BATCHES = Boolean.getBoolean("thorough") ? 123 : 12;
+  private static final int BATCHES = Seeds.size(12, 123);
   private static final int TIMEOUT_SECONDS = 3_600;
 
   /** A ledger with full batches of pending transfers, all of them overdue. */

@@ -3,6 +3,7 @@ package io.tallystick.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.base.SeedSource;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.protocol.TransferFlags;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares sums and searches by amount with plain loops over all records. */
 class TransferScanTest {
@@ -65,7 +65,7 @@ class TransferScanTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @SeedSource(few = 4, many = 20)
   void pagesAddUpToThoseOfAPlainLoopWhileTransfersArrive(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     try (SettledByChance settled = new SettledByChance(folder, random)) {

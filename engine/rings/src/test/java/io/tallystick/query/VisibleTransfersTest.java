@@ -5,6 +5,7 @@ import static io.tallystick.query.VisibleTransfers.PART_ROWS;
 import static io.tallystick.query.VisibleTransfers.RANGE_RECORDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.query.TransferPages.Span;
 import io.tallystick.settlement.Views.Page;
 import io.tallystick.settlement.Views.TransferRow;
@@ -54,7 +55,7 @@ class VisibleTransfersTest {
 
   @Test
   void thePagesHoldEveryVisibleTransferOnce() {
-    for (int seed = 0; seed < 12; seed++) {
+    for (int seed : Seeds.from(0, 12, 60)) {
       SplittableRandom random = new SplittableRandom(seed);
       matching.clear();
       visible.clear();

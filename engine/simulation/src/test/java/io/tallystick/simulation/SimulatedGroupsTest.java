@@ -2,36 +2,29 @@ package io.tallystick.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Simulated groups of nodes with faults. {@code -Dtallystick.simulate.seed=S} sets the first seed,
- * {@code -Dtallystick.simulate.seeds=N} the number of groups.
- */
-@Tag("thorough")
+/** Simulated groups of nodes with faults. */
 @ExtendWith(QuietNodes.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulatedGroupsTest {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedGroupsTest.class);
-  private static final int FIRST_SEED = Boolean.getBoolean("thorough") ? 61 : 1;
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 90 : 60;
+  private static final int SEEDS = Seeds.size(20, 300);
   private static final int THREADS = 2;
 
-  private long count;
   private SimulationTotals totals;
 
   @BeforeAll
   void run() {
-    long first = Long.getLong("tallystick.simulate.seed", FIRST_SEED);
-    count = Long.getLong("tallystick.simulate.seeds", SEEDS);
-    totals = SimulationRuns.run(first, count, THREADS, SimulationPlan.standard(), result -> {});
+    totals =
+        SimulationRuns.run(Seeds.or(1), SEEDS, THREADS, SimulationPlan.standard(), result -> {});
     LOG.info(
         "{} seeds: {} batches, {} transfers, {} restarts, faults {}",
         totals.runs(),
@@ -43,7 +36,7 @@ class SimulatedGroupsTest {
 
   @Test
   void everyPromiseHoldsUnderEverySeed() {
-    assertThat(totals.runs()).isEqualTo(count);
+    assertThat(totals.runs()).isEqualTo(SEEDS);
     assertThat(totals.findings())
         .as(
             totals.findings().stream()
@@ -61,16 +54,14 @@ class SimulatedGroupsTest {
 
   @Test
   void muchGetsDoneAndEveryFaultTakesPlace() {
-    assertThat(totals.transfers()).isGreaterThan(100 * count);
-    assertThat(totals.answers()).isGreaterThan(100 * count);
-    assertThat(totals.reads()).isGreaterThan(count);
-    assertThat(totals.restarts()).isGreaterThan(2 * count);
-    assertThat(totals.leaders()).isGreaterThan(2 * count);
-    assertThat(totals.memberChanges()).isGreaterThan(count);
+    assertThat(totals.transfers()).isGreaterThan(100 * SEEDS);
+    assertThat(totals.answers()).isGreaterThan(100 * SEEDS);
+    assertThat(totals.reads()).isGreaterThan(SEEDS);
+    assertThat(totals.restarts()).isGreaterThan(2 * SEEDS);
+    assertThat(totals.leaders()).isGreaterThan(2 * SEEDS);
+    assertThat(totals.memberChanges()).isGreaterThan(SEEDS);
     assertThat(totals.fetches()).isPositive();
-    if (count >= SEEDS) {
-      assertThat(totals.faults().keySet()).containsExactlyInAnyOrder(FaultKind.values());
-    }
+    assertThat(totals.faults().keySet()).containsExactlyInAnyOrder(FaultKind.values());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.tallystick.persistence.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.base.SeedSource;
 import io.tallystick.persistence.file.FileTree;
 import io.tallystick.persistence.file.TemporaryFolder;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class PackRepairTest {
 
   /** The store is the reference. Every round is a restart, with any damage but a total loss. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @SeedSource(few = 6, many = 36)
   void afterAnyDamageBothHoldTheWholeHistoryAgain(long seed) throws IOException {
     Random random = new Random(seed * 7_919);
     boolean hasCopy = seed % 3 != 0;

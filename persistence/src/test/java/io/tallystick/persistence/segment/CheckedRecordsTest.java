@@ -13,11 +13,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-@Tag("thorough")
 class CheckedRecordsTest {
   private static final int BATCHES = 150;
 

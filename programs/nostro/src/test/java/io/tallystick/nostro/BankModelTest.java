@@ -1,5 +1,6 @@
 package io.tallystick.nostro;
 
+import io.tallystick.base.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,16 +21,9 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * commands bring the reconciliation to 0, and each member has exactly its share of the bank's
  * balance. {@link RecoveryRun} adds recoveries.
  *
- * <p>{@code -Dbank.seeds=17} runs one seed and {@code -Dbank.seeds=17,1001-5000} others.
+ * <p>{@code -Dbank.seed=17} runs one seed.
  */
-@Tag("thorough")
 final class BankModelTest {
-  private static final String SEEDS =
-      System.getProperty("bank.seeds", Boolean.getBoolean("thorough") ? "101-400" : "1-100");
-
-  private static final String RECOVERY_SEEDS =
-      System.getProperty("bank.seeds", Boolean.getBoolean("thorough") ? "41-100" : "1-40");
-
   @TempDir(factory = InMemory.class)
   Path folder;
 
@@ -65,18 +57,18 @@ final class BankModelTest {
 
   @Test
   void noPaymentIsLostDoubledOrStuck() {
-    runSeeds(SEEDS, ModelRun::new);
+    runSeeds(Seeds.from(1, 40, 300), ModelRun::new);
   }
 
   @Test
   void afterRecoveriesEachMemberIsPaidExactlyOnce() {
-    runSeeds(RECOVERY_SEEDS, RecoveryRun::new);
+    runSeeds(Seeds.from(1, 15, 60), RecoveryRun::new);
   }
 
-  private void runSeeds(String seeds, BiFunction<Integer, Path, Run> runs) {
+  private void runSeeds(int[] seeds, BiFunction<Integer, Path, Run> runs) {
+    Integer only = Integer.getInteger("bank.seed");
     List<Failure> failures =
-        Stream.of(seeds.split(","))
-            .flatMapToInt(BankModelTest::range)
+        (only == null ? IntStream.of(seeds) : IntStream.of(only))
             .parallel()
             .mapToObj(seed -> run(seed, runs))
             .flatMap(Optional::stream)
@@ -94,11 +86,6 @@ final class BankModelTest {
               + first.story(),
           first.cause());
     }
-  }
-
-  private static IntStream range(String seeds) {
-    int[] ends = Stream.of(seeds.split("-")).mapToInt(Integer::parseInt).toArray();
-    return IntStream.rangeClosed(ends[0], ends[ends.length - 1]);
   }
 
   private Optional<Failure> run(int seed, BiFunction<Integer, Path, Run> runs) {

@@ -2,12 +2,11 @@ package io.tallystick.nostro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,10 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
  * reversals and returns concern what was dropped from memory. Each seed runs twice: books that drop
  * all they can before each file must submit the same transfers as books that keep everything.
  */
-@Tag("thorough")
 final class OldEntriesModelTest {
-  private static final int SEEDS =
-      Integer.getInteger("old.seeds", Boolean.getBoolean("thorough") ? 50 : 8);
+  private static final int[] SEEDS = Seeds.from(1, 8, 50);
 
   @TempDir(factory = BankModelTest.InMemory.class)
   Path folder;
@@ -27,14 +24,14 @@ final class OldEntriesModelTest {
   @Test
   void droppingOldEntriesChangesNoTransfer() throws IOException {
     int shortened = 0;
-    for (int seed : IntStream.rangeClosed(1, SEEDS).toArray()) {
+    for (int seed : SEEDS) {
       ModelRun dropping = run(seed, /* drops= */ true);
       List<String> expected = run(seed, /* drops= */ false).transfers();
 
       assertThat(dropping.transfers()).as(dropping::story).isEqualTo(expected);
       shortened += dropping.hasDropped() ? 1 : 0;
     }
-    assertThat(shortened).as("seeds that dropped entries").isGreaterThan(SEEDS / 3);
+    assertThat(shortened).as("seeds that dropped entries").isGreaterThan(SEEDS.length / 3);
   }
 
   private ModelRun run(int seed, boolean drops) throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openapitools.client.ApiClient;
@@ -30,6 +31,7 @@ import org.openapitools.client.model.NewTransfer;
 import org.openapitools.client.model.RowAnswer;
 
 /** A client generated from openapi.yaml works with this release and with later ones. */
+@Tag("ci")
 class GeneratedClientTest {
   @TempDir Path folder;
   private RunningNode node;

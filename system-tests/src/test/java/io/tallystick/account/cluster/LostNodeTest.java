@@ -36,6 +36,7 @@ import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Three nodes with real remoting, one of which fails without notice. Here the resolver never downs
  * it, so that the others' behaviour can be observed in the meantime.
  */
+@Tag("cluster")
 class LostNodeTest {
   private static final int ACCOUNTS = 60;
   private static final Duration PATIENCE = Duration.ofMinutes(2);

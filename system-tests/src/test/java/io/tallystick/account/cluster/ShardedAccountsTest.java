@@ -39,12 +39,14 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two nodes with real remoting: an account has one actor, which both nodes can reach and which can
  * move.
  */
+@Tag("cluster")
 class ShardedAccountsTest {
   private final TestLedger ledger = new TestLedger();
   private final MemoryJournal journal = new MemoryJournal();

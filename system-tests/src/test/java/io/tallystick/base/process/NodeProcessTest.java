@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher of processes, with shell scripts in the place of a node. */
+@Tag("packages")
 final class NodeProcessTest {
   private static final long WAIT_MS = 60_000;
 

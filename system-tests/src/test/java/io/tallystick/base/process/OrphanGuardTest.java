@@ -7,9 +7,11 @@ import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("packages")
 final class OrphanGuardTest {
   /** Starts a server that never exits on its own, and waits for it. */
   static final class EndlessRun {

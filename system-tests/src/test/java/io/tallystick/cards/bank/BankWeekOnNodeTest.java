@@ -45,6 +45,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one both. Messages arrive in any order and repeatedly. Programs are killed while they load them,
  * and so is the node. Members must end with the same balances in all three currencies.
  */
+@Tag("programs")
 class BankWeekOnNodeTest {
   private static final List<String> MEMBERS = List.of("EAST", "NORTH", "SOUTH");
   private static final Map<String, List<Form>> FORMS =

@@ -28,10 +28,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rows that the daily search for foreign money reads from a node. */
+@Tag("programs")
 class DailyCheckTest {
   private static final Pattern ROW = Pattern.compile("\"credit_account_id\"");
   private static final int SALES_OF_A_DAY = 500;

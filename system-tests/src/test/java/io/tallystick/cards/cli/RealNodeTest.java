@@ -32,10 +32,12 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A day of clearing on a real ledger, over its real socket. */
+@Tag("programs")
 class RealNodeTest {
   private static final Map<String, String> ENVIRONMENT =
       Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "secret");

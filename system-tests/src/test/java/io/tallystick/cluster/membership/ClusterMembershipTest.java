@@ -24,11 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes, each with its own view of the leader. */
+@Tag("cluster")
 final class ClusterMembershipTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);

@@ -9,10 +9,12 @@ import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Output of the approvers' commands, on a real node. */
+@Tag("ci")
 class ApprovalCommandsTest {
   private static final String POLICY =
       """

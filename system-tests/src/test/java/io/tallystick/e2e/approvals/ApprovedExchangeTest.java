@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Euros against dollars on a real node, with two of three approvals required on each side. */
+@Tag("ci")
 class ApprovedExchangeTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PAIR =

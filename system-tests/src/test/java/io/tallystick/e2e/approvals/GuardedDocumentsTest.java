@@ -11,10 +11,12 @@ import io.tallystick.system.TestNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The OpenAPI document describes a real node's responses about guarded accounts. */
+@Tag("ci")
 class GuardedDocumentsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String ROW =

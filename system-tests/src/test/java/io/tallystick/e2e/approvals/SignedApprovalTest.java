@@ -22,10 +22,12 @@ import java.util.Base64;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Approvals by two people on a real node that requires signed requests. */
+@Tag("ci")
 class SignedApprovalTest {
   private static final String WAITING = "/v1/accounts/vault/approvals";
 

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The console in a real Chromium, with real nodes. Writes a screenshot of every page to {@code
  * target/console}.
  */
+@Tag("ci")
 class ConsoleInBrowserTest {
   private static final Path PICTURES = Path.of("target", "console");
   private static final String MARKUP = "<img src=x onerror=\\\"document.title='run'\\\">";

@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A year of real bank data, imported through a real server and journalled in a real Cassandra. */
+@Tag("programs")
 class CzechBankYearTest {
   @TempDir Path folder;
 

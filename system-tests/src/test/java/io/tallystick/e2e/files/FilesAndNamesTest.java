@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Files with a real node: repeated refused rows, ledgers moved between nodes, names in any script.
  */
+@Tag("ci")
 class FilesAndNamesTest {
   @TempDir Path folder;
 

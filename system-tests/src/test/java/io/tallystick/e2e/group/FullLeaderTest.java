@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes, some of which require more free disk space than there is and refuse bodies. */
+@Tag("cluster")
 class FullLeaderTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

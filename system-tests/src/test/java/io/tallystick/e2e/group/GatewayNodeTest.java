@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real ledger nodes and a gateway in front of them. */
+@Tag("cluster")
 class GatewayNodeTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three real nodes whose Cassandra is unreachable, and the journal backlog that a new leader
  * assumes.
  */
+@Tag("cluster")
 class JournalBacklogTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -11,10 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntConsumer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes, each with an adjustable clock. */
+@Tag("cluster")
 class LeaderClockTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int NODES = 3;

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway whose ledger node fails between receiving a request and responding to it. */
+@Tag("cluster")
 class LostReplicaTest {
   private static final int LOST_PAYMENTS = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes keep one order, whatever happens to one of them. */
+@Tag("cluster")
 class ThreeNodesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log never contradicts what it signed: it stops, or continues under another name. */
+@Tag("cluster")
 final class ForkedLogTest extends PublicLogCase {
   @TempDir Path folder;
 

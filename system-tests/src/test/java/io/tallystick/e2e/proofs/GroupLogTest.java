@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader signs, all nodes serve the signed log, and the next leader continues it. */
+@Tag("cluster")
 final class GroupLogTest extends PublicLogCase {
   private static final String ORIGIN = "ledger.example/eur";
   private static final NoteKey KEY =

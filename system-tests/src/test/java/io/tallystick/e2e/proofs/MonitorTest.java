@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An auditor's monitor with a real node: it continues where it stopped, and detects a different
  * history.
  */
+@Tag("cluster")
 final class MonitorTest extends PublicLogCase {
   private static final NoteKey KEY =
       NoteKey.create("ledger.example", SignatureType.ED25519, new SecureRandom());

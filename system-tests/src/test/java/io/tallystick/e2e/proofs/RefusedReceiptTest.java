@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.system.Ran;
 import io.tallystick.system.TestNode;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Output of {@code transfer ID --proof} for a transfer that was refused. */
+@Tag("ci")
 class RefusedReceiptTest {
   @TempDir Path folder;
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tiles and entries as a monitor reads them (C2SP tlog-tiles). The hashes are computed here once
  * more, with the formulas of RFC 6962.
  */
+@Tag("ci")
 final class ServedTilesTest extends PublicLogCase {
   private static final int TRANSFERS = 300;
 

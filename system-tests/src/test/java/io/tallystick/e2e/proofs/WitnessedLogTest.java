@@ -11,10 +11,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node keeps signing whatever its witness does, and obtains the witness's signature later. */
+@Tag("cluster")
 final class WitnessedLogTest extends PublicLogCase {
   @TempDir Path folder;
   private TestWitness witness;

@@ -3,6 +3,7 @@ package io.tallystick.e2e.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.Seeds;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.HistoryQuery;
 import io.tallystick.client.LedgerClient;
@@ -33,12 +34,14 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Sums and traces on a random history with holds, voids and expiries equal those of plain loops.
  */
+@Tag("models")
 class HistoryModelTest {
   private static final int ACCOUNTS = 9;
   private static final int ROWS = 1_500;
@@ -65,7 +68,7 @@ class HistoryModelTest {
                         : NewAccount.of("a" + at, "EUR", 1).with(AccountFlag.HISTORY))
             .toList());
     posted = new ArrayList<>();
-    Random random = new Random(58);
+    Random random = new Random(Seeds.or(58));
     Deque<Transfer> open = new ArrayDeque<>();
     for (int half = 0; half < 2; half++) {
       List<Transfer> rows = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.tallystick.e2e.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.LedgerClient;
@@ -48,9 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
  * and reopen. In the end each share is in exactly one place, and that is where the command says it
  * is.
  */
+@Tag("models")
 class SplitModelTest {
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 60 : 30;
-
   @TempDir static Path folder;
   private static TestNode node;
   private static LedgerClient client;
@@ -231,10 +231,9 @@ class SplitModelTest {
   }
 
   @Test
-  @Tag("thorough")
   void eachShareIsPaidOrReturnedOnce() {
     Set<String> seen = new HashSet<>();
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed : Seeds.from(1, 30, 60)) {
       Scenario one = new Scenario(seed);
       one.run(false);
       one.run(one.random.nextBoolean());

@@ -22,10 +22,12 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The toolkit as a Java program calls it, without the checks of the command line before it. */
+@Tag("ci")
 final class ToolkitTest {
   @TempDir static Path folder;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * This version can open data folders of released versions and continue, including with its new
  * features.
  */
+@Tag("upgrade")
 class StoredFoldersTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PAYMENT =
@@ -41,7 +42,6 @@ class StoredFoldersTest {
 
   @TempDir Path folder;
 
-  @Tag("short")
   @ParameterizedTest
   @ValueSource(strings = {"e23e52d4", "6c003f9e", "b8628f67"})
   void aFolderAloneGoesOn(String release) throws Exception {

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ledgers and folders on which card clearing and the desk of released versions have run. */
+@Tag("upgrade")
 class StoredProgramsTest {
   /** The others depend on today's date, or are not commands. */
   private static final List<String> QUERIES =

@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes whose participants authenticate with client certificates at any node. */
+@Tag("cluster")
 class ClientCertificateClusterTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String LEAD = "/v1/cluster/leader";

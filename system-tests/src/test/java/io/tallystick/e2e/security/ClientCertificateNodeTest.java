@@ -29,6 +29,7 @@ import org.awaitility.Awaitility;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real node whose participants authenticate with client certificates. No request is signed unless
  * a test does so, not even the operator's.
  */
+@Tag("ci")
 class ClientCertificateNodeTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String MAIN = "{\"id\":\"main\",\"ledger\":\"EUR\",\"code\":1}";

@@ -17,10 +17,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One participant uses as much as it can; others still get their share. */
+@Tag("ci")
 class GreedyParticipantTest {
   @TempDir Path folder;
 

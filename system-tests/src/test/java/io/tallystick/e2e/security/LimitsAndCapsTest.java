@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Limited keys and net debit caps on a real node, by commands, the Java client and plain HTTP. */
+@Tag("ci")
 class LimitsAndCapsTest {
   private static final long MAX = Long.MAX_VALUE;
   private static final String TRANSFERS = "/v1/transfers";

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a participant learns about others from cursors and refusals, and the remedies. */
+@Tag("ci")
 class OutsiderTest {
   @TempDir static Path data;
 

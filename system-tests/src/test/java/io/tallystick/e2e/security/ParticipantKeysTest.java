@@ -33,10 +33,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys of participants on a real node: added, rotated, revoked, recovered, kept. */
+@Tag("ci")
 class ParticipantKeysTest {
   @TempDir static Path data;
 

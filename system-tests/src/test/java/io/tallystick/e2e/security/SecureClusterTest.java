@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three real nodes with certificates of {@code tls dev}, which use TLS among themselves and with
  * clients.
  */
+@Tag("cluster")
 final class SecureClusterTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

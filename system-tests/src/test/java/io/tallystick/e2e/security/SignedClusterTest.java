@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes that require signed requests; keys are part of the replicated state. */
+@Tag("cluster")
 class SignedClusterTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String LEAD = "/v1/cluster/leader";

@@ -19,10 +19,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** The command line with a real node that requires signed requests. */
+@Tag("ci")
 class SignedCommandsTest extends SignedCase {
   private static final String CAUGHT = "what is logged is caught here";
 

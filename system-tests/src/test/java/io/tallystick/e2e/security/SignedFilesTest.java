@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Imports and exports of a participant are limited to its own ids and accounts. */
+@Tag("ci")
 class SignedFilesTest extends SignedCase {
   @Test
   void filesAreImportedIntoTheSendersScopeAndExportedFromIt() throws IOException {

@@ -27,10 +27,12 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real gateway in front of a real node that requires signed requests. */
+@Tag("ci")
 class SignedGatewayTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Map<String, String> SIGNED = Map.of("security.mode", "signed");

@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client of a participant whose requests are signed. */
+@Tag("ci")
 class SignedLedgerClientTest {
   @TempDir static Path folder;
   private static TestNode node;

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After a key was stolen, all transfers submitted with it can be listed. */
+@Tag("ci")
 class SubmittingKeysTest {
   @TempDir Path folder;
 

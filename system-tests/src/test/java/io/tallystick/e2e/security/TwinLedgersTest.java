@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Two ledgers differ only in what is hidden from an outsider, who compares them on every route. For
  * each field that differs, the outsider then tries to confirm a correct guess.
  */
+@Tag("ci")
 class TwinLedgersTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final TwinLedger.Secret SECRET = new TwinLedger.Secret(17, "a", "b", 7_654_321);

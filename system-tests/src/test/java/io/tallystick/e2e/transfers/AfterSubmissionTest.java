@@ -23,10 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reading states, abandoning and reversing after a submission, by plain HTTP. */
+@Tag("ci")
 class AfterSubmissionTest {
   private static final String SUBMIT = "/v1/transfers";
   private static final String STATE = "/v1/transfers/state";

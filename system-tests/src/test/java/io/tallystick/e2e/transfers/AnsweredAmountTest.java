@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.system.TestNode;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A submitter who lets the ledger determine the amount receives the amount that moved. */
+@Tag("ci")
 class AnsweredAmountTest {
   private static final String ROW =
 """

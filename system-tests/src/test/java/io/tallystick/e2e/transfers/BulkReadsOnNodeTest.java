@@ -24,10 +24,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bulk reads return what single reads return, for each party, on a node with signed requests. */
+@Tag("ci")
 class BulkReadsOnNodeTest {
   private static final int TRANSFERS = 120;
   private static final List<String> ACCOUNTS =

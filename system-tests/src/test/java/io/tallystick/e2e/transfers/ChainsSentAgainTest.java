@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JSON responses to repeated linked rows, whether they had settled or not. */
+@Tag("ci")
 class ChainsSentAgainTest {
   @TempDir static Path folder;
   private static TestNode node;

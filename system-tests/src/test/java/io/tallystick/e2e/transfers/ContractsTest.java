@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Escrows and private ledgers as each party sees them, on a real node with signed requests. */
+@Tag("ci")
 class ContractsTest {
   private static final String SECRET = "ab".repeat(32);
   private static final Duration HOUR = Duration.ofHours(1);

@@ -16,10 +16,12 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A transfer's note is returned wherever the transfer is. */
+@Tag("ci")
 public class NotesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String ROW =

@@ -31,10 +31,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restricted accounts on a real node with signed requests: a program, a member and an operator. */
+@Tag("ci")
 class RestrictedAccountsTest {
   private static final String RESTRICTED = RowResult.CREDIT_ACCOUNT_RESTRICTED;
 

@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The key that {@code cards acceptor-key} registers, on a node with signed requests. */
+@Tag("ci")
 class AcceptorKeyTest {
   private static final String CARD = "tok:41111111:0123456789abcdef0123456789abcdef:1111";
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Card clearing and the currency desk on one ledger, each with a settlement bank. They have the
  * same members, references and amounts, and neither takes the other's money.
  */
+@Tag("programs")
 class BanksOfBothProgramsTest {
   private static final List<String> PROGRAMS = List.of("cards", "fx");
   private static final Pattern ORDER =

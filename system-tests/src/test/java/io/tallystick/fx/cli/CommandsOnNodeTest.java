@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The currency desk's commands on a real ledger, over its real socket. */
+@Tag("programs")
 class CommandsOnNodeTest {
   private final Clock clock = TestClock.start();
 

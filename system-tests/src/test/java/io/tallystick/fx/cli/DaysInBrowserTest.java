@@ -41,6 +41,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Writes screenshots to {@code target/console}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("programs")
 class DaysInBrowserTest {
   private static final Pattern ADDRESS = Pattern.compile("console: (http://\\S+)");
   private static final Duration WAIT = Duration.ofMinutes(1);

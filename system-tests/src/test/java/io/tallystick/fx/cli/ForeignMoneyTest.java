@@ -41,6 +41,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a member's key and an operator's key can cause on the programs' accounts, with signed
  * requests. Each test has a participant of its own on one node.
  */
+@Tag("programs")
 class ForeignMoneyTest {
   private static final long MILLION = 100_000_000;
 

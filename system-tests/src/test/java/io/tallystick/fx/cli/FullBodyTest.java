@@ -15,10 +15,12 @@ import io.tallystick.program.remote.RemoteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node counts the sender's key among the bytes of a body's notes. */
+@Tag("ci")
 class FullBodyTest {
   private final KeyedIds ids = new KeyedIds("test:");
 

@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the queue as a separate process with a real ledger, and kills it while it settles. */
+@Tag("programs")
 class KilledQueueTest {
   private static final int BANKS = 100;
   private static final int CIRCLES = 6;

@@ -16,12 +16,14 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Card clearing, the currency desk and the liquidity queue share one ledger. */
+@Tag("programs")
 class OneLedgerTest {
 
   private Clock clock = TestClock.start();

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * pay again; with a changed order, the bank might. The script {@code record.sh} beside the archive
  * describes its contents.
  */
+@Tag("programs")
 class RepeatedPaymentsTest {
   private static final Path ARCHIVE =
       Launcher.ROOT.resolve("system-tests/src/test/resources/repeated-payments/b8628f67.zip");

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of {@code fx serve} beside a node that takes signed requests only, in a browser. */
+@Tag("ci")
 class SignedPagesTest {
   private static final Pattern ADDRESS = Pattern.compile("console: (http://\\S+)");
   private static final Duration START_MAX = Duration.ofMinutes(1);

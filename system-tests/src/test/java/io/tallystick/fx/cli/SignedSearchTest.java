@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The node's console finds the trades and card payments of a participant, whose ids are in its
  * scope. The console has its own copy of the programs' keys and notes, which this test compares.
  */
+@Tag("programs")
 class SignedSearchTest {
   private static final Path PICTURES = Path.of("target", "console");
 

@@ -22,10 +22,12 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Manually entered pay-ins and new limits, on a node that requires signed requests. */
+@Tag("ci")
 class TwoPeopleTest {
   @TempDir Path folder;
   private SignedDesk desk;

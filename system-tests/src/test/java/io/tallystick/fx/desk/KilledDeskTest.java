@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Desk and ledger as separate processes, each killed while trades are captured and while they
  * settle.
  */
+@Tag("programs")
 class KilledDeskTest {
   private static final List<String> CURRENCIES = List.of("EUR", "USD");
 

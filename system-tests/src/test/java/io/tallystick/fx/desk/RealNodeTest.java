@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A value date on a real ledger, over its real socket. */
+@Tag("programs")
 class RealNodeTest {
   private static final DeskRules RULES =
       Samples.rules(

@@ -12,10 +12,12 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two banks report and amend trades over FIX while the desk is killed. */
+@Tag("programs")
 class KilledFixDeskTest {
   private static final int TRADES = 300;
   private static final int AMENDED = 100;

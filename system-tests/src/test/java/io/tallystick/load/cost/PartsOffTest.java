@@ -6,10 +6,12 @@ import io.tallystick.base.process.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each variant lacks exactly the part that is switched off, on real nodes. */
+@Tag("packages")
 final class PartsOffTest {
   private static final String NO_HASH = "no hash: this node measures only";
 

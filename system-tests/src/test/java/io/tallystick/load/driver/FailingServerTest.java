@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * time, which also limits the setup, must outlast a stall of the machine.
  */
 @Timeout(120)
+@Tag("packages")
 final class FailingServerTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

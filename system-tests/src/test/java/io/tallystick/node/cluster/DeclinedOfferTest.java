@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader offers its history to a replica that it has removed. */
+@Tag("cluster")
 class DeclinedOfferTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(1_024);
   private static final ReplicaId SELF = new ReplicaId(1, 1);

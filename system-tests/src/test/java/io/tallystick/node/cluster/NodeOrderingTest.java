@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("cluster")
 class NodeOrderingTest {
   /** Otherwise bodies would be refused with {@code ordering_busy} under load instead of waiting. */
   @Test

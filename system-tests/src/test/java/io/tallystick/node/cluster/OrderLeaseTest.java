@@ -23,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One of two members fails without notice: the one that would win if both sides are equally large.
  * By size alone the other one would have to down itself. The same for two of three members.
  */
+@Tag("cluster")
 class OrderLeaseTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -17,9 +17,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes of a real Akka cluster: replicas 1 and 2, gateway 3. */
+@Tag("cluster")
 class ClusterDirectoryTest {
   private static final DirectorySettings SETTINGS = new DirectorySettings("main", 50, 300, 1_500);
 

@@ -35,10 +35,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A complete replica in one actor system and a gateway in another, connected by sockets. */
+@Tag("cluster")
 class GatewayTest {
   private static final long HISTORY = 5;
   private static final ForwardSettings FORWARD =

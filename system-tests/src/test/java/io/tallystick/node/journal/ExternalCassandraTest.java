@@ -33,9 +33,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("recovery")
 final class ExternalCassandraTest {
   private static final String DATACENTER = CassandraChild.DATACENTER;
   private static final String UNIT =

@@ -13,9 +13,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replica that has to restart within its process, and is stopped in the meantime. */
+@Tag("ci")
 class ReplicaNodeTest {
   private static final int PATIENCE_S = 30;
 

@@ -32,6 +32,7 @@ import io.tallystick.settlement.BodyKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Each batch in the log states whether participants are limited to their share of scarce resources.
  */
+@Tag("ci")
 class ScarceEntriesTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(64);
   private static final int HOLDS = 5;

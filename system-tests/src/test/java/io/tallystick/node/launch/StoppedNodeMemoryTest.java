@@ -14,10 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica restarts within its process, whose heap may have room for only one ledger. */
+@Tag("cluster")
 class StoppedNodeMemoryTest {
   /** The row of the rings, which hold the ledger, in the output of GC.class_histogram. */
   private static final Pattern ROW =

@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What stops a log whose history has five records, and for how long. */
+@Tag("ci")
 final class ForkGuardTest {
   private static final String ORIGIN = "ledger.example/eur";
   private static final NoteKey KEY =

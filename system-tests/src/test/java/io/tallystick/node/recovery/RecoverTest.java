@@ -44,12 +44,14 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code recover} on a single node, which has settled t-0 to t-5 in three lives. */
+@Tag("recovery")
 class RecoverTest {
   private static final int TRANSFERS = 6;
 

@@ -2,6 +2,7 @@ package io.tallystick.node.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.batch.SealState;
 import io.tallystick.batch.SealedBatch;
 import io.tallystick.batch.verify.RecordReplay;
@@ -29,10 +30,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which history a survey keeps. Two real histories, a and b, share their first batches. */
+@Tag("models")
 class SurveyTest {
   @TempDir static Path folder;
 
@@ -154,7 +157,7 @@ class SurveyTest {
 
   @Test
   void theKeptHistoryEndsBeforeTheFirstBatchThatNoSourceHasIntact() {
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed : Seeds.from(0, 300, 1_000)) {
       Random random = new Random(seed);
       List<Stored> sources = new ArrayList<>();
       Set<Integer> intact = new HashSet<>();

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A flipped bit of an amount in a batch that a start no longer reads, because it is older than the
  * checkpoint and the first run of the id index.
  */
+@Tag("recovery")
 class DamagedRecordTest {
   private static final int ROWS = 8_190;
   private static final int BODIES = 40;

@@ -22,10 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repair that is interrupted at any point: the next start repairs the log or refuses. */
+@Tag("recovery")
 class LogHealingCrashTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(1_024);
   private static final int BATCHES = 8;

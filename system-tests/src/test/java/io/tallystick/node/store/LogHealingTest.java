@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Damage in the ordering log of a single node, in real files: repaired from the sealed batches with
  * the same hashes and balances, or refused without changes.
  */
+@Tag("recovery")
 class LogHealingTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(1_024);
 

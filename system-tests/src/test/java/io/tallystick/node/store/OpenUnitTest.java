@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Settled transfers reach Cassandra even if their node stopped before the journal unit was closed.
  */
+@Tag("recovery")
 class OpenUnitTest {
   private static final NodeSettings CLOSING_LATE = NodeFixture.settings(1_024);
   private static final NodeSettings CLOSING_SOON =

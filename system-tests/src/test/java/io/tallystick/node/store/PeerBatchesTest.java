@@ -16,10 +16,12 @@ import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that was behind fetches a peer's batches, and its log restarts after them. */
+@Tag("recovery")
 class PeerBatchesTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(1_024);
 

@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
  * measures the time from the kill to the first newly committed entry.
  */
 @Tag("elections")
+@Tag("cluster")
 class KilledLeaderTest {
   private static final Logger LOG = LoggerFactory.getLogger(KilledLeaderTest.class);
 

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * first restores its store. If remoting compressed actor references, it would remember the missing
  * receiver and keep delivering there.
  */
+@Tag("cluster")
 class LateReceiverTest {
   private static final ReplicaId LEADER = new ReplicaId(1, 1);
   private static final ReplicaId FOLLOWER = new ReplicaId(2, 1);

@@ -21,10 +21,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas over real sockets keep their leader, whatever else the machine does. */
+@Tag("cluster")
 class SteadyLeaderTest {
   private static final List<ReplicaId> IDS =
       List.of(new ReplicaId(1, 1), new ReplicaId(2, 1), new ReplicaId(3, 1));

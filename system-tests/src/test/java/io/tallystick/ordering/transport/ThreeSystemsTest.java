@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas in separate actor systems, over real sockets. */
 @Tag("elections")
+@Tag("cluster")
 class ThreeSystemsTest {
   private static final ReplicaId A = new ReplicaId(1, 1);
   private static final ReplicaId B = new ReplicaId(2, 1);

@@ -6,8 +6,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.tallystick.ordering.raft.RaftSettings;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("cluster")
 class TransportLimitsTest {
   private static final String APPEND = "/system/" + ArteryTransport.appendActor(SocketNode.GROUP);
 

@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Libraries that never recover from a failure are restarted. Tables have the same id whichever node
  * creates them.
  */
+@Tag("recovery")
 class BrokenForGoodTest {
   /** The plugin prepares its statements once, and keeps a failure until its actor system ends. */
   @Test

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Six ways in which a journal in Cassandra can fail; each test names the number of its hazard.
  * Those that stop Cassandra are in {@link JournalOutageTest}.
  */
+@Tag("recovery")
 class JournalHazardsTest {
   private static List<JournalUnit> units(MadeHistory local, long from, long to) {
     return LongStream.rangeClosed(from, to).mapToObj(local::unit).toList();

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hazards of {@link JournalHazardsTest} that kill or suspend Cassandra, so it is their own. */
+@Tag("recovery")
 class JournalOutageTest {
   @TempDir static Path folder;
   private static CassandraChild child;

@@ -8,8 +8,10 @@ import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("verify")
 class UnitBatcherTest {
   private static final HistoryRow HISTORY = TestJournal.group("batcher");
 

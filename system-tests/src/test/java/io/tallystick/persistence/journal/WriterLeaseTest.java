@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several nodes compete for one journal. */
+@Tag("recovery")
 class WriterLeaseTest {
   private static final WriterPlace ORIGINAL = new WriterPlace("here:/data/original", true);
   private static final WriterPlace COPY = new WriterPlace("here:/data/copy", true);

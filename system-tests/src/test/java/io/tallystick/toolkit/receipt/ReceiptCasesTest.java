@@ -23,12 +23,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code receipt check}, and {@code receipt.html} in a real Chromium, on {@code cases.txt}. */
+@Tag("ci")
 final class ReceiptCasesTest {
   private static final String PLAIN = "log {log}; quorum none";
   private static final int MUTATIONS = 150;

@@ -9,6 +9,7 @@ import io.tallystick.account.AccountCommand.GrantRows;
 import io.tallystick.account.Actors;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
+import io.tallystick.base.SeedSource;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
@@ -21,7 +22,6 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Chains that need approvals, mixed with other chains and single transfers, while owners start,
@@ -72,7 +72,7 @@ class ApprovalMixtureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @SeedSource(few = 3, many = 16)
   void noTradeSettlesTwiceOrInPartAndNoWindowIsOverspent(long seed) {
     Random random = new Random(seed);
     List<ChainNode> nodes = new ArrayList<>(List.of(node()));

@@ -12,6 +12,7 @@ import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.TestLedger.Leg;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.SeedSource;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Chains that debit two guarded accounts: either both are debited or neither, and no window is
@@ -232,7 +232,7 @@ class ChainSubmitterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @SeedSource(few = 3, many = 16)
   void noMixtureOfChainsSinglesOwnersPausesAndLossesOverspends(long seed) {
     Random random = new Random(seed);
     List<ChainNode> nodes = new ArrayList<>(List.of(nodeWith(200, 150)));

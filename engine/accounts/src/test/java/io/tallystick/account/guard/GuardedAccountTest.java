@@ -8,6 +8,7 @@ import io.tallystick.account.Actors;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.SeedSource;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
@@ -22,7 +23,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * No window is overspent, whichever node hosts the account and however many consider themselves its
@@ -305,7 +305,7 @@ class GuardedAccountTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @SeedSource(few = 4, many = 24)
   void noMixtureOfOwnersPausesAndLossesOverspends(long seed) {
     Random random = new Random(seed);
     List<Owner> owners = new ArrayList<>(List.of(ownerWith(aDay(200))));

@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
+import io.tallystick.base.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Random targets made of the delimiters on which parsers of URIs disagree. */
 final class TargetFuzzTest {
-  private static final long SEED = 9_112;
+  private static final int SEED = Seeds.or(9_112);
   private static final int TARGETS = 30_000;
   private static final int PIECES_MAX = 6;
   private static final List<String> STARTS =

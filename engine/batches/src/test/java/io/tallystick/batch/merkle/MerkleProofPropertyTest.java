@@ -2,6 +2,7 @@ package io.tallystick.batch.merkle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.protocol.hash.ConsistencyProof;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.InclusionProof;
@@ -11,13 +12,11 @@ import java.util.List;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
-@Tag("thorough")
 class MerkleProofPropertyTest {
   /** Step between the records that are proved in large trees. */
-  private static final int STEP = Boolean.getBoolean("thorough") ? 1 : 15;
+  private static final int STEP = Seeds.size(15, 1);
 
   private static final RecordList RECORDS = new RecordList(2_000, 7);
   private static final MemorySubtreeStore STORE = new MemorySubtreeStore();

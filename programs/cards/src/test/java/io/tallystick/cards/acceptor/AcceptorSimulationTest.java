@@ -2,6 +2,7 @@ package io.tallystick.cards.acceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.table.TableName;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Test;
  * delivered approval is backed and no key holds twice. At the end, whatever only got 91 is
  * released, unless an acceptor that received it has died. {@code -Dacceptor.seed=17} runs one seed.
  */
-@Tag("thorough")
 class AcceptorSimulationTest {
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 100 : 30;
   private static final int SALES = 20;
 
   /** One run. It finds the holds in the ledger's transfers, without the acceptor's classes. */
@@ -136,7 +134,7 @@ class AcceptorSimulationTest {
       new Run(only).play(seen);
       return;
     }
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed : Seeds.from(1, 30, 100)) {
       new Run(seed).play(seen);
     }
     assertThat(seen)

@@ -2,6 +2,7 @@ package io.tallystick.cards.acceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.cards.flow.Audit;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,12 +15,10 @@ import java.util.function.Supplier;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 
 /** Random messages through two acceptors, and random records, against a card in plain numbers. */
-@Tag("thorough")
 class CardModelTest {
-  private static final int STEPS = Boolean.getBoolean("thorough") ? 400 : 100;
+  private static final int STEPS = Seeds.size(100, 400);
 
   private static final class Hold {
     final String name;

@@ -2,6 +2,7 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.SeedSource;
 import io.tallystick.cards.day.PlainDisputes.PlainCase;
 import io.tallystick.cards.day.PlainDisputes.PlainSale;
 import io.tallystick.cards.dispute.Disputes;
@@ -28,18 +29,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A quarter up to the change to summer time, against a plain model: every stage, late and wrong
  * records, outages, a clock that is set back, and programs that die after any request.
  */
-@Tag("thorough")
 class QuarterModelTest {
   private static final List<String> MEMBERS = List.of("A", "B", "C");
   private static final List<String> ALL = List.of("A", "B", "C", "NETWORK");
@@ -54,12 +51,8 @@ class QuarterModelTest {
   private int windows;
   private Instant served;
 
-  static IntStream seeds() {
-    return Boolean.getBoolean("thorough") ? IntStream.range(1, 4) : IntStream.of(0);
-  }
-
   @ParameterizedTest
-  @MethodSource("seeds")
+  @SeedSource(first = 0, few = 1, many = 3)
   void everyResultStatementAndPositionAgrees(int seed) throws IOException {
     random = new Random(seed);
     scheme =

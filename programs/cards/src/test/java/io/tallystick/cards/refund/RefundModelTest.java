@@ -3,6 +3,7 @@ package io.tallystick.cards.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.base.SeedSource;
 import io.tallystick.cards.flow.Audit;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.client.RowResult;
@@ -19,16 +20,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random files against a reference model. Each file is cleared by a program that crashes, and then
  * by one that a second program overtakes just before one of its requests.
  */
-@Tag("thorough")
 class RefundModelTest {
   private static final long STOP_AT = 1_500;
 
@@ -51,12 +48,8 @@ class RefundModelTest {
     }
   }
 
-  static IntStream seeds() {
-    return IntStream.range(0, Boolean.getBoolean("thorough") ? 100 : 10);
-  }
-
   @ParameterizedTest
-  @MethodSource("seeds")
+  @SeedSource(first = 0, few = 10, many = 100)
   void resultsAndPositionsAreThoseOfTheModel(int seed) {
     Random random = new Random(seed);
     scheme.stopAt(STOP_AT);

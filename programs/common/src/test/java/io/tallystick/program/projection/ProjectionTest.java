@@ -2,6 +2,7 @@ package io.tallystick.program.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.SeedSource;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ProjectionTest {
   @TempDir Path folder;
@@ -168,7 +168,7 @@ class ProjectionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
+  @SeedSource(few = 4, many = 20)
   void snapshotAndTailEqualAFullReplay(int seed) throws IOException {
     Random random = new Random(seed);
     Ledger ledger = ledger();

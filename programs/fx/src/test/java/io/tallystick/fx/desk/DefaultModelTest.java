@@ -2,6 +2,7 @@ package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.SeedSource;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.defaults.Quote;
@@ -32,18 +33,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random weeks in which banks stop paying at any point, and the desk is killed after random
  * requests. No nostro account is overdrawn, every day can be closed, and each bank ends with what
  * {@link PlainDefaults} says: its money, less at most its share of the losses.
  */
-@Tag("thorough")
 class DefaultModelTest {
   private static final List<String> BANKS = List.of("A", "B", "C", "D", "E");
   private static final List<String> CURRENCIES = List.of("EUR", "USD");
@@ -69,12 +66,8 @@ class DefaultModelTest {
   private Desk desk;
   private int references;
 
-  static LongStream seeds() {
-    return LongStream.range(0, Boolean.getBoolean("thorough") ? 100 : 15);
-  }
-
   @ParameterizedTest
-  @MethodSource("seeds")
+  @SeedSource(first = 0, few = 15, many = 100)
   void noBankThatPaysLosesMoreThanItsShare(long seed) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     open();

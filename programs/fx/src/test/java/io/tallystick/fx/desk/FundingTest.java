@@ -3,6 +3,7 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.fx.desk.settle.SettlementRun;
 import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.ledger.Accounts;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -216,19 +216,17 @@ class FundingTest extends DeskCase {
 
   /** Seeds, and the sizes of their books. */
   static List<Object[]> books() {
-    boolean isThorough = Boolean.getBoolean("thorough");
     List<Object[]> books = new ArrayList<>();
-    IntStream.range(0, isThorough ? 40 : 15)
-        .forEach(seed -> books.add(new Object[] {seed, 1 + 7 * seed % 40}));
-    IntStream.range(0, isThorough ? 2 : 1)
-        .forEach(seed -> books.add(new Object[] {seed + 1, 2_200 + 2_000 * seed}));
+    IntStream.of(Seeds.from(0, 15, 40))
+        .forEach(seed -> books.add(new Object[] {seed, 1 + seed % 40 * 7 % 40}));
+    IntStream.range(0, Seeds.size(1, 2))
+        .forEach(i -> books.add(new Object[] {Seeds.or(1) + i, 2_200 + 2_000 * i}));
     return books;
   }
 
   /**
    * Banks pay in any order. The desk settles after each payment, and is killed after some chains.
    */
-  @Tag("thorough")
   @ParameterizedTest
   @MethodSource("books")
   void theDuesOfARandomBookSettleAllItsTrades(int seed, int trades) {

@@ -2,16 +2,13 @@ package io.tallystick.fx.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.SeedSource;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("thorough")
 class GatewaySimulationTest {
   @TempDir static Path shared;
 
@@ -20,12 +17,8 @@ class GatewaySimulationTest {
     FixDictionary.write(shared);
   }
 
-  static LongStream seeds() {
-    return LongStream.rangeClosed(1, Boolean.getBoolean("thorough") ? 60 : 5);
-  }
-
   @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeedSource(few = 5, many = 60)
   void everyExecutionSettlesAtMostOnceAndEveryAcknowledgedOneIsCaptured(
       long seed, @TempDir Path folder) throws Exception {
     try (GatewaySimulation simulation =

@@ -2,6 +2,7 @@ package io.tallystick.nostro.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +49,7 @@ final class BankFileFuzzTest {
             CamtReaderTest.SAMPLE,
             PacsReaderTest.RETURNS,
             new String(BankArchiveTest.zip("1.sta", BankFileTest.MT), StandardCharsets.ISO_8859_1));
-    Random random = new Random(7);
+    Random random = new Random(Seeds.or(7));
     int read = 0;
     for (int round = 0; round < ROUNDS; round++) {
       String text = changed(samples.get(round % samples.size()), random);

@@ -2,6 +2,7 @@ package io.tallystick.fx.desk.settle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Seeds;
 import io.tallystick.fx.desk.RandomBook;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.desk.position.Positions;
@@ -20,13 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random books with chains of a few trades, so that nearly every book exceeds one. */
-@Tag("thorough")
 class SelectionTest {
-  private static final int SEEDS = Boolean.getBoolean("thorough") ? 400 : 80;
+  private static final int[] SEEDS = Seeds.from(0, 80, 400);
 
   private static final class Day {
     final Random random;
@@ -89,7 +88,7 @@ class SelectionTest {
   /** Banks pay in halves and in any order. A run follows each payment, and may be cut short. */
   @Test
   void theDuesOfTheMorningSettleEveryTradeWhateverSettlesMeanwhile() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed : SEEDS) {
       Day day = new Day(seed);
       Map<Position, Long> unpaid = day.dues();
       List<Position> payments = new ArrayList<>(unpaid.keySet().stream().sorted().toList());
@@ -115,7 +114,7 @@ class SelectionTest {
 
   @Test
   void aRunThatStopsAfterAnyChainIsCompletedByTheNext() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed : SEEDS) {
       Day day = new Day(seed);
       day.dues().forEach(day::pay);
       while (day.book.matched().findAny().isPresent()) {
@@ -129,7 +128,7 @@ class SelectionTest {
   @Test
   void theLastRunLeavesNoTradeThatCouldSettleAlone() {
     int kept = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed : SEEDS) {
       Day day = new Day(seed);
       Map<Position, Long> dues = day.dues();
       dues.keySet().removeIf(position -> position.member().equals("B0"));
@@ -147,7 +146,7 @@ class SelectionTest {
 
   @Test
   void aQuickRunInWhichNoTradeCanSettleAloneMakesNoPlan() {
-    List<Day> days = IntStream.range(0, SEEDS).mapToObj(Day::new).toList();
+    List<Day> days = IntStream.of(SEEDS).mapToObj(Day::new).toList();
     days.forEach(day -> assertThat(day.select(Effort.QUICK).waiting()).isNotEmpty());
     assertThat(days).allMatch(day -> day.plans == 0);
   }

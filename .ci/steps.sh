@@ -1,0 +1,74 @@
+# shellcheck shell=bash
+# What .ci/run and .ci/release share: named steps, whose output is also in target/ci, and a summary at the end.
+
+maven=(./mvnw -B -ntp)
+keep_going=false
+logs=target/ci
+began_at=$(date -u +%Y-%m-%dT%H:%M:%SZ)
+
+# Runs all tests of all modules despite failed ones.
+keep_going() {
+  keep_going=true
+  maven+=(-Dmaven.test.failure.ignore=true --fail-at-end)
+}
+
+begin_steps() {
+  rm -rf $logs
+  mkdir -p $logs
+  : >$logs/steps
+  trap summarize EXIT
+}
+
+# Runs a command and records its output, duration and result. Arguments: the step's name, the command.
+step() {
+  local name=$1 began=$SECONDS result=passed
+  shift
+  "$@" 2>&1 | tee "$logs/$name.log" || result=FAILED
+  # With keep_going, Maven exits with 0 after failed tests.
+  if grep -qE '<<< (FAILURE|ERROR)!|There are test failures' "$logs/$name.log"; then result=FAILED; fi
+  local tests
+  tests=$(awk '/Tests run:.* -- in / { sub(/.*Tests run: /, ""); n += $0 } END { if (n) print ", " n " tests" }' "$logs/$name.log")
+  printf '%5d s  %s %s%s\n' $((SECONDS - began)) "$name" $result "$tests" >>$logs/steps
+}
+
+stop_after_failure() { $keep_going || ! grep -q FAILED $logs/steps || exit 1; }
+
+# A step that was killed has recorded no result, so each log must have one.
+all_steps_passed() { [ "$(grep -c passed $logs/steps)" = "$(find $logs -name '*.log' | wc -l)" ]; }
+
+# Starts a command as a process group, so that an early exit can end all of it.
+in_background() {
+  set -m
+  "$@" </dev/null >/dev/null &
+  set +m
+}
+
+# Runs tests on the last build. Arguments: JUnit's expression for their tags, options for Maven.
+run_tests() {
+  local tags=$1
+  shift
+  # A test skips if its program is missing, unless the program is listed here.
+  PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/promtool/usr/bin \
+    "${maven[@]}" "-Dtier=$tags" "-Drequired.programs=chromium,faketime,promtool,weed" "$@" test
+}
+
+# The same for one tier. Naming its classes saves a JVM in each module that has none.
+run_tier() {
+  local classes
+  classes=$(git grep --untracked --files-with-matches "@Tag(\"$1\")" -- '*Test.java' | sed 's|.*/src/test/java/||' | paste -sd,)
+  run_tests "$@" "-Dtest=$classes"
+}
+
+# Modules are built in parallel, so the end of Maven's output may not name the test that failed.
+summarize() {
+  set +e
+  for job in $(jobs -p); do kill -- "-$job" 2>/dev/null; done
+  echo "Slowest test classes:"
+  sed -n 's/.*Tests run:.*Time elapsed: \([0-9]*\).* -- in io\.tallystick\.\(.*\)/\1 \2/p' $logs/*.log |
+    sort -rn | awk 'NR <= 25 { printf "%5d s  %s\n", $1, $2 }'
+  grep -hE -A 8 -- '-- Time elapsed:.*<<< (FAILURE|ERROR)!' $logs/*.log | cut -c 1-400 | head -n 150
+  grep -hE '<<< (FAILURE|ERROR)!|Failed to execute goal' $logs/*.log | cut -c 1-250
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" system-tests/src/test/java/io/tallystick/system/SkippedTests.java . "$began_at"
+  echo "Steps, $SECONDS s in all:"
+  cat $logs/steps
+}
