@@ -2,7 +2,7 @@
 # which sets its own module and sources.
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 module="${module:-load-tests}"
-sources="${sources:-src/main src/parts-off}"
+sources="${sources:-src/main}"
 here="$root/$module"
 # The lock of ./tallystick, which builds some of the same jars.
 lock="$root/target/launcher.lock"

@@ -28,12 +28,11 @@
         <executions><execution><id>test-classes</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- Stand-ins for production classes, for load-tests/costs: each to a folder of its own, none into a jar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <!-- JMH writes the classes around the benchmarks of package micro; Error Prone stays. -->
+            <!-- JMH writes the classes around the benchmarks of package micro. Appended, so that Error Prone stays on. -->
             <id>default-compile</id>
             <configuration>
               <annotationProcessorPaths combine.children="append">
@@ -41,47 +40,7 @@
               </annotationProcessorPaths>
             </configuration>
           </execution>
-          <execution>
-            <id>without-hashing</id>
-            <phase>process-classes</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <compileSourceRoots><root>${project.basedir}/src/parts-off/hashing</root></compileSourceRoots>
-              <outputDirectory>${project.build.directory}/parts-off/hashing</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <id>without-fsync</id>
-            <phase>process-classes</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <compileSourceRoots><root>${project.basedir}/src/parts-off/fsync</root></compileSourceRoots>
-              <outputDirectory>${project.build.directory}/parts-off/fsync</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <id>without-index</id>
-            <phase>process-classes</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <compileSourceRoots><root>${project.basedir}/src/parts-off/index</root></compileSourceRoots>
-              <outputDirectory>${project.build.directory}/parts-off/index</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <includes>
-              <include>src/main/java/**/*.java</include>
-              <include>src/test/java/**/*.java</include>
-              <include>src/parts-off/**/*.java</include>
-            </includes>
-          </java>
-        </configuration>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>

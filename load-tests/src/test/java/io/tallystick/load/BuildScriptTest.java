@@ -28,7 +28,6 @@ final class BuildScriptTest {
     for (String folder :
         new String[] {
           "load-tests/src/main",
-          "load-tests/src/parts-off",
           "system-tests/campaigns/src/main",
           "cli/src/main",
           "cli/options/src/main",
