@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:every assertion held",
-      "1:an assertion failed, or the run is worse than --baseline",
+      "1:an assertion failed, Gatling reported errors, or the run is worse than --baseline",
       "2:wrong usage",
       "3:no server"
     })

@@ -8,10 +8,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,30 +25,41 @@ record GatlingRun(
     Class<? extends Simulation> simulation, Path results, Path folder, RunOutput output) {
   private static final int DONE = 0;
   private static final int FAILED = 1;
+  private static final String REPORT_PAGE = "index.html";
 
   /** Runs it, prints a summary line and the report's location. Returns the exit code. */
   int run(PrintWriter out, Map<Metric, Double> values) throws IOException {
     Path file = folder.resolve("figures.json");
     Files.deleteIfExists(file);
     System.setProperty(Figures.PROPERTY, file.toString());
-    Optional<Path> older = newestReport();
-    String[] arguments = {"-s", simulation.getName(), "-rf", results.toString()};
-    int code = output.gatling(() -> Gatling$.MODULE$.fromArgs(arguments));
-    Optional<Path> report = newestReport();
-    if (!report.equals(older)) {
-      Path run = report.get().getParent();
-      // Simulations of this module exclude their warm-up, and know how many transfers they settled.
-      Optional<RunLog> plain =
-          Files.exists(file) ? Optional.empty() : Optional.of(RunLog.read(run));
-      output.assertions(() -> plain.orElseGet(() -> RunLog.read(run)), out);
-      out.println("report: " + report.get());
-      plain.ifPresent(log -> publish(log.figures(), values, out));
+    Set<Path> older = reports();
+    String description = "run " + UUID.randomUUID();
+    String[] arguments = {
+      "-s", simulation.getName(), "-rf", results.toString(), "-rd", description
+    };
+    boolean passed = output.gatling(() -> Gatling$.MODULE$.fromArgs(arguments)) == DONE;
+    // Gatling does not return its report's folder, and other processes may write reports there too.
+    Optional<RunLog> log =
+        reports().stream()
+            .filter(report -> !older.contains(report))
+            .map(RunLog::read)
+            .filter(one -> one.description().equals(description))
+            .findAny();
+    if (log.isPresent()) {
+      output.assertions(log.get(), out);
+      Optional<String> errors = log.get().errors();
+      errors.ifPresent(found -> output.errors(found, out));
+      passed &= errors.isEmpty();
+      out.println("report: " + log.get().folder().resolve(REPORT_PAGE));
     }
+    // Simulations of this module exclude their warm-up, and know how many transfers they settled.
     if (Files.exists(file)) {
       publish(Figures.read(file), values, out);
+    } else if (log.isPresent()) {
+      publish(log.get().figures(), values, out);
     }
     out.flush();
-    return code == DONE ? DONE : FAILED;
+    return passed ? DONE : FAILED;
   }
 
   private static void publish(Figures figures, Map<Metric, Double> values, PrintWriter out) {
@@ -55,18 +67,15 @@ record GatlingRun(
     out.println(figures.summary());
   }
 
-  /** Gatling names a report after the simulation and the time. */
-  private Optional<Path> newestReport() throws IOException {
+  /** The folders of all finished reports. */
+  private Set<Path> reports() throws IOException {
     if (!Files.isDirectory(results)) {
-      return Optional.empty();
+      return Set.of();
     }
-    String begin = simulation.getSimpleName().toLowerCase(Locale.ROOT) + '-';
     try (Stream<Path> folders = Files.list(results)) {
       return folders
-          .filter(one -> one.getFileName().toString().startsWith(begin))
-          .map(one -> one.resolve("index.html"))
-          .filter(Files::exists)
-          .max(Comparator.naturalOrder());
+          .filter(one -> Files.exists(one.resolve(REPORT_PAGE)))
+          .collect(Collectors.toSet());
     }
   }
 }

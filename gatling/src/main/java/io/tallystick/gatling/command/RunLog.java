@@ -8,6 +8,7 @@ import io.gatling.charts.stats.RequestStatsPath;
 import io.gatling.commons.stats.OK$;
 import io.gatling.commons.stats.Status;
 import io.gatling.core.config.GatlingConfiguration;
+import io.gatling.core.stats.ErrorStats;
 import io.tallystick.baseline.Metric;
 import io.tallystick.gatling.run.Figures;
 import java.nio.file.Path;
@@ -21,10 +22,16 @@ import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 
-/** Gatling's own statistics of a run, which exist for every simulation. */
-record RunLog(LogFileData data) {
+/**
+ * Gatling's own statistics of a run, which exist for every simulation.
+ *
+ * @param folder contains {@code simulation.log} and the report
+ */
+record RunLog(Path folder, LogFileData data) {
   /** Beyond that, names are probably generated, and each has too few requests for a percentile. */
   private static final int NAMES_COMPARED_MAX = 20;
+
+  private static final int ERRORS_SHOWN_MAX = 5;
 
   private static final double PERCENT = 100;
 
@@ -33,20 +40,46 @@ record RunLog(LogFileData data) {
 
   private static final Option<Status> SUCCESSFUL = Option.apply(OK$.MODULE$);
 
-  /**
-   * @param run the folder with {@code simulation.log}
-   */
   static RunLog read(Path run) {
     return new RunLog(
+        run,
         LogFileReader.apply(
                 run.getFileName().toString(), run.getParent(), GatlingConfiguration.load())
             .read());
   }
 
+  /** The text that Gatling was given as the run's description. */
+  String description() {
+    return data.runInfo().runDescription();
+  }
+
+  /**
+   * The most frequent errors that belong to no sent request, such as a request that could not be
+   * built; empty if there were none. Gatling's assertions do not count them.
+   */
+  Optional<String> errors() {
+    // Gatling's list for the whole run also contains the reasons of failed requests.
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    errors(Option.empty(), Option.empty()).forEach(one -> counts.put(one.message(), one.count()));
+    for (RequestStatsPath request : requests()) {
+      errors(request.group(), Option.apply(request.request()))
+          .forEach(one -> counts.merge(one.message(), -one.count(), Integer::sum));
+    }
+    return counts.entrySet().stream()
+        .filter(one -> one.getValue() > 0)
+        .limit(ERRORS_SHOWN_MAX)
+        .map(one -> String.format(Locale.ROOT, "%s (%,d)", one.getKey().strip(), one.getValue()))
+        .reduce((first, next) -> first + "; " + next);
+  }
+
+  private List<ErrorStats> errors(Option<Group> group, Option<String> name) {
+    return CollectionConverters.asJava(data.errors(name, group));
+  }
+
   /**
    * Percentiles of the successful requests, and the share of failures. Each request name has its
-   * own percentiles too, so that a slow request does not hide a fast one's regression. There are no
-   * values if no request succeeded.
+   * own percentiles too, so that a slow request does not hide a fast one's regression, and a
+   * comparison notices a missing request. There are no values if no request succeeded.
    */
   Figures figures() {
     Optional<GeneralStats> found = total(SUCCESSFUL);
@@ -61,7 +94,7 @@ record RunLog(LogFileData data) {
     values.put(new Metric("failed_percent", true, true, FAILED_RESOLUTION), failed * PERCENT / all);
     values.putAll(percentiles("", succeeded));
     List<RequestStatsPath> requests = requests();
-    if (requests.size() > 1 && requests.size() <= NAMES_COMPARED_MAX) {
+    if (requests.size() <= NAMES_COMPARED_MAX) {
       for (RequestStatsPath request : requests) {
         stats(request.group(), Option.apply(request.request()), SUCCESSFUL)
             .ifPresent(own -> values.putAll(percentiles(title(request) + ": ", own)));

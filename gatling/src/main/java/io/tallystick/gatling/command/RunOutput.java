@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 import scala.Console;
 
@@ -17,7 +16,7 @@ import scala.Console;
 final class RunOutput {
   @Option(
       names = "--quiet",
-      description = "Print only failed assertions, the report's path and one line for each run.")
+      description = "Print only failures, the report's path and one line for each run.")
   boolean quiet;
 
   @Option(
@@ -45,19 +44,26 @@ final class RunOutput {
     return quiet ? Console.withOut(OutputStream.nullOutputStream(), run::getAsInt) : run.getAsInt();
   }
 
-  /** Reports the assertions of a run. Reads its log only if an option requires that. */
-  void assertions(Supplier<RunLog> run, PrintWriter out) {
-    if (!quiet && junit == null) {
-      return;
-    }
+  /** Reports the assertions of the next run. Gatling has printed them unless it was quiet. */
+  void assertions(RunLog run, PrintWriter out) {
     runs++;
-    for (Result one : AssertionResults.of(run.get())) {
-      String name = runs == 1 ? one.assertion() : one.assertion() + " (run " + runs + ")";
-      results.add(new Result(name, one.held(), one.actual()));
+    for (Result one : AssertionResults.of(run)) {
+      add(one);
       if (quiet && !one.held()) {
         out.println("failed: " + one.assertion() + " (" + one.actual() + ")");
       }
     }
+  }
+
+  /** Reports the {@link RunLog#errors errors} of that run as a failure. */
+  void errors(String errors, PrintWriter out) {
+    add(new Result("Gatling reports no errors", false, errors));
+    out.println("failed: Gatling reports errors: " + errors);
+  }
+
+  private void add(Result result) {
+    String name = runs == 1 ? result.assertion() : result.assertion() + " (run " + runs + ")";
+    results.add(new Result(name, result.held(), result.actual()));
   }
 
   /** Writes the file with the reason why the runs did not begin, or did not end. */

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -130,7 +131,7 @@ public final class ComparisonOptions {
    *
    * @param out for people
    * @return the exit code: that of a failed run, or 1 if the runs are worse than the baseline or
-   *     have no figures to compare
+   *     lack one of its figures
    */
   public int run(Kind kind, PrintWriter out, MeasuredRun run)
       throws IOException, InterruptedException {
@@ -175,7 +176,7 @@ public final class ComparisonOptions {
     return worse ? WORSE : DONE;
   }
 
-  /** A comparison of nothing would pass whatever the runs did. */
+  /** A figure that was not measured would pass whatever the runs did. */
   private Optional<String> whyNotComparable(Set<Metric> measured) {
     if (measured.isEmpty() && (save != null || baseline != null)) {
       return Optional.of("the runs measured nothing, so they cannot be saved or compared");
@@ -183,11 +184,11 @@ public final class ComparisonOptions {
     if (earlier.isEmpty()) {
       return Optional.empty();
     }
-    Set<String> saved = earlier.get().figures().keySet();
-    List<Metric> common = measured.stream().filter(one -> saved.contains(one.name())).toList();
-    return common.size() < saved.size() && common.stream().noneMatch(Metric::judged)
-        ? Optional.of("the runs lack the baseline's figures: " + String.join(", ", saved))
-        : Optional.empty();
+    Set<String> missing = new TreeSet<>(earlier.get().figures().keySet());
+    measured.forEach(metric -> missing.remove(metric.name()));
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of("the runs lack the baseline's figures: " + String.join(", ", missing));
   }
 
   private static String nameColumn(Set<Metric> metrics) {

@@ -31,6 +31,7 @@ final class ComparisonOptionsTest {
   private final StringWriter output = new StringWriter();
   private final Deque<Double> results = new ArrayDeque<>();
   private Metric metric = P99;
+  private Map<Metric, Double> constantFigures = Map.of();
   private int codeOfRuns;
   private Measure command;
 
@@ -53,6 +54,7 @@ final class ComparisonOptionsTest {
             if (!Double.isNaN(value)) {
               figures.put(metric, value);
             }
+            figures.putAll(constantFigures);
             return codeOfRuns;
           });
     }
@@ -143,6 +145,18 @@ final class ComparisonOptionsTest {
     assertThat(output.toString())
         .contains("measured nothing", "lack the baseline's figures: p99_ms")
         .doesNotContain("not worse");
+  }
+
+  @Test
+  void aFigureMayBeAddedButNoneMayBeMissing() {
+    assertThat(measure("1 2 3", "--save", file())).isZero();
+    constantFigures = Map.of(Metric.time("balance: p99_ms", 1), 5.0);
+    assertThat(measure("1 2 3", "--baseline", file(), "--save", file())).isZero();
+    constantFigures = Map.of();
+    assertThat(measure("1 2 3", "--baseline", file(), "--save", file())).isEqualTo(1);
+    assertThat(measure("1 2 3", "--baseline", file())).isEqualTo(1);
+    assertThat(command.comparison.objections())
+        .containsExactly("the runs lack the baseline's figures: balance: p99_ms");
   }
 
   @Test
