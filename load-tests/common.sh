@@ -4,12 +4,12 @@ root="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 module="${module:-load-tests}"
 sources="${sources:-src/main}"
 here="$root/$module"
-# The lock of ./tallystick, which builds some of the same jars.
-lock="$root/target/launcher.lock"
 
 # For the JVM options and java_options.
 # shellcheck source=/dev/null
 source "$root/dist/src/main/launcher/commands.sh"
+# shellcheck source=/dev/null
+source "$root/dist/src/main/launcher/build-lock.sh"
 clear_java_variables
 
 # Measurements have their own warm-up.
@@ -28,33 +28,9 @@ is_built() {
   [ -n "$jar" ] && [ -z "$(cd "$here" && find $sources "$root"/{engine,support,clients,cli}/*/src/main "$root/cli/src/main" "$root/programs/traffic/src/main" "$root/persistence/src/main" "$root/cluster-config/src/main" -newer "$jar" -type f -print -quit)" ]
 }
 
-# One build at a time, as in ./tallystick.
-take_lock() {
-  local holder told=
-  mkdir -p "$root/target"
-  while ! mkdir "$lock" 2>/dev/null; do
-    holder="$(cat "$lock/pid" 2>/dev/null || true)"
-    if [ -n "$holder" ] && ! kill -0 "$holder" 2>/dev/null; then
-      # The process that held the lock has exited. If several notice this, only one can rename the lock.
-      mv "$lock" "$lock.stale.$$" 2>/dev/null && rm -rf "$lock.stale.$$"
-      continue
-    fi
-    [ -n "$told" ] || say "waiting for the build in process ${holder:-unknown} (lock: $lock)"
-    told=yes
-    sleep 0.3
-  done
-  echo $$ >"$lock/pid"
-  trap 'rm -rf "$lock"' EXIT
-  trap 'exit 130' INT
-  trap 'exit 143' TERM
-}
-
-drop_lock() {
-  rm -rf "$lock"
-  trap - EXIT INT TERM
-}
-
 build() {
+  # The previous holder of the lock may have built them.
+  ! is_built || return 0
   if [ -z "$jar" ]; then
     say "building for the first time; with the downloads this may take 2 to 5 minutes"
   else
@@ -81,12 +57,7 @@ checkout_of() {
   "$folder/tallystick" --version >/dev/null || return 2
 }
 
-if ! is_built; then
-  take_lock
-  # The previous holder of the lock may have built them.
-  is_built || build
-  drop_lock
-fi
+is_built || with_build_lock build
 class_path="$jar:$here/target/lib/*"
 
 # From Java 24 on, libraries' use of JNI and sun.misc.Unsafe causes warnings. Earlier versions accept this spelling, too.

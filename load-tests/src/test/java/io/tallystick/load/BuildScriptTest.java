@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how scripts build with {@code common.sh}, in a small copy of the project. */
 @Timeout(120)
@@ -49,18 +51,26 @@ final class BuildScriptTest {
           project.resolve("load-tests").resolve(script),
           StandardCopyOption.COPY_ATTRIBUTES);
     }
-    String shared = "dist/src/main/launcher/commands.sh";
-    Files.copy(Path.of("..", shared), project.resolve(shared));
+    for (String shared :
+        List.of(
+            "tallystick",
+            "dist/src/main/launcher/commands.sh",
+            "dist/src/main/launcher/build-lock.sh")) {
+      Files.copy(
+          Path.of("..", shared), project.resolve(shared), StandardCopyOption.COPY_ATTRIBUTES);
+    }
     script(
         "mvnw",
-        "echo build >>builds; mkdir -p load-tests/target system-tests/campaigns/target; echo >"
-            + jar()
-            + "; echo >system-tests/campaigns/target/tallystick-campaigns-1.jar");
-    script("bin/java", "echo driver runs");
-  }
-
-  private static String jar() {
-    return "load-tests/target/tallystick-load-tests-1.jar";
+        """
+        echo build >>builds
+        while [ -e hold ]; do sleep 0.05; done
+        mkdir -p cli/target/lib load-tests/target system-tests/campaigns/target
+        echo >system-tests/campaigns/target/tallystick-campaigns-1.jar
+        echo >cli/target/tallystick-cli-1.jar
+        echo >cli/target/lib/tallystick-node-1.jar
+        case "$*" in *load-tests*) echo >load-tests/target/tallystick-load-tests-1.jar ;; esac""");
+    script("bin/javac", "exit 0");
+    script("bin/java", "[ \"$1\" != -version ] || echo 'version \"17\"'; echo driver runs");
   }
 
   private void script(String name, String line) throws IOException {
@@ -73,10 +83,15 @@ final class BuildScriptTest {
   }
 
   private Process start(String name, String... arguments) throws IOException {
+    return start(output, "load-tests/" + name, arguments);
+  }
+
+  private Process start(Path log, String script, String... arguments) throws IOException {
     List<String> words = new ArrayList<>(List.of(arguments));
-    words.add(0, project.resolve("load-tests").resolve(name).toString());
+    words.add(0, project.resolve(script).toString());
     ProcessBuilder builder =
-        new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile());
+        new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().put("JAVA_HOME", project.toString());
     builder
         .environment()
         .merge(
@@ -99,21 +114,30 @@ final class BuildScriptTest {
     assertThat(project.resolve("target/launcher.lock")).doesNotExist();
   }
 
-  @Test
-  void whatAnotherProcessBuildsMeanwhileIsWaitedForAndNotBuiltAgain() throws Exception {
-    Path lock = Files.createDirectories(project.resolve("target/launcher.lock"));
-    Path holder = Files.writeString(lock.resolve("pid"), "" + ProcessHandle.current().pid());
-    Process waiting = start();
-    await()
-        .atMost(60, TimeUnit.SECONDS)
-        .until(() -> Files.readString(output).contains("waiting for the build in process"));
-    Files.createDirectories(project.resolve("load-tests/target"));
-    Files.writeString(project.resolve(jar()), "");
-    Files.delete(holder);
-    Files.delete(lock);
-    assertThat(waiting.waitFor()).isZero();
-    assertThat(Files.readString(output)).contains("driver runs").doesNotContain("building");
-    assertThat(project.resolve("builds")).doesNotExist();
+  @ParameterizedTest(name = "{1} waits for {0}")
+  @CsvSource({
+    "tallystick,        load-tests/driver, 2",
+    "load-tests/driver, tallystick,        2",
+    "load-tests/driver, load-tests/driver, 1"
+  })
+  void aScriptWaitsForAnotherOnesBuildAndDoesNotRepeatIt(String first, String second, int builds)
+      throws Exception {
+    Path hold = Files.createFile(project.resolve("hold"));
+    Path begun = project.resolve("builds");
+    Process building = start(project.resolve("first output"), first);
+    Process waiting;
+    try {
+      await().atMost(60, TimeUnit.SECONDS).until(() -> Files.exists(begun));
+      waiting = start(output, second);
+      await().atMost(60, TimeUnit.SECONDS).until(() -> Files.readString(output).contains("build"));
+      assertThat(output).content().contains("waiting for the build in process " + building.pid());
+    } finally {
+      Files.delete(hold);
+    }
+    assertThat(building.waitFor()).isZero();
+    assertThat(waiting.waitFor()).as(Files.readString(output)).isZero();
+    assertThat(Files.readAllLines(begun)).hasSize(builds);
+    assertThat(project.resolve("target/launcher.lock")).doesNotExist();
   }
 
   /** The driver's JSON repeats the names of its totals for each second. */

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LauncherTest {
   private static final Path SCRIPT = Path.of("..", "tallystick").toAbsolutePath().normalize();
 
-  /** The file shared with the package's launcher. */
-  private static final String COMMANDS = "dist/src/main/launcher/commands.sh";
+  /** The folder of the files that the script sources. */
+  private static final String SOURCED = "dist/src/main/launcher";
 
   @TempDir Path folder;
   private Path project;
@@ -45,9 +45,10 @@ final class LauncherTest {
     assumeTrue(Files.isExecutable(SCRIPT) && Files.exists(Path.of("/bin/bash")));
     project = Files.createDirectories(folder.resolve("a project"));
     Files.copy(SCRIPT, project.resolve("tallystick"), StandardCopyOption.COPY_ATTRIBUTES);
-    Path commands = project.resolve(COMMANDS);
-    Files.createDirectories(commands.getParent());
-    Files.copy(SCRIPT.resolveSibling(COMMANDS), commands);
+    Path sourced = Files.createDirectories(project.resolve(SOURCED));
+    for (String file : List.of("commands.sh", "build-lock.sh")) {
+      Files.copy(SCRIPT.resolveSibling(SOURCED).resolve(file), sourced.resolve(file));
+    }
     source = project.resolve("cli/src/main/java/A.java");
     Files.createDirectories(source.getParent());
     Files.createDirectories(project.resolve("persistence/cassandra-child"));
