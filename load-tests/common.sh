@@ -36,7 +36,7 @@ build() {
   else
     say "building (sources changed)"
   fi
-  (cd "$root" && ./mvnw -q -DskipTests -Dspotless.check.skip=true -pl "$module" -am package 1>&2) || exit 70
+  (cd "$root" && ./mvnw -q -DskipTests -pl "$module" -am package 1>&2) || exit 70
   jar="$(newest_jar)"
   # Maven does not rebuild a jar whose classes are unchanged, so this file's time records the last build.
   touch "$jar"

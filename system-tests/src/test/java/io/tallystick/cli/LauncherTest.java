@@ -124,12 +124,24 @@ final class LauncherTest {
   }
 
   @Test
-  void onlyTheFirstBuildOmitsErrorProne() throws Exception {
+  void theDemonstrationCreatesNoClassDataArchiveAndLaterCommandsDo() throws Exception {
+    Path archives = folder.resolve("archives");
+    script(
+        jdk.resolve("bin/java"),
+        "case \"$*\" in",
+        "*ArchiveClassesAtExit*client.jsa*) echo client ;;",
+        "*ArchiveClassesAtExit*cards.jsa*) echo cards ;;",
+        "*DumpLoadedClassList*) echo node ;;",
+        "*Xshare:dump*) echo server ;;",
+        "esac >>'" + archives + "'",
+        "echo \"java $*\"");
+    run("demo");
+    assertThat(run("demo").output()).contains("Main demo").doesNotContain("SharedArchiveFile");
+    assertThat(archives).isEmptyFile();
     run("status");
-    assertThat(project.resolve("arguments")).content().contains("-Dquick");
-    Files.writeString(source, "class A { }");
-    run("status");
-    assertThat(project.resolve("arguments")).content().doesNotContain("-Dquick");
+    assertThat(archives).hasContent("client");
+    run("cards", "--help");
+    assertThat(archives).hasContent("client\nnode\ncards\nserver");
   }
 
   @Test
