@@ -1,7 +1,7 @@
 """An acquirer and a reference model of its customers' cards, for authorise-kill. Works in the current folder.
 
 authorise-model.py tables         writes the tables and cards.csv
-authorise-model.py load PORT      sends messages until a file "stop" exists, and checks each response against the
+authorise-model.py load PORT SEED sends messages until a file "stop" exists, and checks each response against the
                                   model. Then it writes file.tcf, and the expected balances to expected.json
 authorise-model.py check STAGE    compares every card in the ledger at TALLYSTICK_URL: authorised, or cleared
 """
@@ -132,8 +132,8 @@ class Card:
         return False
 
 
-def run_link(port, number, cards):
-    link, rng, late = Link(port), random.Random(number), 0
+def run_link(port, seed, cards):
+    link, rng, late = Link(int(port)), random.Random(seed), 0
     try:
         while not os.path.exists('stop'):
             late += rng.choice(cards).step(link, rng)
@@ -164,10 +164,10 @@ def write_file(cards):
     return cleared
 
 
-def load(port):
+def load(port, seed):
     cards = [Card(index) for index in range(LINKS * CARDS_PER_LINK)]
     with concurrent.futures.ThreadPoolExecutor(LINKS) as threads:
-        counts = list(threads.map(lambda number: run_link(port, number, cards[number::LINKS]), range(LINKS)))
+        counts = list(threads.map(lambda link: run_link(port, f'{seed} {link}', cards[link::LINKS]), range(LINKS)))
     expected = {'authorised': [[FUNDING, card.held(), 0] for card in cards], 'cleared': write_file(cards)}
     pathlib.Path('expected.json').write_text(json.dumps(expected))
     repeats, late = map(sum, zip(*counts, strict=True))
@@ -202,4 +202,4 @@ def tables():
 
 
 if __name__ == '__main__':
-    {'tables': tables, 'load': lambda: load(int(sys.argv[2])), 'check': lambda: check(sys.argv[2])}[sys.argv[1]]()
+    {'tables': tables, 'load': load, 'check': check}[sys.argv[1]](*sys.argv[2:])

@@ -1,6 +1,7 @@
 """A reference model of the currency desk for fx-kill: what the ledger must hold, from trades, pay-ins and limits alone.
 
-fx-model.py trades ROUND DEALS DATE   writes trades-ROUND.csv
+fx-model.py trades ROUND DEALS DATE SEED
+                                      writes trades-ROUND.csv
 fx-model.py pay-in                    prints bank, currency and amount of what is missing most; nothing if no bank is short
 fx-model.py pay-out                   prints bank, currency and amount that a bank may take
 fx-model.py check [--settled]         replays the ledger; with --settled no trade may wait that could settle
@@ -22,8 +23,8 @@ def trade_id(trade):
     return int.from_bytes(hashlib.sha256(f'fx:trade/{trade}'.encode()).digest()[:16], 'big')
 
 
-def write_trades(number, deals, date):
-    chance = random.Random(f'{date} {number}')
+def write_trades(number, deals, date, seed):
+    chance = random.Random(f'{seed} {number}')
     columns = 'trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date,broker_ref'
     with open(f'trades-{number}.csv', 'w') as out:
         print(columns, file=out)
@@ -216,7 +217,7 @@ def payable(day):
 
 command, *rest = sys.argv[1:]
 if command == 'trades':
-    write_trades(int(rest[0]), int(rest[1]), rest[2])
+    write_trades(int(rest[0]), int(rest[1]), rest[2], rest[3])
 else:
     today = pickle.load(open('model.pickle', 'rb')) if os.path.exists('model.pickle') else Day()
     today.read_files()

@@ -1,13 +1,24 @@
 # Kills a program and its ledger, which is one node or a group's leader, and restarts them. Sourced by the scripts in
-# this folder, with their arguments [--nodes 3] …, after they have set
+# this folder, with their arguments [--nodes 3] [--seed S] …, after they have set
 #   program     its command, such as cards
 #   port        of the first node
 #   first_ms    initial estimate of its commands' duration; replaced by measurements
 nodes=1
-if [ "${1:-}" = --nodes ]; then
-  nodes=$2
+seed=$(date +%s)
+while [ $# -gt 0 ]; do
+  case $1 in
+    --nodes) nodes=${2:?--nodes requires a number} ;;
+    --seed) seed=${2:?--seed requires a number} ;;
+    *) break ;;
+  esac
   shift 2
+done
+if ! [[ $seed =~ ^(0|[1-9][0-9]{0,17})$ ]]; then
+  echo "$(basename "$0"): --seed must be a whole number of up to 18 digits, not $seed" >&2
+  exit 2
 fi
+# It chooses the kills, and the models' messages and trades.
+RANDOM=$seed
 launcher=${TALLYSTICK_LAUNCHER:-$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/tallystick}
 name=$(basename "$0")
 work=$(mktemp -d)
@@ -34,7 +45,7 @@ end() {
   if [ "$code" -eq 0 ]; then
     rm -rf "$work"
   else
-    echo "$name: logs and data of this run are in $work" >&2
+    echo "$name: logs and data of this run, with --seed $seed, are in $work" >&2
   fi
 }
 
@@ -82,11 +93,12 @@ after_kill() { :; }
 # Runs a command of the program, kills it or the node in the meantime, and repeats the command until it ends on its own.
 # Returns its exit code.
 interrupted() {
-  local whole_ms=${took_ms[$1]:-$first_ms} began code=0 process
+  local whole_ms=${took_ms[$1]:-$first_ms} began code=0 process delay_ms
   "$launcher" "$program" "$@" >out.txt 2>err.txt &
   process=$!
-  # The first third is the start of Java.
-  sleep "$(awk -v ms=$((whole_ms / 3 + RANDOM * 2 * whole_ms / 3 / 32768)) 'BEGIN { print ms / 1000 }')"
+  # The first third is the start of Java. RANDOM is read in this shell, since a subshell seeds it again.
+  delay_ms=$((whole_ms / 3 + RANDOM * 2 * whole_ms / 3 / 32768))
+  sleep "$(awk -v ms=$delay_ms 'BEGIN { print ms / 1000 }')"
   if [ $((RANDOM % 2)) -eq 0 ]; then
     kill -9 "$process" 2>/dev/null && killed="$killed program" || killed="$killed -"
   else

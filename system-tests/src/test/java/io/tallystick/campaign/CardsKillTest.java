@@ -22,7 +22,7 @@ final class CardsKillTest {
         Launcher.in(folder)
             .with("TALLYSTICK_LAUNCHER", Launcher.PACKAGE.resolve("bin/tallystick").toString())
             .with("CARDS_KILL_PORT", Integer.toString(FreePorts.range(2)))
-            .startProgram(Launcher.ROOT.resolve("load-tests/cards-kill"), 2, 2000)) {
+            .startProgram(Launcher.ROOT.resolve("load-tests/cards-kill"), "--seed", 1, 2, 2000)) {
       assertThat(rounds.awaitEnd().ok().out()).contains("round 2: 2000 records once, settled once");
     }
   }
@@ -34,7 +34,7 @@ final class CardsKillTest {
             .with("TALLYSTICK_LAUNCHER", Launcher.PACKAGE.resolve("bin/tallystick").toString())
             .with("AUTHORISE_KILL_PORT", Integer.toString(FreePorts.range(3)))
             .with("TALLYSTICK_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
-            .startProgram(Launcher.ROOT.resolve("load-tests/authorise-kill"), 1)) {
+            .startProgram(Launcher.ROOT.resolve("load-tests/authorise-kill"), "--seed", 1, 1)) {
       assertThat(rounds.awaitEnd().ok().out())
           .contains("authorised: 400 cards agree", "cleared: 400 cards agree");
     }
