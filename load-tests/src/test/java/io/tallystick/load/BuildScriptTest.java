@@ -54,6 +54,7 @@ final class BuildScriptTest {
     for (String shared :
         List.of(
             "tallystick",
+            "dist/list-releases",
             "dist/src/main/launcher/commands.sh",
             "dist/src/main/launcher/build-lock.sh")) {
       Files.copy(
@@ -171,6 +172,23 @@ final class BuildScriptTest {
     assertThat(start("by-turns", release, "--wrong").waitFor()).isEqualTo(1);
     assertThat(Files.readString(output)).contains("unknown option").doesNotContain("settled/s");
     assertThat(start("by-turns", "0000000").waitFor()).isEqualTo(3);
+  }
+
+  @Test
+  void theUpgradeTakesTheReleasesFromTheGuide() throws Exception {
+    script("tallystick", "exit 0");
+    Files.writeString(
+        Files.createDirectories(project.resolve("docs/guides")).resolve("upgrade.md"),
+        """
+        | 0.1 | `00000001` | 1 |
+        | 0.2.0 | `00000002` | 2 |
+
+        | 2 | `00000003` | a format, not a release |
+        """);
+    start("upgrade").waitFor();
+    assertThat(output).content().contains("00000001", "00000002").doesNotContain("00000003");
+    start("upgrade", "--from", "last").waitFor();
+    assertThat(output).content().contains("00000002").doesNotContain("00000001", "00000003");
   }
 
   /** An upgrade that was not tested must not appear to have passed. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
       "Upgrades three real nodes under load, one at a time, and moves the leader between nodes of"
           + " both releases. Checks that every confirmed transfer exists exactly once, that all"
           + " nodes end with the same head, and that each folder verifies.",
-      "Example: load-tests/upgrade --from 77c28c75 --signed"
+      "Example: load-tests/upgrade --from last --signed"
     })
 public final class UpgradeCommand extends RunCommand {
   private static final int NODES = 3;
@@ -40,8 +40,8 @@ public final class UpgradeCommand extends RunCommand {
       required = true,
       paramLabel = "RELEASE",
       description =
-          "The release that the nodes run at first: a commit, or the folder of a checkout (default:"
-              + " each released one in turn).")
+          "The release that the nodes run at first: a commit, the folder of a checkout, or last"
+              + " for the last release (default: each released one in turn).")
   Path from;
 
   @Option(
