@@ -115,9 +115,11 @@
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>examples/**</include>
         <include>clients/*/README.md</include>
+        <include>load-tests/README.md</include>
         <include>gatling/README.md</include>
         <include>gatling/report.png</include>
       </includes>

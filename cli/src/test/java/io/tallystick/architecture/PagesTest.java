@@ -46,6 +46,8 @@ class PagesTest {
     List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md")));
     pages.add(ROOT.resolve("CONTRIBUTING.md"));
     pages.add(ROOT.resolve("CHANGELOG.md"));
+    pages.add(ROOT.resolve("SECURITY.md"));
+    pages.add(ROOT.resolve("load-tests/README.md"));
     pages.add(ROOT.resolve("examples/README.md"));
     pages.add(ROOT.resolve("gatling/README.md"));
     try (Stream<Path> docs = Files.walk(DOCS)) {
@@ -76,7 +78,9 @@ class PagesTest {
     List<String> tooLong = new ArrayList<>();
     for (Path page : pages()) {
       boolean reference =
-          page.startsWith(DOCS.resolve("reference")) || page.startsWith(ROOT.resolve("gatling"));
+          page.startsWith(DOCS.resolve("reference"))
+              || page.startsWith(ROOT.resolve("gatling"))
+              || page.startsWith(ROOT.resolve("load-tests"));
       int words = Files.readString(page).strip().split("\\s+", -1).length;
       if (!reference && words > WORDS_MAX) {
         tooLong.add(ROOT.relativize(page) + ": " + words + " words");

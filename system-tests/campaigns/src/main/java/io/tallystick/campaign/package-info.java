@@ -1,5 +1,2 @@
-/**
- * Campaigns that inject faults into real nodes under load. docs/internals/testing.md describes
- * them.
- */
+/** Campaigns that inject faults into real nodes under load. load-tests/README.md describes them. */
 package io.tallystick.campaign;

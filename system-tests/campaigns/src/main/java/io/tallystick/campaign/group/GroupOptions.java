@@ -33,7 +33,7 @@ final class GroupOptions {
       names = "--fault",
       split = ",",
       description =
-          "Only these faults, in turn; docs/internals/testing.md lists them (default: random ones).")
+          "Only these faults, in turn; load-tests/README.md lists them (default: random ones).")
   List<String> faults = List.of();
 
   @Option(
