@@ -102,8 +102,7 @@
     <test.tags>none() | verify</test.tags>
     <test.heap>2g</test.heap>
     <test.heap.initial>256m</test.heap.initial>
-    <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so one is the rule. The chain of
-         modules that the end of the build waits for takes two. -->
+    <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so one is the rule. -->
     <test.jvms>1</test.jvms>
     <!-- Maven builds a module with those it needs (.mvn/maven.config), which do not have the class that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -7,7 +7,7 @@
   <name>Tallystick: the package to install</name>
   <properties>
     <root>${project.basedir}/..</root>
-    <!-- Compressing takes as long as the system tests of ./mvnw verify, which only need target/package. See the profiles. -->
+    <!-- Archives and Javadoc take as long as the system tests of ./mvnw verify, which only need target/package. See the profiles. -->
     <archives.skip>true</archives.skip>
   </properties>
   <!-- For the order of the build alone: the assembly takes the folders of jars that these modules run with. -->
@@ -64,6 +64,7 @@
               <target>
                 <ant antfile="${project.basedir}/src/main/ant/maven-repository.xml">
                   <property name="root" value="${root}"/>
+                  <property name="archives.skip" value="${archives.skip}"/>
                   <property name="version" value="${project.version}"/>
                   <property name="timestamp" value="${project.build.outputTimestamp}"/>
                   <property name="out" value="${project.build.directory}/maven"/>

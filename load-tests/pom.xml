@@ -6,7 +6,6 @@
   <name>Tallystick: load driver, comparisons, JMH</name>
   <properties>
     <test.compiler.tier>4</test.compiler.tier>
-    <test.jvms>2</test.jvms>
   </properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId></dependency>

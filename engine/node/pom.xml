@@ -4,7 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.5.0</version></parent>
   <artifactId>tallystick-node</artifactId>
   <name>Tallystick: a node: stores, journal, start and stop</name>
-  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>

@@ -42,7 +42,7 @@
   </target>
 
   <!-- One set of pages for the client and the two modules whose types its methods use. An index would bundle jQuery. -->
-  <target name="javadoc" unless="quick">
+  <target name="javadoc" unless="${archives.skip}">
     <delete dir="${out}-javadoc"/>
     <javadoc destdir="${out}-javadoc" access="public" encoding="UTF-8" windowtitle="Tallystick Java client ${version}"
              noindex="true" failonerror="true" additionalparam="-quiet -notimestamp -Xdoclint:none -J-XX:TieredStopAtLevel=1">

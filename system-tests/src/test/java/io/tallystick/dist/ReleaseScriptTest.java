@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code dist/release} on copies of the files that it edits, with stubs for the long steps. */
 @EnabledOnOs(OS.LINUX)
+@Tag("packages")
 final class ReleaseScriptTest {
   private static final String RELEASE = "dist/release 99.1.0";
 
