@@ -43,21 +43,19 @@ in_background() {
   set +m
 }
 
-# Runs tests on the last build. Arguments: JUnit's expression for their tags, options for Maven.
+# Runs tests on the last build. Naming their classes saves a JVM in each module that has none.
+# Arguments: JUnit's expression for their tags, a pattern that their source files contain, options for Maven.
 run_tests() {
-  local tags=$1
-  shift
+  local tags=$1 classes
+  classes=$(git grep --untracked --files-with-matches -E "$2" -- '*Test.java' | sed 's|.*/src/test/java/||' | paste -sd,)
+  shift 2
   # A test skips if its program is missing, unless the program is listed here.
   PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/promtool/usr/bin \
-    "${maven[@]}" "-Dtier=$tags" "-Drequired.programs=chromium,faketime,promtool,weed" "$@" test
+    "${maven[@]}" "-Dtier=$tags" "-Dtest=$classes" "-Drequired.programs=chromium,faketime,promtool,weed" "$@" test
 }
 
-# The same for one tier. Naming its classes saves a JVM in each module that has none.
-run_tier() {
-  local classes
-  classes=$(git grep --untracked --files-with-matches "@Tag(\"$1\")" -- '*Test.java' | sed 's|.*/src/test/java/||' | paste -sd,)
-  run_tests "$@" "-Dtest=$classes"
-}
+# Arguments: the tier, options for Maven.
+run_tier() { run_tests "$1" "@Tag\(\"$1\"\)" "${@:2}"; }
 
 # Modules are built in parallel, so the end of Maven's output may not name the test that failed.
 summarize() {

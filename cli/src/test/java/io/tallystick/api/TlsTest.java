@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HTTP over TLS with development certificates, as used by the command line and nodes. */
+@Tag("ci")
 final class TlsTest {
   @TempDir static Path folder;
 

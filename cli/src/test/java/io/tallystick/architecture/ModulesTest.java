@@ -19,11 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Dependencies between modules follow docs/internals/architecture.md, and packages have no cycles.
  */
+@Tag("ci")
 class ModulesTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

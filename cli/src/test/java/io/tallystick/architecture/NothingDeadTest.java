@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * <p>A class counts as used if the code of another used class contains its name. Two classes with
  * the same name count as one, so the check may miss an unused class but never reports a used one.
  */
+@Tag("ci")
 class NothingDeadTest {
   private static final Path ROOT = Path.of("..");
   private static final String MAIN = "/src/main/java/";

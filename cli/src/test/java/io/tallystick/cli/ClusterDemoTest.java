@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 final class ClusterDemoTest {
   private static final DemoPlan PLAN = new DemoPlan(10, 1_000_000, 2, 77, 20);
   private static final DemoTimes TIMES = new DemoTimes(500, 500, 200, 60_000, 60_000);

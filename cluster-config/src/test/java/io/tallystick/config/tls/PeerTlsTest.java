@@ -12,10 +12,12 @@ import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both sides of a connection between a gateway and a ledger node that requires certificates. */
+@Tag("ci")
 final class PeerTlsTest {
   @TempDir Path folder;
   private Path ours;

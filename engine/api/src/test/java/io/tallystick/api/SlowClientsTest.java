@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Slow, broken and abusive connections are closed and do not affect others. */
+@Tag("ci")
 final class SlowClientsTest {
   private static final long HEAD_TIMEOUT_MS = 3_000;
   private static final long BODY_TIMEOUT_MS = 3_000;

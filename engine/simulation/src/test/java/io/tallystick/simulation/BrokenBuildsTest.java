@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.simulation.node.NodeBuild;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** The simulation detects each classic mistake within a limited number of seeds. */
 @ExtendWith(QuietNodes.class)
+@Tag("ci")
 class BrokenBuildsTest {
   private static final Logger LOG = LoggerFactory.getLogger(BrokenBuildsTest.class);
 

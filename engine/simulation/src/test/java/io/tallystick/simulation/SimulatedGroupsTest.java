@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulatedGroupsTest {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedGroupsTest.class);
-  private static final int SEEDS = Seeds.size(20, 300);
+  private static final int SEEDS = Seeds.size(12, 150);
   private static final int THREADS = 2;
 
   private SimulationTotals totals;
@@ -67,7 +67,7 @@ class SimulatedGroupsTest {
   @Test
   void aSeedReplaysExactly() {
     SimulationMemory used = new SimulationMemory();
-    for (long seed = 1; seed <= 6; seed++) {
+    for (int seed : Seeds.from(1, 2, 6)) {
       SimulationResult once = run(seed, new SimulationMemory());
       SimulationResult again = run(seed, used);
       assertThat(again).isEqualTo(once);

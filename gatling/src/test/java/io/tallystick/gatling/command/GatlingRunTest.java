@@ -21,12 +21,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The results of a run match Gatling's own log, counted entry by entry. */
+@Tag("ci")
 final class GatlingRunTest {
   private static final int EXACT = Integer.MAX_VALUE;
   private static final Option<String> ALL = Option.empty();

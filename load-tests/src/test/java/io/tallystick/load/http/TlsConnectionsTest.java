@@ -26,12 +26,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both kinds of connections over TLS, with large bodies in both directions. */
 @Timeout(60)
+@Tag("ci")
 final class TlsConnectionsTest {
   private static final int BODY_BYTES = 700_000;
   private static final int READ_BYTES = 64 * 1024;

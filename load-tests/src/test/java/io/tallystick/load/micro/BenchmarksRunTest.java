@@ -3,6 +3,7 @@ package io.tallystick.load.micro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -12,6 +13,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Every benchmark runs, with minimal parameters. The times are irrelevant here. */
+@Tag("ci")
 final class BenchmarksRunTest {
   private static final int BENCHMARKS = 19;
 

@@ -14,11 +14,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import picocli.CommandLine;
 
 @ExtendWith(QuietNodes.class)
+@Tag("ci")
 final class SimulateCommandTest {
   private static final SimulationPlan SHORT = new SimulationPlan(1_500, 300, 20_000, List.of());
 

@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes with real sockets between them; node 1 refuses the requests that node 2 forwards. */
+@Tag("ci")
 class MemberLinkTest {
   private static final long PATIENCE_MS = 30_000;
 
