@@ -24,11 +24,14 @@ final class Programs {
 
   static List<CommandSpec> roots() {
     return Stream.concat(
-            Stream.of("", "cards", "fx", "queue")
-                .map(word -> program(word).orElse(engine()).commands()),
-            Stream.of(new CommandLine(new DriverCommand())))
+            runners().map(CommandRunner::commands), Stream.of(new CommandLine(new DriverCommand())))
         .map(CommandLine::getCommandSpec)
         .toList();
+  }
+
+  /** The engine and the programs that have a grammar. */
+  static Stream<CommandRunner> runners() {
+    return Stream.of("", "cards", "fx", "queue").map(word -> program(word).orElse(engine()));
   }
 
   /** Parses the words after {@code ./tallystick}, passing them on as the launcher does. */

@@ -69,6 +69,10 @@ public final class CommandRunner {
     }
   }
 
+  public Grammar grammar() {
+    return grammar;
+  }
+
   /** All commands under their current names, for completion and the reference. */
   public CommandLine commands() {
     return assemble(List.of());

@@ -1,0 +1,34 @@
+package io.tallystick.compatibility;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.base.compatibility.Surface;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.toolkit.Toolkit;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Programs that use the Java client or the toolkit of the last release still compile and link. */
+@Tag("short")
+final class JavaApiBaselineTest {
+  @Test
+  void theApiIsCompatibleWithTheLastRelease() throws IOException {
+    current().checkAgainst(Path.of("src/test/baselines/java-api.txt"));
+  }
+
+  static Surface current() {
+    // The exception is unchecked, so no signature has to name it.
+    List<Class<?>> types = new ArrayList<>(List.of(TallystickException.class));
+    for (Class<?> entry : List.of(LedgerClient.class, Toolkit.class)) {
+      URI module = URI.create(entry.getProtectionDomain().getCodeSource().getLocation().toString());
+      types.addAll(
+          ReflectionSupport.findAllClassesInClasspathRoot(module, type -> true, name -> true));
+    }
+    return JavaSurface.of(types);
+  }
+}
