@@ -321,7 +321,8 @@ final class ClientCommandsTest {
   void whoNamedNoIdIsToldTheOneThatKeepsATransferFromSettlingTwice() {
     twoAccounts();
     String[] pay =
-        "transfer submit --debit customer:1 --credit shop:7 --amount 1 --ledger EUR --code 1"
+        ("transfer submit --debit customer:1 --credit shop:7 --amount 1 --ledger EUR --code 1"
+                + " --value-date 1993-01-31")
             .split(" ");
     for (FakeServer.Failure failure :
         List.of(FakeServer.Failure.UNKNOWN_504, FakeServer.Failure.BROKEN)) {

@@ -1,42 +1,34 @@
 package io.tallystick.account;
 
+import io.tallystick.account.policy.WindowUse;
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
-import io.tallystick.batch.SideNames;
-import io.tallystick.batch.SideReader;
-import io.tallystick.ledger.ApplyOutput;
-import io.tallystick.ledger.Grants;
-import io.tallystick.ledger.Ledger;
-import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.ledger.LedgerReads;
-import io.tallystick.ledger.format.SideKind;
+import io.tallystick.ledger.RecordType;
+import io.tallystick.ledger.StoredRecord;
 import io.tallystick.ledger.guard.GuardView;
-import io.tallystick.ledger.member.Authority;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
-import io.tallystick.protocol.Names;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
-import io.tallystick.protocol.TransferResult;
-import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A real in-memory ledger, with one batch per body, used by the account actors of several nodes. It
@@ -56,10 +48,8 @@ public final class TestLedger {
 
   private static final int ACCOUNTS = 5;
 
-  private final SettledRecords records = new SettledRecords();
-  private final Ledger ledger = new Ledger(new LedgerLimits(100, 1_000, 4), records);
-  private final ApplyOutput out = new ApplyOutput();
-  private final MemberDirectory members = new MemberDirectory();
+  private final MemoryLedger ledger = new MemoryLedger();
+  private long height;
   private long clock = START;
 
   public TestLedger() {
@@ -137,9 +127,12 @@ public final class TestLedger {
     return clock;
   }
 
-  /** Participants and keys of all nodes. */
+  /**
+   * Participants and keys of all nodes. A key that is only added here can approve, but the ledger
+   * refuses what it submits.
+   */
   public MemberDirectory members() {
-    return members;
+    return ledger.members();
   }
 
   /** Amount debited from the vault. */
@@ -155,7 +148,12 @@ public final class TestLedger {
 
   /** Number of times a transfer was created. */
   public synchronized int created(long id) {
-    return records.created(id);
+    return (int) created().filter(record -> TransferRequest.idLow(record, 0) == id).count();
+  }
+
+  private Stream<byte[]> created() {
+    return ledger.records(0).stream()
+        .filter(record -> StoredRecord.type(record, 0) == RecordType.TRANSFER_CREATED);
   }
 
   private synchronized Optional<Debtor> debtor(Id account) {
@@ -167,63 +165,35 @@ public final class TestLedger {
 
   /** Applies a body as its own batch. */
   public synchronized Outcome apply(Body body) {
-    long stamp =
-        Math.max(clock, ledger.reads().lastTimestamp() + body.rows() + LedgerLimits.EVENTS_MAX);
-    clock = stamp;
-    if (members.key(body.submitter().key()).filter(key -> !key.key().valid(stamp)).isPresent()) {
-      int[] refused = new int[body.rows()];
-      Arrays.fill(refused, TransferResult.SUBMITTER_NOT_AUTHORISED.number());
-      return new Outcome(1, refused, new long[body.rows()], null, null, null);
-    }
-    ledger.beginBatch(stamp, body.rows(), ledger.reads().nextNumber(), out);
-    byte[] b = body.records();
-    // Keys are only known to the directory: the ledger itself does not check permissions.
-    int key = Authority.NO_KEY;
-    switch (body.kind()) {
-      case TRANSFERS ->
-          ledger.applyTransfers(b, 0, body.rows(), false, grants(body), values(body), key);
-      case ACCOUNTS -> ledger.applyAccounts(b, 0, body.rows(), Names.EMPTY, key, false);
-      case LEDGERS -> ledger.applyLedgers(b, 0, body.rows(), key);
-      case CLAIMS -> ledger.applyClaims(b, 0, body.rows(), key);
-      default -> throw new IllegalArgumentException(body.kind().name());
-    }
-    ledger.endBatch();
-    records.add(out);
-    return new Outcome(
-        1,
-        Arrays.copyOf(out.results(), body.rows()),
-        Arrays.copyOf(out.timestamps(), body.rows()),
-        null,
-        null,
-        null);
-  }
-
-  private static Names values(Body body) {
-    byte[] items = Annotations.of(body).bytes();
-    SideNames values = new SideNames();
-    values.take(SideReader.ofChecked(items), 0, body.rows());
-    return values;
-  }
-
-  private static Grants grants(Body body) {
-    return row ->
-        body.values().stream()
-            .filter(value -> value.row() == row && value.kind() == SideKind.GRANT)
-            .mapToLong(value -> LittleEndian.getLong(value.bytes(), 0))
-            .findFirst()
-            .orElse(0);
+    Outcome outcome = ledger.apply(body, ++height, clock);
+    clock = ledger.reads().lastTimestamp();
+    return outcome;
   }
 
   private synchronized Optional<GuardView> guard(Id account) {
     return Optional.ofNullable(ledger.reads().guard(account.high(), account.low()));
   }
 
+  /** The latest granted debits of an account since a time, newest first. */
   private synchronized AccountEngine.Recent recent(Id account, long from, int most) {
-    return records.recent(account, from, most);
+    List<WindowUse.Debits> found =
+        created()
+            .filter(r -> StoredRecord.incarnation(r, 0) != 0)
+            .filter(r -> TransferRequest.debitAccountIdLow(r, 0) == account.low())
+            .map(
+                r ->
+                    new WindowUse.Debits(
+                        StoredRecord.timestamp(r, 0), StoredRecord.actualAmount(r, 0), 1))
+            .filter(debit -> debit.timestamp() >= from)
+            .sorted(Comparator.comparingLong(WindowUse.Debits::timestamp).reversed())
+            .limit(most)
+            .toList();
+    return new AccountEngine.Recent(
+        found, found.size() < most ? from : found.get(most - 1).timestamp());
   }
 
   private synchronized Optional<byte[]> stored(Id transfer) {
-    return records.transfer(transfer);
+    return ledger.transfer(transfer);
   }
 
   private synchronized long applied() {
@@ -337,7 +307,11 @@ public final class TestLedger {
       return CompletableFuture.completedFuture(
           accounts.stream()
               .filter(
-                  account -> TestLedger.this.debtor(account).filter(Debtor::guarded).isPresent())
+                  account ->
+                      TestLedger.this
+                          .debtor(account)
+                          .filter(one -> one.guarded() && one.isDebitedBy(submitter))
+                          .isPresent())
               .collect(Collectors.toSet()));
     }
 
@@ -373,7 +347,7 @@ public final class TestLedger {
 
     @Override
     public MemberDirectory members() {
-      return members;
+      return ledger.members();
     }
   }
 }

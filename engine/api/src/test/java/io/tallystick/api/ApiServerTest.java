@@ -171,7 +171,8 @@ final class ApiServerTest {
     assertThat(account.get("debits_posted").isTextual()).isTrue();
     assertThat(json(server.get("/v1/accounts?ledger=EUR&code=200")).get("accounts")).hasSize(1);
     JsonNode ledgers = json(server.get("/v1/ledgers"));
-    assertThat(ledgers.get("ledgers").get(0).get("code").asText()).isEqualTo("EUR");
+    // The list is sorted by number, and another test may have added JPY, 392.
+    assertThat(ledgers.findValuesAsText("code")).endsWith("EUR");
   }
 
   @Test

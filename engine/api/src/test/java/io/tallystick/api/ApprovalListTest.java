@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.tallystick.account.AccountAnswer;
+import io.tallystick.account.MemberBodies;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.http.ApiRequest;
@@ -15,6 +16,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.policy.Policy;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** {@code GET /v1/approvals} over accounts of two banks. */
@@ -41,6 +44,15 @@ class ApprovalListTest {
   private Submitter sender = bank(1, Roles.SUBMIT | Roles.READ);
   private final ServerUnderTest server =
       new ServerUnderTest(ApiSettings.development(0), engine -> new Sent(), engine -> accounts);
+
+  /** The ledger knows a sender by the number of its key alone. */
+  @BeforeEach
+  void registerBanks() {
+    for (String bank : List.of("bank-1", "bank-2")) {
+      server.engine.settle(MemberBodies.participant(bank, Roles.SUBMIT));
+      server.engine.settle(MemberBodies.addKey(bank, SigningKey.generate(), Roles.SUBMIT));
+    }
+  }
 
   @AfterEach
   void stop() {

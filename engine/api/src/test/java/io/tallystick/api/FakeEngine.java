@@ -48,8 +48,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Replaces the engine behind the HTTP server. It records its input and has a few rules, so that
- * tests of the HTTP layer see every kind of response. Each body is one batch.
+ * Replaces the engine behind the HTTP server. It records its input, injects failures, and gives
+ * canned responses to the queries that need an index.
  */
 public class FakeEngine extends FakeLedger implements Intake, Queries {
   /** Received bodies. */
@@ -108,35 +108,35 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
     if (readsHang) {
       return new CompletableFuture<>();
     }
-    return now(new ReadPoint(batches.size(), batches.size() - 1L, clock, this));
+    return now(new ReadPoint(batches.size(), batches.size() - 1L, clock(), this));
   }
 
   @Override
   public synchronized CompletionStage<Optional<MemberRow>> participant(String code) {
     return now(
-        members
-            .reads()
+        reads
+            .members()
             .participant(code)
-            .map(found -> new MemberRow(found, members.reads().keysOf(found.number()), List.of())));
+            .map(found -> new MemberRow(found, reads.members().keysOf(found.number()), List.of())));
   }
 
   @Override
   public synchronized CompletionStage<Page<ListedMember>> participants(String cursor, int limit) {
     List<ListedMember> rows = new ArrayList<>();
-    for (int i = 1; i <= Math.min(limit, members.reads().participantCount()); i++) {
-      rows.add(new ListedMember(members.reads().participant(i), List.of()));
+    for (int i = 1; i <= Math.min(limit, reads.members().participantCount()); i++) {
+      rows.add(new ListedMember(reads.members().participant(i), List.of()));
     }
     return now(new Page<>(rows, null));
   }
 
   @Override
   public MemberDirectory members() {
-    return members.directory;
+    return ledger.members();
   }
 
   @Override
   public synchronized CompletionStage<List<LedgerRow>> ledgers() {
-    return now(ledgers.values().stream().map(this::withTotals).toList());
+    return now(ledgerRows().toList());
   }
 
   @Override
@@ -162,7 +162,7 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
 
   @Override
   public synchronized CompletionStage<List<Optional<AccountRow>>> accountsById(List<Id> ids) {
-    return now(ids.stream().map(id -> Optional.ofNullable(accounts.get(id))).toList());
+    return now(ids.stream().map(this::accountRow).toList());
   }
 
   @Override
@@ -182,22 +182,26 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
 
   @Override
   public synchronized CompletionStage<Optional<LedgerRow>> ledgerByCode(String code) {
-    return now(Optional.ofNullable(ledgers.get(code)));
+    return now(ledgerRow(code));
   }
 
   @Override
   public synchronized Optional<LedgerRow> knownLedger(String code) {
-    return ledgersHidden ? Optional.empty() : Optional.ofNullable(ledgers.get(code));
+    return ledgersHidden ? Optional.empty() : ledgerRow(code);
+  }
+
+  private Optional<LedgerRow> ledgerRow(String code) {
+    return ledgerRows().filter(row -> row.code().equals(code)).findFirst();
   }
 
   @Override
   public synchronized Optional<LedgerRow> knownLedger(int ledgerNumber) {
-    return ledgers.values().stream().filter(row -> row.number() == ledgerNumber).findFirst();
+    return ledgerRows().filter(row -> row.number() == ledgerNumber).findFirst();
   }
 
   @Override
   public synchronized CompletionStage<Optional<AccountRow>> account(long idHigh, long idLow) {
-    return now(Optional.ofNullable(accounts.get(new Id(idHigh, idLow))));
+    return now(accountRow(new Id(idHigh, idLow)));
   }
 
   @Override
@@ -210,15 +214,15 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
   public synchronized CompletionStage<AccountsAt> accountsAt(List<Id> ids, Long timestamp) {
     return now(
         new AccountsAt(
-            timestamp == null ? clock : timestamp,
-            ids.stream().map(id -> accounts.get(id)).toList()));
+            timestamp == null ? clock() : timestamp,
+            ids.stream().map(id -> accountRow(id).orElse(null)).toList()));
   }
 
   @Override
   public synchronized CompletionStage<Page<AccountRow>> accounts(AccountFilter filter) {
     lastAccounts = filter;
     List<AccountRow> rows =
-        accounts.values().stream()
+        accountRows()
             .filter(row -> filter.ledger() == null || filter.ledger() == row.ledger())
             .filter(row -> filter.code() == null || filter.code() == row.code())
             .toList();
@@ -231,7 +235,7 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
       long idHigh, long idLow, HistoryFilter filter) {
     lastHistory = filter;
     Id id = new Id(idHigh, idLow);
-    if (!accounts.containsKey(id)) {
+    if (accountRow(id).isEmpty()) {
       return now(Optional.empty());
     }
     List<TransferRow> rows =
@@ -254,7 +258,7 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
       long idHigh, long idLow, HistoryFilter filter) {
     lastHistory = filter;
     return now(
-        Optional.ofNullable(accounts.get(new Id(idHigh, idLow)))
+        accountRow(new Id(idHigh, idLow))
             .map(
                 a ->
                     new Page<>(
@@ -408,10 +412,10 @@ public class FakeEngine extends FakeLedger implements Intake, Queries {
         "none",
         0,
         0,
-        number,
-        accounts.size(),
+        reads.nextNumber(),
+        reads.accountCount(),
         0,
-        clock,
+        clock(),
         0,
         1,
         0,

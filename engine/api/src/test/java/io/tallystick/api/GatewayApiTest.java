@@ -9,6 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Body;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -200,8 +201,13 @@ class GatewayApiTest {
   void aLargeAnswerComesWhole() throws Exception {
     byte[] records = new byte[Body.ROWS_MAX * Body.RECORD_BYTES];
     for (int row = 0; row < Body.ROWS_MAX; row++) {
-      records[row * Body.RECORD_BYTES] = (byte) (row + 1);
-      records[row * Body.RECORD_BYTES + 1] = (byte) ((row + 1) >> 8);
+      // An unknown account uses up the id, so each row gets a record.
+      int at = row * Body.RECORD_BYTES;
+      TransferRequest.id(records, at, 0, row + 1);
+      TransferRequest.debitAccountId(records, at, 0, 1);
+      TransferRequest.creditAccountId(records, at, 0, 2);
+      TransferRequest.ledger(records, at, 978);
+      TransferRequest.code(records, at, 1);
     }
     replica.postBinary("/v1/transfers", records);
     HttpResponse<String> own = replica.get("/v1/batches/3/records");

@@ -4,6 +4,7 @@ import static io.tallystick.api.ServerUnderTest.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
@@ -81,6 +82,10 @@ final class LostOutcomeTest {
             server.post(
                 "/v1/transfers",
                 "[" + row("l-1") + "," + row("l-2").replace("customer:1", "x") + "]"));
+    // A refused retry is an event with a timestamp of its own; a lookup is not.
+    JsonNode firstTimestamp = lost.get(1).get("first_timestamp");
+    assertThat(retried.get(1).get("timestamp").asLong()).isGreaterThan(firstTimestamp.asLong());
+    ((ObjectNode) retried.get(1)).set("timestamp", firstTimestamp);
     assertThat(retried).isEqualTo(lost);
   }
 
@@ -207,6 +212,8 @@ final class LostOutcomeTest {
         }
       }
       TransferRequest.amount(body, row * 128, 3);
+      TransferRequest.ledger(body, row * 128, 978);
+      TransferRequest.code(body, row * 128, 1);
     }
     settleAndLose();
     HttpResponse<byte[]> found = server.postBinary("/v1/transfers", body);

@@ -98,7 +98,9 @@ final class ProvokedAnswers {
           case "/v1/cluster/members" -> "{\"node\":3,\"address\":\"10.0.0.3:25520\"}";
           case "/v1/cluster/leader" -> status == 404 ? "{\"node\":9}" : "{\"node\":2}";
           case "/v1/accounts" -> "[{\"id\":\"a:" + ++ids + "\",\"ledger\":978,\"code\":1}]";
-          case "/v1/accounts/restrictions" -> "[{\"id\":\"customer:1\"}]";
+          // The lookup after a lost outcome would find the restriction of an earlier request.
+          case "/v1/accounts/restrictions" ->
+              "[{\"id\":\"%s\"}]".formatted(status == 504 ? "nostro:YZ" : "customer:1");
           case "/v1/participants" ->
               "{\"code\":\"p-" + ++ids + "\",\"name\":\"P\",\"roles\":[\"submit\"]}";
           case "/v1/transfers/{id}/reverse" -> "{}";

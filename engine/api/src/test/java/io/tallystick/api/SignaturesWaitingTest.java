@@ -3,6 +3,7 @@ package io.tallystick.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tallystick.account.MemberBodies;
 import io.tallystick.api.auth.SignedGate;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.participant.SampleMembers;
@@ -63,6 +64,8 @@ class SignaturesWaitingTest {
     gate =
         new SignedGate(verifier, () -> CompletableFuture.completedFuture(0L), threads, WAITING_MAX);
     server = new ServerUnderTest(ApiSettings.development(0), engine -> gate);
+    server.engine.settle(MemberBodies.participant("bank-a", Roles.SUBMIT));
+    server.engine.settle(MemberBodies.addKey("bank-a", key, Roles.SUBMIT));
   }
 
   @AfterEach

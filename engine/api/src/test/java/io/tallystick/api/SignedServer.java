@@ -15,7 +15,7 @@ final class SignedServer {
   static Gate gate(FakeEngine engine) {
     RequestVerifier verifier =
         new RequestVerifier(
-            engine.members.directory,
+            engine.members(),
             SignatureSettings.defaults(),
             () -> System.currentTimeMillis() * 1_000_000);
     return new SignedGate(

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A test's settled history: sealed batches, the index over them, and balance entries. */
-final class MemoryLog implements TransferLookup {
+public final class MemoryLog implements TransferLookup {
   record Sealed(
       long timestamp,
       long firstNumber,
@@ -109,7 +109,7 @@ final class MemoryLog implements TransferLookup {
     return notes;
   }
 
-  void seal(long timestamp, ApplyOutput out) {
+  public void seal(long timestamp, ApplyOutput out) {
     byte[] bytes = Arrays.copyOf(out.records(), out.recordCount() * StoredRecord.BYTES);
     Map<Integer, String> names = new HashMap<>();
     for (int i = 0; i < out.recordCount(); i++) {
@@ -168,11 +168,11 @@ final class MemoryLog implements TransferLookup {
     System.arraycopy(records.get((int) number), 0, into, offset, StoredRecord.BYTES);
   }
 
-  byte[] record(long number) {
+  public byte[] record(long number) {
     return records.get((int) number);
   }
 
-  int size() {
+  public int size() {
     return records.size();
   }
 

@@ -4,7 +4,6 @@ import io.tallystick.ledger.member.KeyView;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
-import io.tallystick.protocol.member.KeyAction;
 import io.tallystick.protocol.member.Roles;
 import java.util.List;
 
@@ -31,26 +30,6 @@ public final class SampleMembers {
         revoked,
         false,
         new KeyView.Requested(1, 0, 0, Id.ZERO, 0, false, 0));
-  }
-
-  /** A key that replaces the previous key of the same person. */
-  public static KeyView next(int number, SigningKey key, int roles, SigningKey replaced) {
-    KeyView fresh = key(number, key, roles, 0, 0, false);
-    return new KeyView(
-        number,
-        fresh.id(),
-        fresh.participant(),
-        fresh.type(),
-        fresh.publicKey(),
-        roles,
-        List.of(),
-        fresh.from(),
-        fresh.until(),
-        ADDED,
-        0,
-        false,
-        false,
-        new KeyView.Requested(KeyAction.ROTATE.number(), 0, 0, replaced.id(), 0, false, 0));
   }
 
   public static ParticipantView participant(boolean suspended) {

@@ -7,10 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.MemberBodies;
 import io.tallystick.account.TestLedger;
-import io.tallystick.ledger.member.KeyView;
-import io.tallystick.ledger.member.ParticipantView;
-import io.tallystick.participant.SampleMembers;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
@@ -23,14 +21,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** Three people who approve requests. */
+/** Three people who approve requests, with their keys on the ledger. */
 public final class Approvers {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private static final ParticipantView BANK =
-      new ParticipantView(
-          1, "bank-a", "Bank A", Roles.APPROVE, false, 0, 1, SampleMembers.ADDED, 0, 1);
+  private static final String BANK = "bank-a";
+  private static final int KEY_ROLES = Roles.SUBMIT | Roles.APPROVE;
+  private static final long OVERLAP_NANOS = TimeUnit.DAYS.toNanos(365);
 
   public final SigningKey alice = SigningKey.generate();
   public final SigningKey bob = SigningKey.generate();
@@ -41,61 +40,42 @@ public final class Approvers {
   public Approvers(TestLedger ledger) {
     this.ledger = ledger;
     listed.addAll(List.of(alice.id(), bob.id(), carol.id()));
-    ledger
-        .members()
-        .take(
-            BANK,
-            List.of(
-                SampleMembers.key(1, alice, Roles.APPROVE, 0, 0, false),
-                SampleMembers.key(2, bob, Roles.APPROVE, 0, 0, false),
-                SampleMembers.key(3, carol, Roles.APPROVE, 0, 0, false)));
+    // The accounts are the operator's, so only an operator's people can debit them. No key has that
+    // role: the ledger would then refuse bodies without a key.
+    apply(MemberBodies.participant(BANK, KEY_ROLES | Roles.OPERATOR));
+    Stream.of(alice, bob, carol).forEach(key -> apply(MemberBodies.addKey(BANK, key, KEY_ROLES)));
   }
 
   /** Adds another bank with one approver, who is not listed in {@link #policy}. */
   public SigningKey ofOtherBank() {
     SigningKey key = SigningKey.generate();
-    KeyView sample = SampleMembers.key(9, key, Roles.APPROVE, 0, 0, false);
-    ledger
-        .members()
-        .take(
-            new ParticipantView(
-                2, "bank-b", "Bank B", Roles.APPROVE, false, 0, 1, SampleMembers.ADDED, 0, 1),
-            List.of(
-                new KeyView(
-                    9,
-                    key.id(),
-                    2,
-                    1,
-                    key.publicKey(),
-                    Roles.APPROVE,
-                    List.of(),
-                    0,
-                    0,
-                    SampleMembers.ADDED,
-                    0,
-                    false,
-                    false,
-                    sample.asked())));
+    apply(MemberBodies.participant("bank-b", KEY_ROLES));
+    apply(MemberBodies.addKey("bank-b", key, KEY_ROLES));
     return key;
   }
 
   /** Revokes alice's key. */
   public void revokeAlice() {
-    KeyView revoked = SampleMembers.key(1, alice, Roles.APPROVE, 0, ledger.now(), true);
-    ledger.members().take(BANK, List.of(revoked));
+    apply(MemberBodies.revokeKey(BANK, alice.id()));
   }
 
   /**
    * Adds alice's next key to the approvers, beside the one that it replaces. Both are valid for
    * now.
    *
-   * @param number of the key, from 4 on
+   * @param number that the ledger is expected to give the key, from 4 on
    */
   public SigningKey rotate(int number, SigningKey replaced) {
     SigningKey next = SigningKey.generate();
-    ledger.members().take(BANK, List.of(SampleMembers.next(number, next, Roles.APPROVE, replaced)));
+    apply(
+        MemberBodies.rotateKey(BANK, next, KEY_ROLES, replaced.id(), ledger.now() + OVERLAP_NANOS));
+    assertThat(ledger.members().key(next.id()).orElseThrow().key().number()).isEqualTo(number);
     listed.add(next.id());
     return next;
+  }
+
+  private void apply(Body body) {
+    assertThat(ledger.apply(body).results()).containsExactly(0);
   }
 
   /** The same body, submitted by alice. */

@@ -42,8 +42,19 @@ class ApprovalTest {
   @BeforeEach
   void members() {
     int approve = Roles.APPROVE | Roles.READ | Roles.ADMIN;
+    // Only the owner's keys may propose a policy, and the vault is the operator's.
     ParticipantView bank =
-        new ParticipantView(1, "bank-a", "Bank A", approve, false, 0, 1, SampleMembers.ADDED, 0, 1);
+        new ParticipantView(
+            1,
+            "bank-a",
+            "Bank A",
+            approve | Roles.OPERATOR,
+            false,
+            0,
+            1,
+            SampleMembers.ADDED,
+            0,
+            1);
     ledger
         .members()
         .take(
