@@ -109,6 +109,7 @@ class GoldenBatchTest {
             .contains(height);
       }
     }
+    assertThat(at).isPositive().isEqualTo(bytes.length);
   }
 
   @Test

@@ -62,6 +62,7 @@ class MassExpiryTest {
       }
     }
     bulk.clock += 2_000 * 1_000_000_000L;
+    assertThat(bulk.ledger.reads().nextExpiry()).isPositive();
     long before = 0;
     while (bulk.ledger.reads().nextExpiry() != 0) {
       long next = bulk.ledger.reads().nextExpiry();

@@ -40,6 +40,7 @@ final class AccountDrawTest {
             .mapToLong(Map.Entry::getKey)
             .sorted()
             .toArray();
+    assertThat(busiest).hasSize(5);
     for (int i = 1; i < busiest.length; i++) {
       assertThat(busiest[i] - busiest[i - 1]).isGreaterThan(1_000);
     }

@@ -31,8 +31,14 @@ class PositionFileTest {
   }
 
   @Test
-  void aFolderThatCannotBeWrittenCostsOnlyTheHint() {
-    new PositionFile(folder.resolve("missing/position"))
-        .write(new JournalPosition(0, 0, new byte[JournalUnit.HASH_BYTES]));
+  void aFolderThatCannotBeWrittenCostsOnlyTheHint() throws IOException {
+    Path missing = folder.resolve("missing");
+    PositionFile position = new PositionFile(missing.resolve("position"));
+    JournalPosition written = new JournalPosition(4, 400, new byte[JournalUnit.HASH_BYTES]);
+    position.write(written);
+    assertThat(position.read()).isEmpty();
+    Files.createDirectory(missing);
+    position.write(written);
+    assertThat(position.read()).contains(written);
   }
 }

@@ -93,6 +93,7 @@ class SealedBatchStoreDamageTest {
   void everyMissingFileIsRefusedOrCutAwayButNeverOverlooked() throws IOException {
     try (TemporaryFolder folder = new TemporaryFolder()) {
       List<BatchFixture.Batch> batches = fill(folder.path());
+      assertThat(folder.files()).isNotEmpty();
       for (Path file : folder.files()) {
         try (TemporaryFolder copy = folder.copy()) {
           Files.delete(copy.path().resolve(folder.path().relativize(file).toString()));

@@ -284,10 +284,12 @@ final class ReceiptCasesTest {
 
   @Test
   void theBrowserNamesEveryRefusalThatIsRecorded() {
-    for (TransferResult result : TransferResult.values()) {
-      if (result.transientResult()) {
-        assertThat(ReceiptPage.html()).contains(result.number() + ": '" + result.wireName() + "'");
-      }
-    }
+    assertThat(TransferResult.values())
+        .filteredOn(TransferResult::transientResult)
+        .isNotEmpty()
+        .allSatisfy(
+            result ->
+                assertThat(ReceiptPage.html())
+                    .contains(result.number() + ": '" + result.wireName() + "'"));
   }
 }

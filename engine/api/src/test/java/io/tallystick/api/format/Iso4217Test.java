@@ -3,8 +3,6 @@ package io.tallystick.api.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Currency;
-import java.util.HashSet;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,8 +30,10 @@ final class Iso4217Test {
 
   @Test
   void no_number_is_given_twice() {
-    Set<Integer> numbers = new HashSet<>();
-    Iso4217.all().values().forEach(currency -> assertThat(numbers.add(currency.number())).isTrue());
+    assertThat(Iso4217.all().values())
+        .map(currency -> currency.number())
+        .isNotEmpty()
+        .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest

@@ -153,6 +153,7 @@ class BatchTamperPropertyTest {
     while (chain.heights() < 3) {
       chain.add(chain.randomDraft(random, 12));
     }
+    int changed = 0;
     for (int i = 0; i < chain.heights(); i++) {
       byte[] bytes = chain.batches().get(i).clone();
       SealedBatch batch = SealedBatch.decode(bytes, 0, bytes.length);
@@ -166,6 +167,8 @@ class BatchTamperPropertyTest {
       assertThat(found.height()).isEqualTo(i + 1L);
       assertThat(found.fault().what()).isEqualTo("merkle_root");
       assertThat(found.fault().fromByte()).isEqualTo(SealedBatch.PREAMBLE_BYTES);
+      changed++;
     }
+    assertThat(changed).as("batches with records").isPositive();
   }
 }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -104,9 +105,8 @@ class RiskReportTest {
         balance >= 0
             ? above.divide(below)
             : above.add(below).subtract(BigInteger.ONE).divide(below).negate();
-    if (expected.bitLength() < 64) {
-      assertThat(new Valuation(BigDecimal.valueOf(rate, places), haircut, scale).cents(balance))
-          .isEqualTo(expected.longValueExact());
-    }
+    Assume.that(expected.bitLength() < 64);
+    assertThat(new Valuation(BigDecimal.valueOf(rate, places), haircut, scale).cents(balance))
+        .isEqualTo(expected.longValueExact());
   }
 }

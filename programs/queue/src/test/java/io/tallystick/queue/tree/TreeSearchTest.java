@@ -11,6 +11,8 @@ import io.tallystick.queue.sat.CpSat;
 import io.tallystick.queue.sat.Exact;
 import io.tallystick.queue.sat.Stop;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -27,8 +29,11 @@ class TreeSearchTest {
     assertThat(found.selection().check().value()).isEqualTo(Queues.best(queue, Order.FREE).value());
   }
 
-  /** Compares two independent solvers. */
-  @Property(tries = 40, seed = "1")
+  /**
+   * Compares two independent solvers. Some queues are too hard for either, but the property fails
+   * unless both prove their optimum in more than a third of the tries.
+   */
+  @Property(tries = 40, maxDiscardRatio = 1, seed = "1")
   void findsTheValueOfTheSolver(
       @ForAll @IntRange(max = 100_000) int seed,
       @ForAll @IntRange(min = 20, max = 60) int payments,
@@ -36,11 +41,11 @@ class TreeSearchTest {
     PaymentQueue queue =
         QueueGenerator.make(new QueueGenerator.Settings(payments, 8, liquidityPercent, 1.5, seed));
     Selection nothing = new Selection(queue);
-    long untilNanos = System.nanoTime() + 200_000_000L;
-    TreeSearch.Found found = TreeSearch.solve(nothing, () -> System.nanoTime() > untilNanos);
+    AtomicInteger steps = new AtomicInteger();
+    TreeSearch.Found found = TreeSearch.solve(nothing, () -> steps.incrementAndGet() > 300);
     Exact.Found other =
         new Exact(CpSat.load().orElseThrow(), queue, queue.value())
-            .value(nothing, Optional.empty(), () -> 200, new Stop());
+            .value(nothing, Optional.empty(), () -> found.optimal() ? 2_000 : 200, new Stop());
     long value = found.selection().check().value();
     if (found.optimal()) {
       assertThat(other.selection().value()).isLessThanOrEqualTo(value);
@@ -48,5 +53,6 @@ class TreeSearchTest {
     if (other.optimal()) {
       assertThat(value).isLessThanOrEqualTo(other.selection().value());
     }
+    Assume.that(found.optimal() && other.optimal());
   }
 }

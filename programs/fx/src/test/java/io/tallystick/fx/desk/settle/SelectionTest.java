@@ -117,6 +117,7 @@ class SelectionTest {
     for (int seed : SEEDS) {
       Day day = new Day(seed);
       day.dues().forEach(day::pay);
+      assertThat(day.book.matched()).as("trades of seed %d", seed).isNotEmpty();
       while (day.book.matched().findAny().isPresent()) {
         Selection.Result run = day.select(Effort.FULL);
         assertThat(run.waiting()).as("waiting of seed %d", seed).isEmpty();
