@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The commands and options of the last release still exist, under all their spellings. */
-@Tag("short")
+@Tag("verify")
 final class CommandsBaselineTest {
   @Test
   void theCommandsAreCompatibleWithTheLastRelease() throws IOException {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that follow the last release's openapi.yaml still work. */
-@Tag("short")
+@Tag("verify")
 final class HttpApiBaselineTest {
   @Test
   void theApiIsCompatibleWithTheLastRelease() throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Programs that use the Java client or the toolkit of the last release still compile and link. */
-@Tag("short")
+@Tag("verify")
 final class JavaApiBaselineTest {
   @Test
   void theApiIsCompatibleWithTheLastRelease() throws IOException {
