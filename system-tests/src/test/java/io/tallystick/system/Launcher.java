@@ -121,6 +121,11 @@ public final class Launcher {
    * start. The arguments of {@code line} are separated by single spaces, and precede {@code more}.
    */
   public Ran inThisJvm(String line, Object... more) {
+    return inThisJvm(InstantSource.system(), line, more);
+  }
+
+  /** The same with the clock that the command reads. */
+  public Ran inThisJvm(InstantSource clock, String line, Object... more) {
     String[] words =
         Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(more).map(String::valueOf))
             .toArray(String[]::new);
@@ -128,12 +133,7 @@ public final class Launcher {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Invocation invocation =
-        new Invocation(
-            new PrintWriter(out),
-            new PrintWriter(err),
-            environment,
-            folder,
-            InstantSource.system());
+        new Invocation(new PrintWriter(out), new PrintWriter(err), environment, folder, clock);
     int exitCode =
         switch (words[0]) {
           case "cards" -> CardsMain.run(invocation, rest);

@@ -1,5 +1,6 @@
 package io.tallystick.e2e.restart;
 
+import static io.tallystick.e2e.restart.StoredChecks.keeps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,15 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ledgers and folders on which card clearing and the desk of released versions have run. */
-@Tag("upgrade")
+/** Ledgers and folders on which released versions ran the demos of card clearing and the desk. */
 class StoredProgramsTest {
   /** The others depend on today's date, or are not commands. */
   private static final List<String> QUERIES =
@@ -83,21 +82,5 @@ class StoredProgramsTest {
     }
     assertThat(totals).isNotEmpty();
     return totals;
-  }
-
-  /** Every field that existed has its old value; new ones may stand beside it. */
-  private static void keeps(JsonNode stored, JsonNode now, String place) {
-    if (stored.isObject()) {
-      for (Map.Entry<String, JsonNode> field : stored.properties()) {
-        keeps(field.getValue(), now.path(field.getKey()), place + "/" + field.getKey());
-      }
-    } else if (stored.isArray()) {
-      assertThat(now.size()).as("rows of %s", place).isEqualTo(stored.size());
-      for (int row = 0; row < stored.size(); row++) {
-        keeps(stored.get(row), now.get(row), place + "/" + row);
-      }
-    } else {
-      assertThat(now).as(place).isEqualTo(stored);
-    }
   }
 }

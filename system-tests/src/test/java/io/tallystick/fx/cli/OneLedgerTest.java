@@ -79,9 +79,9 @@ class OneLedgerTest {
   @Test
   void aLedgerOnWhichCodesCollidedOpensAgain() throws Exception {
     // A clock must not be behind the stored history.
-    clock = Clock.systemUTC();
+    clock = StoredFolders.clock();
     Path data = StoredFolders.unpack("collided-6c003f9e", folder.resolve("stored"));
-    try (TestNode node = TestNode.in(data).embed()) {
+    try (TestNode node = TestNode.in(data).clock(clock).embed()) {
       url = node.url().toString();
       String desk = " --folder " + folder.resolve("desk");
       run("fx", "schedule" + desk);

@@ -1,0 +1,140 @@
+package io.tallystick.e2e.restart;
+
+import static io.tallystick.e2e.restart.StoredChecks.keeps;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.StoredFolders;
+import io.tallystick.system.TestNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * This version reads what each release stored as that release did, and continues. The data is in
+ * the repository and requires no Cassandra, so these tests never skip.
+ */
+class ReleasedDataTest {
+  /** Above the {@code transfer_max} of the stored policy, but within the account's balance. */
+  private static final String ABOVE_POLICY =
+"""
+{"id":"large","debit_account_id":"vault","credit_account_id":"a:1","amount":"50001","ledger":"EUR","code":1}
+""";
+
+  @TempDir Path folder;
+
+  static List<String> releases() throws IOException {
+    return StoredFolders.releases();
+  }
+
+  static List<String> releasesWithAnArchive() throws IOException {
+    return releasesWith("archive");
+  }
+
+  static List<String> releasesWithPrograms() throws IOException {
+    return releasesWith("work");
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theNodesFolderVerifiesAndGoesOn(String release) throws Exception {
+    JsonNode answers = StoredFolders.releaseAnswers(release);
+    Path data = StoredFolders.unpackRelease(release, folder).resolve("node");
+    JsonNode status = answers.required("status");
+    String head = status.get("sealed_height").asText() + ":" + status.get("sealed_hash").asText();
+    TestNode.command("verify", "--without-cassandra", "--data", data.toString(), "--expect", head)
+        .ok();
+
+    StoredChecks.goesOnAlone(answers, data);
+
+    assertThat(data.resolve("checkpoints"))
+        .as("a start sets a checkpoint aside if it cannot read it")
+        .isNotEmptyDirectory()
+        .isDirectoryNotContaining("glob:**.bad");
+    try (TestNode node = StoredChecks.node(answers, data).embed()) {
+      assertThat(node.post("/v1/transfers", ABOVE_POLICY).body())
+          .contains("policy_refused", "transfer_max");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithAnArchive")
+  void theArchiveIsRecoveredAndContinued(String release) throws Exception {
+    Path archive = StoredFolders.unpackRelease(release, folder).resolve("archive");
+    StoredChecks.isRecoveredAndContinued(
+        StoredFolders.releaseAnswers(release), archive, folder.resolve("recovered"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithPrograms")
+  void theProgramsShowTheSameAndRepeatedCommandsBookNothing(String release) throws Exception {
+    JsonNode answers = StoredFolders.releaseAnswers(release);
+    Path work = StoredFolders.unpackRelease(release, folder).resolve("work");
+    Clock clock = StoredFolders.clock(answers);
+    try (TestNode node = TestNode.in(folder.resolve("node")).clock(clock).embed()) {
+      Launcher tallystick =
+          Launcher.in(work)
+              .at(node.url())
+              .with(Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "stored"));
+      List<JsonNode> booked = transfers(node);
+      showTheSame(answers, tallystick, clock);
+
+      assertThat(answers.required("repeats")).isNotEmpty();
+      for (JsonNode command : answers.get("repeats")) {
+        tallystick.inThisJvm(clock, command.asText()).ok();
+      }
+
+      onlyNewKindsOfBookkeepingWereAdded(booked, transfers(node));
+      showTheSame(answers, tallystick, clock);
+      if (answers.get("queries").has("fx queue list")) {
+        tallystick.inThisJvm(clock, "queue pay-in A EUR 10 --reference new").ok();
+        tallystick.inThisJvm(clock, "queue run").ok();
+        assertThat(tallystick.inThisJvm(clock, "queue list A/P1").ok().out()).contains("settled");
+      }
+    }
+  }
+
+  /** A program may catch up on steps that the release did not record; those move no money. */
+  private static void onlyNewKindsOfBookkeepingWereAdded(
+      List<JsonNode> before, List<JsonNode> now) {
+    List<JsonNode> usedCodes = before.stream().map(transfer -> transfer.required("code")).toList();
+    assertThat(now).containsAll(before);
+    for (JsonNode added : now.stream().filter(transfer -> !before.contains(transfer)).toList()) {
+      assertThat(added.required("ledger").asText()).as("%s", added).isEqualTo("OPS");
+      assertThat(usedCodes).as("%s", added).doesNotContain(added.required("code"));
+    }
+  }
+
+  /** The whole history, which fits one page. */
+  private static List<JsonNode> transfers(TestNode node) throws Exception {
+    List<JsonNode> all = new ArrayList<>();
+    StoredChecks.read(node, "/v1/transfers?limit=1000").required("transfers").forEach(all::add);
+    assertThat(all).hasSizeBetween(1, 999);
+    return all;
+  }
+
+  private static void showTheSame(JsonNode answers, Launcher tallystick, Clock clock) {
+    assertThat(answers.required("queries")).isNotEmpty();
+    for (Map.Entry<String, JsonNode> query : answers.get("queries").properties()) {
+      JsonNode now = tallystick.inThisJvm(clock, query.getKey() + " --json").ok().json();
+      keeps(query.getValue(), now, query.getKey());
+    }
+  }
+
+  private static List<String> releasesWith(String part) throws IOException {
+    List<String> releases = new ArrayList<>();
+    for (String release : StoredFolders.releases()) {
+      if (StoredFolders.releaseHas(release, part)) {
+        releases.add(release);
+      }
+    }
+    return releases;
+  }
+}
