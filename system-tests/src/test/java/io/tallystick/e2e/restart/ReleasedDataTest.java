@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * This version reads what each release stored as that release did, and continues. The data is in
  * the repository and requires no Cassandra, so these tests never skip.
  */
+@Tag("ci")
 class ReleasedDataTest {
   /** Above the {@code transfer_max} of the stored policy, but within the account's balance. */
   private static final String ABOVE_POLICY =
