@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ledgers and folders on which released versions ran the demos of card clearing and the desk. */
+@Tag("upgrade")
 class StoredProgramsTest {
   /** The others depend on today's date, or are not commands. */
   private static final List<String> QUERIES =
