@@ -41,6 +41,14 @@ public final class Restores {
     return code == 723 || code == 821 || code == 868 || code == 915;
   }
 
+  /**
+   * Whether a recovery lists a discarded transfer with this code for the programs: a pay-out, an
+   * order, its placing, or the record of one that an earlier recovery discarded.
+   */
+  public static boolean isListedForPrograms(int code) {
+    return isPayOut(code) || code == 902 || code == 928;
+  }
+
   /** Whether card clearing blocks or unblocks a card with this transfer code. */
   public static boolean isCardState(int code) {
     return code == 651;

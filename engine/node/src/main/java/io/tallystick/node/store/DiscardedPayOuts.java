@@ -7,6 +7,7 @@ import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.Restores;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.DiscardedTransfers.Transfer;
 import java.io.ByteArrayInputStream;
@@ -31,12 +32,6 @@ import java.util.regex.Pattern;
  * has no key with which to submit.
  */
 public final class DiscardedPayOuts {
-  /**
-   * Pay-outs of cards, the desk and the queue; an order, its placing, and the record of one that an
-   * earlier recovery discarded.
-   */
-  private static final Set<Integer> CODES = Set.of(723, 821, 868, 902, 915, 928);
-
   /** With the longest notes a part stays below the limit of a checksummed file. */
   private static final int PART_ROWS = 5_000;
 
@@ -52,7 +47,7 @@ public final class DiscardedPayOuts {
    * @param note null for none
    */
   public void add(LedgerReads reads, byte[] b, int at, byte[] note) {
-    if (!CODES.contains(TransferRequest.code(b, at))) {
+    if (!Restores.isListedForPrograms(TransferRequest.code(b, at))) {
       return;
     }
     long debitHigh = TransferRequest.debitAccountIdHigh(b, at);
