@@ -14,6 +14,7 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-settlement</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.opengamma.strata</groupId><artifactId>strata-basics</artifactId><scope>test</scope></dependency>
@@ -24,7 +25,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The programs' tests use the plain ledger. -->
+        <!-- The programs' tests use InMemoryLedger. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions><execution><id>test-classes</id><goals><goal>test-jar</goal></goals></execution></executions>

@@ -17,8 +17,8 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -295,7 +295,7 @@ final class BalancesDecideTest {
     TestBank bank = new TestBank(folder);
     bank.ledger.loseAnswerAfter(requests);
     assertThatThrownBy(() -> bank.load(longStatement(true)))
-        .isInstanceOf(PlainLedger.AnswerLostException.class);
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
     assertThat(bank.kinds()).containsExactly(ItemKind.INCOMPLETE);
     assertThat(bank.reconcile().isEven()).isFalse();
 

@@ -23,8 +23,8 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BankWeekTest {
   private static final List<String> MEMBERS = List.of("EAST", "NORTH", "SOUTH");
   private static final LocalDate MONDAY =
-      LocalDate.ofInstant(Instant.ofEpochSecond(0, PlainLedger.BEGIN_NS), ZoneOffset.UTC);
+      LocalDate.ofInstant(Instant.ofEpochSecond(0, InMemoryLedger.BEGIN_NS), ZoneOffset.UTC);
   private static final int DAYS = 5;
   private static final Nostro NOSTRO =
       new Nostro(
@@ -65,7 +65,7 @@ final class BankWeekTest {
 
   @TempDir Path folder;
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(transfer -> true);
   private final PlainMoney money = new PlainMoney(ledger, MEMBERS, "EUR");
   private final BankTables tables =
       new BankTables(

@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,11 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ledgers of release b8628f67, which identified a payment by its reference or position. */
 final class FormerEntriesTest {
-  private static final String WORLD = "plain-world:EUR1";
-  private static final String BANK = "plain-bank:EUR1";
-  private static final String SUSPENSE = "plain-suspense:EUR";
+  private static final String WORLD = "cards-world:EUR1";
+  private static final String BANK = "cards-bank:EUR1";
+  private static final String SUSPENSE = "cards-suspense:EUR";
 
-  private final KeyedIds ids = new KeyedIds("plain:bank:");
+  private final KeyedIds ids = new KeyedIds("cards:bank:");
   private TestBank bank;
   private int statements;
 
@@ -45,9 +44,10 @@ final class FormerEntriesTest {
   void open(@TempDir Path folder) {
     bank = new TestBank(folder);
     bank.ledger.open(
-        Stream.of(WORLD, BANK, SUSPENSE)
-            .map(name -> new AccountDraft(name, "EUR", 900, Set.of()))
-            .toList());
+        List.of(
+            new AccountDraft(WORLD, "EUR", 900, Set.of()),
+            new AccountDraft(BANK, "EUR", 900, Set.of("history")),
+            new AccountDraft(SUSPENSE, "EUR", 900, Set.of("history"))));
   }
 
   /** A credit as that release stored it; without a member it went into suspense. */
@@ -247,7 +247,7 @@ final class FormerEntriesTest {
     }
 
     assertThat(items.list()).isEmpty();
-    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("plain-network:MAIN")))
+    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("cards-network:MAIN")))
         .containsExactly(50_00L, 0L);
   }
 }

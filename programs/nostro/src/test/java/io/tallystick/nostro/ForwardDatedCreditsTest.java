@@ -238,12 +238,12 @@ final class ForwardDatedCreditsTest {
     String note =
         "{\"entry\":\"EUR1/#1.1\",\"amount\":5000,\"place\":\"PAID_IN\",\"subject\":\"NORTH\",\"source\":\"MT_NOTICE\",\"reported\":\"%s\",\"value_date\":\"%s\",\"member\":\"NORTH\",\"hashes\":\"1 0 0 %x 0\"}"
             .formatted(DAY, DAY.plusDays(2), Hashes.of("B1"));
-    KeyedIds ids = new KeyedIds("plain:bank:");
-    Movement in = new Movement("plain-world:EUR1", "plain-bank:EUR1", 50_00, "EUR");
+    KeyedIds ids = new KeyedIds("cards:bank:");
+    Movement in = new Movement("cards-world:EUR1", "cards-bank:EUR1", 50_00, "EUR");
     bank.ledger.open(
-        Stream.of(in.debit(), in.credit())
-            .map(name -> new AccountDraft(name, "EUR", 900, Set.of()))
-            .toList());
+        List.of(
+            new AccountDraft(in.debit(), "EUR", 900, Set.of()),
+            new AccountDraft(in.credit(), "EUR", 900, Set.of("history"))));
     bank.ledger
         .submit(
             List.of(

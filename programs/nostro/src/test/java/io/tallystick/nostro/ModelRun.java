@@ -360,12 +360,12 @@ final class ModelRun implements BankModelTest.Run {
 
   /** A member's money less its debt. */
   static long worth(TestBank books, String member) {
-    return books.has(member) + books.ledger.net("plain-owes:" + member + ":EUR");
+    return books.has(member) + books.ledger.net("cards-owes:" + member + ":EUR");
   }
 
   private long owned() {
     return TestBank.MEMBERS.stream().mapToLong(member -> worth(books, member)).sum()
-        + books.ledger.net("plain-network:EUR1");
+        + books.ledger.net("cards-network:EUR1");
   }
 
   private void check() {

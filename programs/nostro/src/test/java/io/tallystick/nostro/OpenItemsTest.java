@@ -17,7 +17,6 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.reconcile.Reconciliation;
-import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +70,7 @@ final class OpenItemsTest {
     bank.approve(bank.decisions().assign(bank.item(-4_00).name(), "NORTH"));
 
     bank.assertReconciled(46_00, 0);
-    assertThat(bank.ledger.net("plain-network:EUR1")).isEqualTo(-2_00);
+    assertThat(bank.ledger.net("cards-network:EUR1")).isEqualTo(-2_00);
   }
 
   @Test
@@ -99,7 +97,7 @@ final class OpenItemsTest {
     bank.decisions().assign(bank.item(-10_00).name(), "NORTH");
     bank.ledger.hold("set:NORTH:EUR", 50_00);
     assertThat(bank.ledger.approveAll()).containsExactly("linked_event_failed");
-    bank.ledger.hold("set:NORTH:EUR", -50_00);
+    bank.ledger.release("set:NORTH:EUR");
 
     bank.approve(bank.decisions().assign(bank.item(-10_00).name(), "NORTH"));
 
@@ -171,11 +169,11 @@ final class OpenItemsTest {
 
     bank.approve(bank.decisions().match(debit, List.of("out-1")));
     bank.approve(bank.decisions().takeBack(debit));
-    assertThat(bank.ledger.net("plain-network:EUR1")).isZero();
+    assertThat(bank.ledger.net("cards-network:EUR1")).isZero();
     bank.approve(bank.decisions().match(debit, List.of("out-1")));
 
     bank.assertReconciled(20_00, 0);
-    assertThat(bank.ledger.net("plain-network:EUR1")).isEqualTo(-2_00);
+    assertThat(bank.ledger.net("cards-network:EUR1")).isEqualTo(-2_00);
   }
 
   @Test
@@ -238,11 +236,11 @@ final class OpenItemsTest {
     bank.ledger.submit(bank.money.payOut("NORTH", 70_00, "EUR", "out-1")).join();
 
     assertThat(bank.load(statement("1", 200, 100, "1 RC100 NORTH B1")).debts()).hasSize(1);
-    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("plain-owes:NORTH:EUR")))
+    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("cards-owes:NORTH:EUR")))
         .containsExactly(0L, -70_00L);
 
     bank.load(statement("2", 100, 210, "2 C50 NORTH B3", "2 C60 NORTH B4"));
-    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("plain-owes:NORTH:EUR")))
+    assertThat(List.of(bank.has("NORTH"), bank.ledger.net("cards-owes:NORTH:EUR")))
         .containsExactly(40_00L, 0L);
   }
 
@@ -387,10 +385,7 @@ final class OpenItemsTest {
 
   @Test
   void aCreditThatTheLedgerRefusesGoesIntoSuspenseAndTheRestIsBooked() throws IOException {
-    // An account that takes no credit stands for a closed one.
-    bank.ledger.open(
-        List.of(
-            new AccountDraft("set:SOUTH:EUR", "EUR", 1, Set.of("credits_must_not_exceed_debits"))));
+    bank.ledger.close("set:SOUTH:EUR");
 
     bank.load(
         camt053(

@@ -26,8 +26,8 @@ import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger.Policy;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger.Policy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -362,7 +362,7 @@ final class PayOutGuardsTest {
   }
 
   private long owed() {
-    return -bank.ledger.net("plain-owes:NORTH:EUR");
+    return -bank.ledger.net("cards-owes:NORTH:EUR");
   }
 
   private static Nostro row(String name, String account) {

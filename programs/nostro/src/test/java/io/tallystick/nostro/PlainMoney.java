@@ -5,6 +5,7 @@ import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -26,7 +27,7 @@ final class PlainMoney implements MemberMoney {
   private final BankBooks books = new BankBooks();
   private final List<String> members;
   private final String currency;
-  private final KeyedIds ids = new KeyedIds("plain:");
+  private final KeyedIds ids = new KeyedIds("cards:");
 
   PlainMoney(Ledger ledger, List<String> members, String currency) {
     this.ledger = ledger;
@@ -38,7 +39,10 @@ final class PlainMoney implements MemberMoney {
     for (String member : members) {
       drafts.add(
           new AccountDraft(
-              settlement(member, currency), currency, 1, Set.of("debits_must_not_exceed_credits")));
+              settlement(member, currency),
+              currency,
+              AccountKind.SETTLEMENT.code(),
+              Set.of("debits_must_not_exceed_credits")));
       drafts.add(SharedAccounts.outside(member, currency));
     }
     ledger.open(drafts);
@@ -60,7 +64,7 @@ final class PlainMoney implements MemberMoney {
 
   @Override
   public String program() {
-    return "plain";
+    return "cards";
   }
 
   @Override

@@ -22,7 +22,7 @@ import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.Undecided;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -258,7 +258,7 @@ final class RecoveryRun implements BankModelTest.Run {
   }
 
   private void recover() throws IOException {
-    List<Long> times = new ArrayList<>(List.of(PlainLedger.BEGIN_NS));
+    List<Long> times = new ArrayList<>(List.of(InMemoryLedger.BEGIN_NS));
     books.ledger.transfers(0, Long.MAX_VALUE, row -> times.add(row.timestampNs()));
     int at =
         times.size()

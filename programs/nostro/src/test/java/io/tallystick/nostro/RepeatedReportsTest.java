@@ -227,7 +227,7 @@ final class RepeatedReportsTest {
       for (String kind : kinds) {
         bank.load(SAMPLES.resolve("c.56.4.1-" + kind + "-DtoE.xml"));
       }
-      assertThat(bank.ledger.net("plain-suspense:CAD")).isEqualTo(2_565_972_00L);
+      assertThat(bank.ledger.net("cards-suspense:CAD")).isEqualTo(2_565_972_00L);
     }
   }
 }

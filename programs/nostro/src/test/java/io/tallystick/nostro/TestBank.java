@@ -22,9 +22,9 @@ import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,12 +45,12 @@ import java.util.function.UnaryOperator;
 final class TestBank {
   static final List<String> MEMBERS = List.of("NORTH", "SOUTH");
   static final LocalDate DAY =
-      LocalDate.ofInstant(Instant.ofEpochSecond(0, PlainLedger.BEGIN_NS), ZoneOffset.UTC);
+      LocalDate.ofInstant(Instant.ofEpochSecond(0, InMemoryLedger.BEGIN_NS), ZoneOffset.UTC);
   static final Nostro NOSTRO = nostro("EUR1", "123", 100_00);
   private static final int DAYS_MAX = 20;
 
   /** Knows transfers by other ids than the program, as with signed requests. */
-  final PlainLedger ledger = new PlainLedger(/* scope= */ 1);
+  final InMemoryLedger ledger = InMemoryLedger.signed(transfer -> true);
 
   PlainMoney money;
   BankTables tables = tables(List.of(NOSTRO), "AT-NORTH");
@@ -139,7 +139,7 @@ final class TestBank {
   }
 
   long forward() {
-    return ledger.net("plain-forward:EUR1");
+    return ledger.net("cards-forward:EUR1");
   }
 
   LoadedFile load(Path file) throws IOException {
@@ -175,7 +175,7 @@ final class TestBank {
 
     @Override
     public void transfersOf(String account, long fromNs, long toNs, Consumer<Settled> each) {
-      if (account.equals(Ops.CONTROL) || account.equals("plain-suspense:EUR")) {
+      if (account.equals(Ops.CONTROL) || account.equals("cards-suspense:EUR")) {
         Settled other =
             new Settled(PublicId.NONE, 1, Ops.none("other", account), UserData.NONE, "", 0);
         Collections.nCopies(200, other).forEach(each);
@@ -189,7 +189,7 @@ final class TestBank {
   }
 
   long suspense() {
-    return ledger.net("plain-suspense:EUR");
+    return ledger.net("cards-suspense:EUR");
   }
 
   Reconciliation reconcile() {
@@ -230,7 +230,7 @@ final class TestBank {
     assertThat(List.of(has("NORTH"), has("SOUTH"), suspense())).containsExactly(north, south, 0L);
     Reconciliation result = reconcile();
     assertThat(result.isEven()).as(result.toString()).isTrue();
-    assertThat(NOSTRO.openingBalance() + ledger.net("plain-bank:EUR1")).isEqualTo(result.closing());
+    assertThat(NOSTRO.openingBalance() + ledger.net("cards-bank:EUR1")).isEqualTo(result.closing());
   }
 
   /**

@@ -13,11 +13,12 @@ import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.flow.CardLoading;
 import io.tallystick.cards.flow.CardStates;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * Messages with the same name have the same key. A line {@code alarm} takes the oldest alarm.
  */
 public final class Issuing implements AutoCloseable, Acceptor.Events {
-  public final PlainLedger ledger = new PlainLedger(0x5a5a);
+  public final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
   public final String token = token(Samples.CARD);
   public final List<String> log = new CopyOnWriteArrayList<>();
   final List<String> alarms = new CopyOnWriteArrayList<>();

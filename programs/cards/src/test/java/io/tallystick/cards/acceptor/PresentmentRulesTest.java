@@ -9,13 +9,15 @@ import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.WindowClosing;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.statement.Entry;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,7 +106,7 @@ class PresentmentRulesTest {
       issuing.ledger.loseAnswerAfter(kills++);
       try {
         marks = Issuing.clear(issuing.ledger, file);
-      } catch (PlainLedger.AnswerLostException killed) {
+      } catch (InMemoryLedger.AnswerLostException killed) {
         assertThat(kills).isLessThan(100);
       }
     }
@@ -133,12 +135,12 @@ class PresentmentRulesTest {
   void membersSettleAsWithoutCards(@TempDir Path out) throws IOException {
     issuing.play("a 0100 8000 -> 00");
     byte[] file = file("present 1 9600 id=a", "refund 2 2000");
-    PlainLedger without = new PlainLedger(0x5a5a);
+    InMemoryLedger without = InMemoryLedger.signed(Code::isOurs);
     Clearer.load(without);
     assertThat(Clearer.clear(issuing.ledger, file)).isEqualTo(Clearer.clear(without, file));
     assertThat(issuing.ledger.net("pos:B:EUR")).isNegative().isEqualTo(without.net("pos:B:EUR"));
     List<List<Entry>> statements = new ArrayList<>();
-    for (PlainLedger ledger : List.of(issuing.ledger, without)) {
+    for (InMemoryLedger ledger : List.of(issuing.ledger, without)) {
       new WindowClosing(ledger).close("test");
       statements.add(
           new Statements(ledger, out)
@@ -192,7 +194,10 @@ class PresentmentRulesTest {
   @Test
   void aRefusedRenewalIsDropped() throws IOException {
     issuing.play("a 0100 100 -> 00");
-    issuing.ledger.limitHolds(0);
+    // Another hold takes the only place.
+    issuing.ledger.submitForeign(1, new Movement("@b/1", "@b/2", 0, "EUR"));
+    issuing.ledger.hold("@b/1", 1);
+    issuing.ledger.limitHolds(1);
     issuing.play("present 1 30 id=a more -> matched; card 8970 0 0");
   }
 

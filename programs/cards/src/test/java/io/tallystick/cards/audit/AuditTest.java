@@ -27,11 +27,11 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Phase;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,16 +54,17 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class AuditTest {
   private final Issuing scheme = new Issuing();
-  private final PlainLedger ledger = scheme.ledger;
+  private final InMemoryLedger ledger = scheme.ledger;
   private final Ids ids = new Ids();
 
   @BeforeEach
   void clearASale() {
     Issuing.clear(ledger, scheme.file(Samples.sale(1, "1000")));
     ledger.open(
-        Stream.of("cards-world:", "cards-bank:", "cards-owes:A", "air:")
+        Stream.of("cards-world:", "cards-bank:")
             .map(name -> new AccountDraft(account(name), "EUR", 900, Set.of()))
             .toList());
+    ledger.openOther(account("air:"), "EUR");
   }
 
   private String account(String name) {
@@ -141,6 +142,8 @@ class AuditTest {
       722 ext:A set:A 0                                            ;
       """)
   void whatLacksItsBacking(String chain, String amounts) {
+    // Without its limit, as a stolen key could open it, so that it takes any credit.
+    ledger.open(List.of(new AccountDraft(account("cards-owes:A"), "EUR", 900, Set.of())));
     submit(chain);
 
     assertThat(unbacked())
@@ -153,8 +156,8 @@ class AuditTest {
 
   @Test
   void anotherParticipantsCreditCountsOnlyOnACard() {
-    ledger.submitForeign("operator", 1, new Movement("air", "set:A:EUR", 5, "EUR"));
-    ledger.submitForeign("operator", 652, new Movement("iss:B:EUR", scheme.token, 7, "EUR"));
+    ledger.submitForeign(1, new Movement("air", "set:A:EUR", 5, "EUR"));
+    ledger.submitForeign(652, new Movement("iss:B:EUR", scheme.token, 7, "EUR"));
 
     assertThat(unbacked()).containsExactly(7L);
   }

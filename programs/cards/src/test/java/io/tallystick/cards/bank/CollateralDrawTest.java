@@ -11,8 +11,8 @@ import io.tallystick.nostro.simulator.SimulatedBank;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,11 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
  * it. The reconciliation of both accounts explains this on each day.
  */
 class CollateralDrawTest {
-  private static final Instant NOW = Instant.ofEpochSecond(0, PlainLedger.BEGIN_NS);
+  private static final Instant NOW = Instant.ofEpochSecond(0, InMemoryLedger.BEGIN_NS);
   private static final LocalDate DAY = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final List<SimulatedBank> accounts = new ArrayList<>();
 
   @BeforeEach

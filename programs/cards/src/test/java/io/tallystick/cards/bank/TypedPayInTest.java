@@ -3,8 +3,9 @@ package io.tallystick.cards.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,13 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator types a pay-in that the bank reports, too. */
 class TypedPayInTest {
-  private static final Instant NOW = Instant.ofEpochSecond(0, PlainLedger.BEGIN_NS);
+  private static final Instant NOW = Instant.ofEpochSecond(0, InMemoryLedger.BEGIN_NS);
   private static final LocalDate DAY = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
   private static final List<String> PAY_IN =
       List.of("pay-in", "A", "EUR", "50", "--reference", "in-1");
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private Path statement;
 
   @BeforeEach

@@ -15,8 +15,8 @@ import io.tallystick.cards.table.TableSamples;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,7 +34,7 @@ class CardsCommandLineTest {
       Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "secret");
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final StringWriter text = new StringWriter();
 
   private int run(String... arguments) {

@@ -2,8 +2,9 @@ package io.tallystick.cards.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,7 +31,8 @@ class SampleCommandsTest {
     words.addAll(List.of("--out", file().toString()));
     PrintWriter out = new PrintWriter(text, true);
     return CardsCommandLine.create(
-            new ProgramContext(out, out, options -> new PlainLedger(), () -> NOW, Map.of()))
+            new ProgramContext(
+                out, out, options -> InMemoryLedger.unsigned(Code::isOurs), () -> NOW, Map.of()))
         .executeLiterally(words);
   }
 

@@ -11,10 +11,11 @@ import io.tallystick.cards.exchange.Exchange;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.FileClearing;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.ShownPage;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The pages on the living demonstration's day. Each read is that of a server after a restart. */
 class CardsPagesTest {
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final InstantSource clock = () -> Instant.ofEpochSecond(0, ledger.newestNs());
   private final CardKeys keys = CardKeys.create(new Random(1));
 
@@ -102,7 +103,7 @@ class CardsPagesTest {
     Exchange exchange =
         new Exchange(in.getParent(), place.out(), new FileClearing(ledger, keys, 1), clock);
     exchange.clearArrived("ALPHA", result -> assertThat(result.refused()).isNotEmpty());
-    // The plain ledger has a clock of its own.
+    // The in-memory ledger has a clock of its own.
     Files.setLastModifiedTime(
         place.out().resolve(".refusals/ALPHA/ALPHA-1.refused"), FileTime.from(clock.instant()));
     Files.writeString(place.out().resolve("ALPHA/ALPHA-1.refused"), "run cards member pay-in");

@@ -7,6 +7,7 @@ import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.demo.DemoRun;
 import io.tallystick.cards.demo.LivingDay;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.Address;
@@ -15,7 +16,7 @@ import io.tallystick.program.console.PressedButton;
 import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The buttons of the demonstration's day, on which BRAVO is short by 4,250.00 EUR. */
 class ClearingButtonsTest {
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final InstantSource clock = () -> Instant.ofEpochSecond(0, ledger.newestNs());
 
   @BeforeEach

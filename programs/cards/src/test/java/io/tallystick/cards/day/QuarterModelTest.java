@@ -13,7 +13,7 @@ import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.Audit;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.DisputeReads;
-import io.tallystick.program.ledger.PlainLedger.AnswerLostException;
+import io.tallystick.program.memory.InMemoryLedger.AnswerLostException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,11 +20,12 @@ import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.iso8583.Luhn;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -40,11 +41,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A scheme in EUR on a plain ledger, and the parts of {@code serve} that run its day. */
+/** A scheme in EUR on an in-memory ledger, and the parts of {@code serve} that run its day. */
 final class Scheme implements WindowReports.Results, AutomaticPayOuts.Results {
   static final Map<String, String> BINS = Map.of("A", "541333", "B", "411111", "C", "520000");
 
-  final PlainLedger ledger = new PlainLedger(0x54);
+  final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
   final InstantSource clock = () -> Instant.ofEpochSecond(0, ledger.newestNs());
   final List<String> events = new ArrayList<>();
   final List<Withheld> withheld = new ArrayList<>();

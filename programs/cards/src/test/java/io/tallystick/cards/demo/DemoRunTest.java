@@ -3,12 +3,13 @@ package io.tallystick.cards.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.flow.Audit;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,29 +26,29 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The demonstration on a plain ledger whose policy requires no approvals. */
+/** The demonstration on an in-memory ledger whose policy requires no approvals. */
 class DemoRunTest {
-  private final PlainLedger plain = new PlainLedger();
+  private final InMemoryLedger memory = InMemoryLedger.unsigned(Code::isOurs);
   private final Ledger ledger =
-      new ForwardingLedger(plain) {
+      new ForwardingLedger(memory) {
         @Override
         public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
           List<RowResult> results = super.submit(rows).join();
           if (results.get(0).isWaiting()) {
-            results = Collections.nCopies(rows.size(), RowResult.of(plain.approveAll().get(0)));
+            results = Collections.nCopies(rows.size(), RowResult.of(memory.approveAll().get(0)));
           }
           return CompletableFuture.completedFuture(results);
         }
       };
 
-  /** Windows close beside the files, and the plain ledger is not thread-safe. */
+  /** Windows close beside the files, and a request and its approval must be one step. */
   private Ledger synchronised() {
     return (Ledger)
         java.lang.reflect.Proxy.newProxyInstance(
             Ledger.class.getClassLoader(),
             new Class<?>[] {Ledger.class},
             (proxy, method, arguments) -> {
-              synchronized (plain) {
+              synchronized (memory) {
                 return method.invoke(ledger, arguments);
               }
             });
@@ -55,7 +56,7 @@ class DemoRunTest {
 
   @AfterEach
   void everyCreditIsBacked() {
-    assertThat(new Audit(plain).unbacked()).isEmpty();
+    assertThat(new Audit(memory).unbacked()).isEmpty();
   }
 
   /** One presentment leaves the last window without volume, as late closes can. */
@@ -66,7 +67,7 @@ class DemoRunTest {
     List<String> screen = new ArrayList<>();
     DemoRun run =
         new DemoRun(
-            synchronised(), place, () -> Instant.ofEpochSecond(0, plain.newestNs()), screen::add);
+            synchronised(), place, () -> Instant.ofEpochSecond(0, memory.newestNs()), screen::add);
     run.open();
     run.write(presentments, new Random(presentments));
     run.clear();
@@ -78,10 +79,10 @@ class DemoRunTest {
   @Test
   void aRunSettlesTheWindowThatALivingDayLeftHeld(@TempDir Path folder) throws IOException {
     DemoRun.Place place = new DemoRun.Place(folder, CardKeys.create(new Random(1)), 1);
-    InstantSource clock = () -> Instant.ofEpochSecond(0, plain.newestNs());
+    InstantSource clock = () -> Instant.ofEpochSecond(0, memory.newestNs());
     new DemoRun(ledger, place, clock, line -> {}).open();
     new LivingDay(ledger, place, clock, new Random(1)).begin();
-    plain.pass(Duration.ofMinutes(1));
+    memory.pass(Duration.ofMinutes(1));
 
     List<String> screen = new ArrayList<>();
     DemoRun run = new DemoRun(synchronised(), place, clock, screen::add);
@@ -98,11 +99,14 @@ class DemoRunTest {
   void eachRunAddsADayWhoseWindowsSettle(@TempDir Path folder) throws IOException {
     DemoRun.Place place = new DemoRun.Place(folder, CardKeys.create(new Random(1)), 1);
     for (int last : List.of(3, 6)) {
-      plain.pass(Duration.ofMinutes(1));
+      memory.pass(Duration.ofMinutes(1));
       List<String> screen = new ArrayList<>();
       DemoRun run =
           new DemoRun(
-              synchronised(), place, () -> Instant.ofEpochSecond(0, plain.newestNs()), screen::add);
+              synchronised(),
+              place,
+              () -> Instant.ofEpochSecond(0, memory.newestNs()),
+              screen::add);
       run.open();
       run.write(800, new Random(last));
       run.clear();

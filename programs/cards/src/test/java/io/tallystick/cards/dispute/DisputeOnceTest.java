@@ -24,8 +24,8 @@ import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Repeats, races, reversals and members that have left. */
 class DisputeOnceTest {
   private final Disputes scheme = new Disputes();
-  private final PlainLedger ledger = scheme.ledger;
+  private final InMemoryLedger ledger = scheme.ledger;
 
   private static RecordDraft reversal() {
     return Samples.sale(1, "10000").set(Field.REVERSAL, "R");

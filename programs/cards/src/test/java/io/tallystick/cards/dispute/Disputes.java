@@ -5,16 +5,17 @@ import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Members A (acquirer), B (issuer) and C that send files to a plain ledger. */
+/** Members A (acquirer), B (issuer) and C that send files to an in-memory ledger. */
 public final class Disputes {
   public static final String REASONS =
       """
@@ -29,7 +30,7 @@ public final class Disputes {
       final,chargeback,10,0,
       """;
 
-  final PlainLedger ledger = new PlainLedger(0x5a5a);
+  final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
   private final Map<String, Integer> sequences = new HashMap<>();
 
   /** Clears sale 1 of 100.00 with 0.25 of interchange, refund 2, and cash 3 with 1.00. */

@@ -13,9 +13,10 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.CardLoading;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.FileClearing;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.cards.token.CardTokens;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ class CardNumbersNowhereTest {
 
   @Test
   void noNumberIsWrittenOrRemembered() throws IOException {
-    PlainLedger ledger = new PlainLedger();
+    InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
     Clearer.load(ledger);
     dropFiles();
     FileClearing clearing = new FileClearing(ledger, CardKeys.create(new Random(1)), 2);

@@ -11,13 +11,14 @@ import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.FileClearing;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A member drops a file and receives its result; issuers receive their presentments. */
 class ExchangeTest {
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private Instant now = Instant.now();
 
   @BeforeEach

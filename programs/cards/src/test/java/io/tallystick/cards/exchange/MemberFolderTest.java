@@ -13,8 +13,8 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -40,7 +40,7 @@ class MemberFolderTest {
   private static final long ONE_SALE = -100 + 5;
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private Instant now = Instant.now();
 
   @BeforeEach

@@ -6,7 +6,8 @@ import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.WindowClosing;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class StatementsTest {
 
   @Test
   void eachWindowHasItsOwn() throws IOException {
-    PlainLedger ledger = new PlainLedger();
+    InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
     Clearer.load(ledger);
     Clearer.clear(
         ledger,
@@ -46,7 +47,7 @@ class StatementsTest {
   /** Acquirers supply the merchants' names, and other members open them in spreadsheets. */
   @Test
   void aMerchantsNameIsNoFormulaInASpreadsheet() throws IOException {
-    PlainLedger ledger = new PlainLedger();
+    InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
     Clearer.load(ledger);
     Clearer.clear(
         ledger, Samples.file("A", 1, List.of(Samples.sale(1, "100").set(Field.NAME, "=1+1"))));

@@ -9,13 +9,14 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.FileClearing;
 import io.tallystick.cards.flow.WindowClosing;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class UnmaskedNotesTest {
               Samples.sale(2, "500").set(Field.TEXT, SENT).set(Field.REVERSAL, "R")));
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
 
   /** Stores notes as that release did. */
   private final Ledger released =
@@ -81,12 +82,12 @@ class UnmaskedNotesTest {
     Clearer.clear(released, SALES);
     Clearer.clear(released, dispute);
     Clearer.load(ledger, Map.of(TableName.BINS, "541333,541333,A,,AT\n411111,411112,C,,AT"));
-    long newestNs = ledger.newestNs();
+    int size = ledger.size();
 
     assertThat(clear(SALES).accepted()).isEqualTo(3);
     assertThat(clear(dispute).accepted()).isEqualTo(1);
 
-    assertThat(ledger.newestNs()).isEqualTo(newestNs);
+    assertThat(ledger.size()).isEqualTo(size);
     assertThat(noteOfSale(1, "first")).endsWith(SENT);
     new Statements(ledger, folder.resolve("out")).write(new WindowClosing(ledger).close("anna"));
     for (String file : List.of("B/A-1.tcf", "A/B-1.disputes", "B/B-EUR-1.csv")) {
@@ -98,7 +99,7 @@ class UnmaskedNotesTest {
   void theRestOfAnUnfinishedFileIsMasked() throws IOException {
     ledger.loseAnswerAfter(1);
     assertThatThrownBy(() -> Clearer.clear(released, SALES))
-        .isInstanceOf(PlainLedger.AnswerLostException.class);
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
 
     assertThat(clear(SALES).accepted()).isEqualTo(3);
 

@@ -8,9 +8,10 @@ import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The acquirers A and C have BINs that begin with 541333; B issues the cards. */
 class ArnDigitsTest {
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final Map<String, Integer> sequences = new HashMap<>();
 
   @BeforeEach

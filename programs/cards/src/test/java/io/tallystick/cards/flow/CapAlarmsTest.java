@@ -8,15 +8,15 @@ import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Usage approaches a cap of 1,000.00, falls, and approaches it again. */
 class CapAlarmsTest {
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final Ids ids = new Ids();
   private int transfers;
 

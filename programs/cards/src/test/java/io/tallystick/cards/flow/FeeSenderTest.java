@@ -13,8 +13,8 @@ import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.iso8583.Luhn;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ class FeeSenderTest {
   private static final String WITHOUT_DOLLARS =
       TableSamples.MEMBERS.replace("The network,,EUR USD", "The network,,EUR");
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
 
   @ParameterizedTest(name = "killed after {0} bodies")
   @ValueSource(ints = {1, 2, 3, 4, 5})
@@ -63,7 +63,7 @@ class FeeSenderTest {
     ledger.loseAnswerAfter(bodies);
     try {
       Clearer.clear(ledger, file);
-    } catch (PlainLedger.AnswerLostException killed) {
+    } catch (InMemoryLedger.AnswerLostException killed) {
       assertThat(Clearer.clear(ledger, file)).contains("\nT|2500|0|");
     }
     // 1, 2, 3 and 4 cents of each sale of 100.00

@@ -9,12 +9,13 @@ import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file's records move money between positions exactly once, even if the program fails. */
 class FileClearingTest {
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
 
   @BeforeEach
   void load() {
@@ -81,7 +82,7 @@ class FileClearingTest {
 
   @Test
   void aRecordThatAFullPositionCannotTakeIsRejectedAlone() {
-    ledger.submitForeign("b", 1, new Movement("@b/1", "pos:A:EUR", Long.MAX_VALUE - 600, "EUR"));
+    ledger.submitForeign(1, new Movement("@b/1", "pos:A:EUR", Long.MAX_VALUE - 600, "EUR"));
     List<RecordDraft> records = List.of(Samples.sale(1, "700"), Samples.sale(2, "500"));
     assertThat(Clearer.clear(ledger, Samples.file("A", 1, records)))
         .contains("|account_full|", "\nT|1|1|");
@@ -90,7 +91,7 @@ class FileClearingTest {
 
   @Test
   void aSchemeFeeThatAFullPositionCannotTakeLeavesNoFileUnfinished() {
-    ledger.submitForeign("b", 1, new Movement("@b/1", "pos:NETWORK:EUR", Long.MAX_VALUE, "EUR"));
+    ledger.submitForeign(1, new Movement("@b/1", "pos:NETWORK:EUR", Long.MAX_VALUE, "EUR"));
     assertThat(Clearer.clear(ledger, Samples.file("A", 1, List.of(Samples.sale(1, "12345")))))
         .contains("\nT|1|0|");
     assertThat(ledger.net("pos:A:EUR")).isEqualTo(12_315);
@@ -186,11 +187,11 @@ class FileClearingTest {
     byte[] file = Samples.file("A", 1, records);
     String expected = Clearer.clear(ledger, file);
     for (int bodies = 0; bodies < 6; bodies++) {
-      PlainLedger interrupted = new PlainLedger();
+      InMemoryLedger interrupted = InMemoryLedger.unsigned(Code::isOurs);
       Clearer.load(interrupted);
       interrupted.loseAnswerAfter(bodies);
       assertThatThrownBy(() -> Clearer.clear(interrupted, file))
-          .isInstanceOf(PlainLedger.AnswerLostException.class);
+          .isInstanceOf(InMemoryLedger.AnswerLostException.class);
       assertThat(Clearer.clear(interrupted, file)).isEqualTo(expected);
       assertThat(interrupted.size()).isEqualTo(ledger.size());
       assertThat(interrupted.net("pos:A:EUR")).isEqualTo(ledger.net("pos:A:EUR"));
@@ -209,7 +210,7 @@ class FileClearingTest {
         Samples.file("A", 2, List.of(Samples.sale(4_999, "500").set(Field.REVERSAL, "R")));
     ledger.loseAnswerAfter(bodies);
     assertThatThrownBy(() -> Clearer.clear(ledger, first))
-        .isInstanceOf(PlainLedger.AnswerLostException.class);
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
     boolean finished = bodies == 4;
     if (!finished) {
       assertThatThrownBy(() -> Clearer.clear(ledger, second))
@@ -239,7 +240,7 @@ class FileClearingTest {
     byte[] second = Samples.file("A", 2, List.of(Samples.sale(2, "500")));
     ledger.loseAnswerAfter(0);
     assertThatThrownBy(() -> Clearer.clear(ledger, first))
-        .isInstanceOf(PlainLedger.AnswerLostException.class);
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
     refused(second, "file_unfinished");
     FileIntake intake = new FileIntake(ledger, new Catalogue(ledger));
     assertThat(intake.abandon("A", 1, "anna")).isTrue();

@@ -7,10 +7,10 @@ import io.tallystick.cards.ledger.Ids;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class HeldWindowsTest {
   private static final int WINDOWS = 100;
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final Ids ids = new Ids();
   private final WindowClosing closing = new WindowClosing(ledger);
   private int transfers;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class RandomFilesTest {
   private static final int FILES = 4;
   private static final int RECORDS_MAX = 40;
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final Map<String, Long> positions = new HashMap<>();
   private final Map<String, RecordDraft> cleared = new HashMap<>();
   private final Set<String> reversed = new HashSet<>();

@@ -9,8 +9,8 @@ import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ class RandomWindowsTest {
   private static final List<String> MEMBERS = List.of("A", "B", "C", "NETWORK");
   private static final int STEPS = 60;
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final WindowClosing closing = new WindowClosing(ledger);
   private final WindowDesk desk = new WindowDesk(ledger);
   private final WindowReads reads = new WindowReads(ledger);

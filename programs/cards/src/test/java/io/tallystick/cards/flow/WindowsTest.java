@@ -19,11 +19,12 @@ import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.SharedAccounts;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,13 +34,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The specification's examples: A owes 750.00, and has 500.00 plus 200.00 of collateral. */
 class WindowsTest {
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final WindowClosing closing = new WindowClosing(ledger);
   private final WindowDesk desk = new WindowDesk(ledger);
   private final WindowReads reads = new WindowReads(ledger);
@@ -194,7 +194,7 @@ class WindowsTest {
     move("pos:A:EUR", "pos:B:EUR", 1_000);
     ledger.loseAnswerAfter(0);
     assertThatThrownBy(() -> closing.close("anna"))
-        .isInstanceOf(PlainLedger.AnswerLostException.class);
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
     assertThat(reads.latestClosed()).isEqualTo(2);
     closing.netEarlier();
     assertThat(reads.nets(2, "EUR").byMember()).isEqualTo(Map.of("A", -1_000L, "B", 1_000L));
@@ -216,7 +216,7 @@ class WindowsTest {
       assertThat(round.advance(Instant.EPOCH)).isEmpty();
     }
     assertThat(ledger.size()).isEqualTo(size);
-    ledger.hold("set:A:EUR", -30_000);
+    ledger.release("set:A:EUR");
     assertThat(round.advance(Instant.EPOCH)).singleElement().matches(WindowDesk.Step::changed);
     assertBalances("set", 0, 60_000, 15_000);
   }
@@ -282,12 +282,16 @@ class WindowsTest {
   void aPayInThatWasRefusedOnceApprovedCanBeRequestedAgain() {
     CardPayments payments = new CardPayments(ledger);
     Payment payment = new Payment("D", "EUR", 100, "bank-1");
-    payments.payIn(payment, Purpose.SETTLEMENT, "anna");
-    assertThat(ledger.approveAll()).containsExactly("debit_account_not_found");
+    assertThatThrownBy(() -> payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
+        .hasMessageContaining("a member has no accounts yet");
     ledger.open(
-        Stream.of("ext:D:EUR", "set:D:EUR")
-            .map(name -> new AccountDraft(name, "EUR", 620, Set.of()))
-            .toList());
+        List.of(
+            SharedAccounts.outside("D", "EUR"),
+            new AccountDraft("set:D:EUR", "EUR", 620, Set.of())));
+    payments.payIn(payment, Purpose.SETTLEMENT, "anna");
+    ledger.close("set:D:EUR");
+    assertThat(ledger.approveAll()).containsExactly("credit_account_already_closed");
+    ledger.release("set:D:EUR");
     assertThat(payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
         .isEqualTo(PaymentOutcome.WAITING);
     assertThat(ledger.approveAll()).containsExactly("created");
@@ -361,7 +365,7 @@ class WindowsTest {
   private void fill(String account) {
     long credits = ledger.balances(List.of(account), Ledger.NOW).get(account).creditsPosted();
     long amount = Long.MAX_VALUE - credits - 10;
-    ledger.submitForeign("bank-b", 1, new Movement("@bank-b/" + account, account, amount, "EUR"));
+    ledger.submitForeign(1, new Movement("@bank-b/" + account, account, amount, "EUR"));
   }
 
   @Test

@@ -16,8 +16,8 @@ import io.tallystick.cards.token.CardTokens;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +104,7 @@ class FormerRefundsTest {
     byte[] file = scheme.file("A", "refund 4 401 of=1 + refund 5 400 of=1");
     scheme.ledger.loseAnswerAfter(requestsBeforeCrash);
     assertThatThrownBy(() -> Clearer.clear(scheme.ledger, file))
-        .isInstanceOf(PlainLedger.AnswerLostException.class);
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
 
     assertThat(Refunds.codes(Clearer.clear(scheme.ledger, file)))
         .containsExactly("amount_exceeds_original", "ok");

@@ -9,8 +9,8 @@ import io.tallystick.cards.flow.Clearer;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -134,7 +134,7 @@ class RefundModelTest {
     if (random.nextBoolean()) {
       scheme.ledger.loseAnswerAfter(random.nextInt(3));
       assertThatThrownBy(() -> Clearer.clear(scheme.ledger, file))
-          .isInstanceOf(PlainLedger.AnswerLostException.class);
+          .isInstanceOf(InMemoryLedger.AnswerLostException.class);
     }
     AtomicInteger untilOvertaken = new AtomicInteger(random.nextInt(6));
     List<String> results = new ArrayList<>();

@@ -150,8 +150,7 @@ class RefundRulesTest {
       String record, String debit, String credit, long left) {
     try (Issuing issuing = new Issuing()) {
       Issuing.clear(issuing.ledger, issuing.file(issuing.record("present 1 10")));
-      issuing.ledger.submitForeign(
-          "operator", 1, new Movement(debit, credit, Long.MAX_VALUE - left, "EUR"));
+      issuing.ledger.submitForeign(1, new Movement(debit, credit, Long.MAX_VALUE - left, "EUR"));
       byte[] file = issuing.file(issuing.record(record));
 
       assertThat(Issuing.clear(issuing.ledger, file)).containsExactly("unbooked");
@@ -224,7 +223,7 @@ class RefundRulesTest {
   @Test
   void aFullPositionRejectsOneRefundAndClearsTheOthers() {
     Movement huge = new Movement("air", "pos:B:EUR", Long.MAX_VALUE - 2_000, "EUR");
-    scheme.ledger.submitForeign("bank-b", 1, huge);
+    scheme.ledger.submitForeign(1, huge);
 
     assertThat(scheme.clear("refund 1 5000 of=8 + refund 2 100 of=8"))
         .containsExactly("account_full", "ok");

@@ -10,9 +10,10 @@ import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.CardPayments.Purpose;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 final class Refunds {
   private static final int FIRST_OF_C = 9_000;
 
-  final PlainLedger ledger = new PlainLedger(0x5a5a);
+  final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
   private final Map<String, Integer> sequences = new HashMap<>();
 
   Refunds() {

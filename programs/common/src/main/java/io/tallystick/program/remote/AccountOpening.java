@@ -57,7 +57,7 @@ final class AccountOpening {
     }
   }
 
-  private static NewAccount account(AccountDraft draft) {
+  static NewAccount account(AccountDraft draft) {
     Checks.that(
         AccountKind.isOfProgram(draft.name(), draft.kind())
             || Quarantine.isAccount(draft.name())

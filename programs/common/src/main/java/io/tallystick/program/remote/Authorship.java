@@ -10,6 +10,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Quarantine;
 import java.util.Collections;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Decides whether a program submitted a transfer. Any participant can choose a transfer's code,
@@ -24,10 +25,13 @@ final class Authorship {
           TransferFlag.POST_PENDING_TRANSFER,
           TransferFlag.VOID_PENDING_TRANSFER);
 
-  private final OwnAccounts accounts;
+  private final UnaryOperator<String> owners;
 
-  Authorship(OwnAccounts accounts) {
-    this.accounts = accounts;
+  /**
+   * @param owners see {@link OwnAccounts#owner}
+   */
+  Authorship(UnaryOperator<String> owners) {
+    this.owners = owners;
   }
 
   boolean isOwn(SettledTransfer settled) {
@@ -39,7 +43,7 @@ final class Authorship {
         && !(Collections.disjoint(transfer.flags(), OF_HOLDS) && hasOwnAccounts(transfer))) {
       return false;
     }
-    String owner = accounts.owner(transfer.debitAccount());
+    String owner = owners.apply(transfer.debitAccount());
     // Operators share one scope, and only they can debit its accounts.
     return owner.isEmpty()
         || owner.equals(settled.submitter())

@@ -92,7 +92,7 @@ public final class RemoteLedger implements Ledger {
     this.own = new OwnAccounts(client, warnings);
     this.opening = new AccountOpening(client, own);
     this.inOrder = new OldestFirst(client);
-    this.authorship = new Authorship(own);
+    this.authorship = new Authorship(own::owner);
     this.foreign = new ForeignMoney(this, client, own, authorship);
     this.cardholders = new CardholderReads(client, authorship);
   }

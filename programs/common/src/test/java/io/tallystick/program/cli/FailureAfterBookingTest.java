@@ -9,12 +9,13 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
 import io.tallystick.program.file.OrderNotWritten;
-import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.SharedAccounts;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.DiskFailure;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 /** The exit code of a command whose files or output fail, by what it has booked. */
 class FailureAfterBookingTest {
   private static final Posting PAYMENT =
-      Posting.of(new Id(1, 1), 1, new Movement("a", "b", 5, "EUR"));
+      Posting.of(new Id(1, 1), Codes.CARD_PAY_IN, new Movement("ext:A:EUR", "ext:B:EUR", 5, "EUR"));
 
   enum Booking {
     NOTHING,
@@ -77,9 +77,14 @@ class FailureAfterBookingTest {
           """)
   void aFailureAfterABookingHasItsOwnExitCode(
       Booking booking, Fault fault, int exitCode, String message) {
-    PlainLedger ledger = new PlainLedger();
+    InMemoryLedger ledger = InMemoryLedger.unsigned(transfer -> true);
     if (booking != Booking.REFUSED) {
-      ledger.open(List.of(account("a"), account("b")));
+      ledger.open(
+          List.of(
+              SharedAccounts.outside("A", "EUR"),
+              SharedAccounts.outside("B", "EUR"),
+              SharedAccounts.control()));
+      ledger.open(SharedAccounts.anchors());
     }
     if (booking == Booking.REPEATED) {
       ledger.submit(List.of(PAYMENT)).join();
@@ -103,10 +108,6 @@ class FailureAfterBookingTest {
     assertThat(text.toString().strip()).matches(message == null ? "" : message);
   }
 
-  private static AccountDraft account(String name) {
-    return new AccountDraft(name, "EUR", 1, Set.of());
-  }
-
   @Command(name = "pay")
   private static final class Paying extends LedgerCommand {
     private final Booking booking;
@@ -121,7 +122,9 @@ class FailureAfterBookingTest {
     @Override
     protected int run(Ledger ledger) throws IOException {
       if (booking == Booking.WAITING) {
-        ledger.submit(List.of(Posting.of(new Id(1, 2), 1, Ops.approval("b")))).join();
+        ledger
+            .submit(List.of(Posting.of(new Id(1, 2), 1, Ops.approval(SharedAccounts.ANCHORED))))
+            .join();
       } else if (booking != Booking.NOTHING) {
         ledger.submit(List.of(PAYMENT)).join();
       }

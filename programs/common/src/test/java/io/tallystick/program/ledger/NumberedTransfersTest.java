@@ -2,6 +2,7 @@ package io.tallystick.program.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Numbered transfers are found by their ids, however many there are. */
 class NumberedTransfersTest {
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(transfer -> true);
   private final KeyedIds ids = new KeyedIds("test:");
   private int questions;
 

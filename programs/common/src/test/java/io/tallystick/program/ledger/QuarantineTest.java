@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.Quarantine.Step;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ class QuarantineTest {
   private static final String AIR = "@bank-b/air";
   private static final String OUTSIDE = "ext:B:EUR";
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(transfer -> true);
   private long nextId = 1;
 
   QuarantineTest() {
@@ -27,7 +28,8 @@ class QuarantineTest {
   }
 
   private void open(String account, String... flags) {
-    ledger.open(List.of(new AccountDraft(account, "EUR", 1, Set.of(flags))));
+    int kind = AccountKind.of(account).orElseThrow().code();
+    ledger.open(List.of(new AccountDraft(account, "EUR", kind, Set.of(flags))));
   }
 
   /** A negative amount moves the other way. */
@@ -68,8 +70,10 @@ class QuarantineTest {
     open("line:B:EUR");
     open("outside:EUR");
     own(into(account, "line:B:EUR", limit));
-    ledger.submitForeign("bank-b", 1, into(account, AIR, foreign));
-    own(into(account, OUTSIDE, own));
+    // Credits come first, since the account cannot be overdrawn.
+    own(into(account, OUTSIDE, Math.max(0, own)));
+    ledger.submitForeign(1, into(account, AIR, foreign));
+    own(into(account, OUTSIDE, Math.min(0, own)));
 
     assertThat(quarantine()).containsExactly(new Step(account, "EUR", 0, foreign, debt, owedOn));
     assertThat(ledger.net(account)).isEqualTo(balance);
@@ -87,7 +91,7 @@ class QuarantineTest {
       long amount = random.nextInt(201) - 100L;
       switch (random.nextInt(5)) {
         case 0 -> quarantine();
-        case 1, 2 -> ledger.submitForeign("operator", 1, into(position, AIR, amount));
+        case 1, 2 -> ledger.submitForeign(1, into(position, AIR, amount));
         default -> {
           own(into(position, OUTSIDE, amount));
           own += amount;
@@ -114,7 +118,7 @@ class QuarantineTest {
     for (int member : IntStream.range(0, 300).toArray()) {
       String position = "pos:M" + member + ":EUR";
       open(position);
-      ledger.submitForeign("bank-b", 1, into(position, AIR, 1));
+      ledger.submitForeign(1, into(position, AIR, 1));
     }
     Quarantine.Result first =
         new Quarantine(ledger).request(ledger.foreign(Ledger.Search.COMPLETE), "anna");
@@ -131,11 +135,11 @@ class QuarantineTest {
     for (String account : List.of("pos:A:EUR", "set:A:EUR", "set:B:EUR", "set:C:EUR")) {
       open(account);
     }
-    ledger.submitForeign("bank-b", 1, into("pos:A:EUR", "@bank-b/1", most));
-    ledger.submitForeign("bank-b", 1, into("set:A:EUR", "@bank-b/2", most));
-    ledger.submitForeign("bank-b", 1, into("set:B:EUR", AIR, 10));
+    ledger.submitForeign(1, into("pos:A:EUR", "@bank-b/1", most));
+    ledger.submitForeign(1, into("set:A:EUR", "@bank-b/2", most));
+    ledger.submitForeign(1, into("set:B:EUR", AIR, 10));
     assertThat(quarantine()).hasSize(3);
-    ledger.submitForeign("bank-b", 1, into("set:C:EUR", AIR, 11));
+    ledger.submitForeign(1, into("set:C:EUR", AIR, 11));
     quarantine();
 
     assertThat(List.of("quarantine:EUR", "quarantine:EUR:2", "quarantine:EUR:3"))
@@ -152,9 +156,9 @@ class QuarantineTest {
   void anAccountTooFullToMoveItsForeignMoneyStopsNoOther(String full) {
     open(full);
     open("set:B:EUR");
-    ledger.submitForeign("bank-b", 1, into(full, "@bank-b/1", Long.MAX_VALUE - 10));
+    ledger.submitForeign(1, into(full, "@bank-b/1", Long.MAX_VALUE - 10));
     own(into(full, OUTSIDE, -11));
-    ledger.submitForeign("bank-b", 1, into("set:B:EUR", AIR, 500));
+    ledger.submitForeign(1, into("set:B:EUR", AIR, 500));
 
     Quarantine.Result result =
         new Quarantine(ledger).request(ledger.foreign(Ledger.Search.COMPLETE), "anna");

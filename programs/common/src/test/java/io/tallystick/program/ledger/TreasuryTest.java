@@ -10,6 +10,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.program.ledger.Treasury.Booking;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,7 @@ class TreasuryTest {
   private static final String OUTSIDE = "ext:B:EUR";
   private static final Runnable UNCHECKED = () -> {};
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(transfer -> true);
   private final Treasury treasury = new Treasury(ledger);
   private final KeyedIds ids = new KeyedIds("test:");
 

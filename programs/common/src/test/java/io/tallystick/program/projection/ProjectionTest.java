@@ -7,9 +7,9 @@ import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -79,8 +79,8 @@ class ProjectionTest {
     return projection(ledger, Feed.ofAccount("mark")).catchUp().all;
   }
 
-  private PlainLedger ledger() {
-    PlainLedger ledger = new PlainLedger();
+  private InMemoryLedger ledger() {
+    InMemoryLedger ledger = InMemoryLedger.unsigned(transfer -> true);
     ledger.keepSnapshotsIn(folder);
     ledger.open(
         Stream.of("mark", "marked")
@@ -161,7 +161,7 @@ class ProjectionTest {
 
   @Test
   void aFolderThatCannotBeWrittenOnlyCostsTime() throws IOException {
-    PlainLedger ledger = ledger();
+    InMemoryLedger ledger = ledger();
     ledger.keepSnapshotsIn(Files.createFile(folder.resolve("file")).resolve("snapshots"));
     book(ledger, 300);
     assertThat(start(ledger)).isEqualTo(booked);

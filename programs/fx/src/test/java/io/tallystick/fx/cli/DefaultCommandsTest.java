@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.program.cli.ProgramContext;
@@ -15,7 +16,8 @@ import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** D has bought 100 euros from A, and is short of 90 dollars after the close. */
 class DefaultCommandsTest {
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private Instant now = Instant.parse("2026-11-10T12:00:00Z");
   private final List<String> warnings = new ArrayList<>();
   private String text;
@@ -73,7 +75,7 @@ class DefaultCommandsTest {
     DeskFolder place = new DeskFolder(folder.resolve("fx"));
     return new FxPages(
             ledger,
-            PlainLedger::new,
+            () -> InMemoryLedger.unsigned(QueueCode::isOurs),
             new DeskBank(new DeskOfFolder(place, () -> now)),
             place,
             () -> now)

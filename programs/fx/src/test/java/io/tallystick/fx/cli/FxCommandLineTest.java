@@ -3,13 +3,15 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.nostro.desk.ForgottenFiles;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.ForgottenDecisions;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ShownPage;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +34,7 @@ class FxCommandLineTest {
   private static final String DATES = ",2026-11-10,2026-11-12\n";
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final StringWriter text = new StringWriter();
   private Instant now = Instant.parse("2026-11-10T12:00:00Z");
 
@@ -232,7 +234,7 @@ class FxCommandLineTest {
     ledger.hold("fx:B:EUR", 1);
     assertThat(run("settle")).isEqualTo(1);
     assertThat(text.toString()).contains("waiting: 2 (").contains("Funds may be on hold");
-    ledger.hold("fx:B:EUR", -1);
+    ledger.release("fx:B:EUR");
     assertThat(run("settle")).isZero();
     assertThat(text.toString()).contains("trades settled: 2; waiting: 0");
   }
@@ -320,7 +322,7 @@ class FxCommandLineTest {
     return ShownPage.text(
         new FxPages(
                 ledger,
-                PlainLedger::new,
+                () -> InMemoryLedger.unsigned(QueueCode::isOurs),
                 new DeskBank(new DeskOfFolder(place, () -> now)),
                 place,
                 () -> now)

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,7 +35,7 @@ class LoadTablesTest {
           + "1,A,B,buy,EUR,JPY,100.00,16000,160,2026-12-22,SP\n";
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private Ledger asked = ledger;
   private final StringWriter text = new StringWriter();
   private final Instant now = Instant.parse("2026-12-22T12:00:00Z");

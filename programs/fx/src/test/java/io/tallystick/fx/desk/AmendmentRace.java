@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class AmendmentRace {
 
   private final Random random;
   private final Path folder;
-  private final PlainLedger plain = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final DeskRules rules = Samples.rules("A: all 0", "B: all 0");
   private final PlainAmendments model = new PlainAmendments();
   private final List<TradeMessage> sent = new ArrayList<>();
@@ -44,7 +45,7 @@ final class AmendmentRace {
   AmendmentRace(long seed, Path folder) {
     this.random = new Random(seed);
     this.folder = folder;
-    rival = Desk.open(plain, rules, folder.resolve("rival"), () -> EARLY);
+    rival = Desk.open(ledger, rules, folder.resolve("rival"), () -> EARLY);
     rival.payIn(Samples.payment("A", "USD", FUNDS, "funds"));
     rival.payIn(Samples.payment("B", "EUR", FUNDS, "funds"));
     rival.openDay(Samples.VALUE_DATE);
@@ -54,7 +55,7 @@ final class AmendmentRace {
   private void open() {
     desk =
         Desk.open(
-            new AuditedLedger(plain, rules, () -> EARLY, this::overtake),
+            new AuditedLedger(ledger, rules, () -> EARLY, this::overtake),
             rules,
             folder.resolve("desk"),
             () -> EARLY);
@@ -88,7 +89,7 @@ final class AmendmentRace {
       }
       desk.catchUp();
       assertThat(states()).isEqualTo(model.states());
-      assertThat(plain.net(Accounts.balance("A", "EUR"))).isEqualTo(model.settledEuros());
+      assertThat(ledger.net(Accounts.balance("A", "EUR"))).isEqualTo(model.settledEuros());
     }
     assertThat(desk.book().trades(TradeState.SETTLED).map(this::firstVersion))
         .as("trades of which a version has settled")
@@ -136,12 +137,12 @@ final class AmendmentRace {
       desk.save();
     }
     try {
-      plain.loseAnswerAfter(0);
+      ledger.loseAnswerAfter(0);
       desk.apply(List.of(message));
-    } catch (PlainLedger.AnswerLostException killed) {
+    } catch (InMemoryLedger.AnswerLostException killed) {
       open();
     }
-    plain.loseAnswerAfter(Integer.MAX_VALUE);
+    ledger.loseAnswerAfter(Integer.MAX_VALUE);
     send(desk, message);
   }
 

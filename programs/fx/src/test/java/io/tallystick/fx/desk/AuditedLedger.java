@@ -8,25 +8,25 @@ import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The plain ledger as one desk uses it. After each body that settles trades or pays out money, all
- * risk tests must hold for every affected bank. Other processes can act just before a body.
+ * The ledger as one desk uses it. After each body that settles trades or pays out money, all risk
+ * tests must hold for every affected bank. Other processes can act just before a body.
  */
 final class AuditedLedger extends ForwardingLedger {
-  private final PlainLedger plain;
+  private final InMemoryLedger ledger;
   private final DeskRules rules;
   private final InstantSource clock;
   private final Runnable others;
 
-  AuditedLedger(PlainLedger plain, DeskRules rules, InstantSource clock, Runnable others) {
-    super(plain);
-    this.plain = plain;
+  AuditedLedger(InMemoryLedger ledger, DeskRules rules, InstantSource clock, Runnable others) {
+    super(ledger);
+    this.ledger = ledger;
     this.rules = rules;
     this.clock = clock;
     this.others = others;
@@ -35,11 +35,11 @@ final class AuditedLedger extends ForwardingLedger {
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     others.run();
-    int size = plain.size();
+    int size = ledger.size();
     try {
-      return plain.submit(rows);
+      return ledger.submit(rows);
     } finally {
-      if (plain.size() > size) {
+      if (ledger.size() > size) {
         rows.stream()
             .filter(row -> row.code() == Code.LEG || row.code() == Code.PAY_OUT)
             .filter(row -> row.movement().amount() > 0)
@@ -55,7 +55,7 @@ final class AuditedLedger extends ForwardingLedger {
   private void audit(String bank) {
     var valuations = rules.tables().rates().at(clock.instant(), rules.scales()::of);
     assertThat(
-            Positions.read(plain, rules.tables(), valuations, Ledger.NOW, Balances::available)
+            Positions.read(ledger, rules.tables(), valuations, Ledger.NOW, Balances::available)
                 .of(bank)
                 .report()
                 .failure())

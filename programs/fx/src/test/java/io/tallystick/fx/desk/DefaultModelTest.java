@@ -12,11 +12,12 @@ import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.position.PositionReader;
 import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -52,7 +53,7 @@ class DefaultModelTest {
 
   @TempDir Path folder;
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final DeskRules rules =
       Samples.rules(
           BANKS.stream()
@@ -97,7 +98,7 @@ class DefaultModelTest {
         T answer = request.get();
         ledger.loseAnswerAfter(Integer.MAX_VALUE);
         return answer;
-      } catch (PlainLedger.AnswerLostException killed) {
+      } catch (InMemoryLedger.AnswerLostException killed) {
         List<String> before = replayed();
         open();
         assertThat(desk.defaults().book().notes()).isEqualTo(before);

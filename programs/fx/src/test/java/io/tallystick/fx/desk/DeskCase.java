@@ -6,10 +6,11 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.money.PaymentResult;
 import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,10 +18,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A desk on the plain in-memory ledger, with common steps of its tests. */
+/** A desk on the in-memory ledger, with common steps of its tests. */
 abstract class DeskCase {
   @TempDir Path folder;
-  final PlainLedger ledger = new PlainLedger();
+  final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   Instant now = Samples.CAPTURE;
   Desk desk;
 

@@ -8,9 +8,10 @@ import io.tallystick.fx.desk.money.PaymentResult;
 import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * Random days of three banks. The desk behaves like its plain model, although it is killed after
- * random bodies, restarted, and receives the last request again.
+ * Random days of three banks. The desk behaves like its reference model, although it is killed
+ * after random bodies, restarted, and receives the last request again.
  */
 class DeskModelTest {
   private static final int STEPS = 60;
@@ -35,7 +36,7 @@ class DeskModelTest {
 
   private static final class Day {
     final Random random;
-    final PlainLedger plain = new PlainLedger();
+    final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
     final DeskRules rules =
         Samples.rules(
             "A: EUR 2000, USD 1000, JPY 500, all 4000", "B: JPY 3000, all 9000", "C: all 0");
@@ -56,24 +57,24 @@ class DeskModelTest {
       this.isKilled = isKilled;
       open();
       desk.setLimits();
-      plain.approveAll();
+      ledger.approveAll();
       desk.setLimits();
     }
 
     void open() {
       desk =
           Desk.open(
-              new AuditedLedger(plain, rules, () -> now, () -> {}), rules, snapshot, () -> now);
+              new AuditedLedger(ledger, rules, () -> now, () -> {}), rules, snapshot, () -> now);
     }
 
     /** Repeats a request until the desk survives long enough to respond. */
     <T> T ask(Supplier<T> question) {
       while (true) {
         try {
-          plain.loseAnswerAfter(isKilled ? random.nextInt(4) : Integer.MAX_VALUE);
+          ledger.loseAnswerAfter(isKilled ? random.nextInt(4) : Integer.MAX_VALUE);
           return question.get();
-        } catch (PlainLedger.AnswerLostException killed) {
-          plain.loseAnswerAfter(Integer.MAX_VALUE);
+        } catch (InMemoryLedger.AnswerLostException killed) {
+          ledger.loseAnswerAfter(Integer.MAX_VALUE);
           open();
           if (random.nextBoolean()) {
             desk.save();
@@ -123,7 +124,7 @@ class DeskModelTest {
         default -> capture(day);
       }
       assertThat(states(day.desk)).isEqualTo(day.model.states());
-      assertThat(balances(day.plain)).isEqualTo(day.model.balances());
+      assertThat(balances(day.ledger)).isEqualTo(day.model.balances());
     }
     Files.delete(day.snapshot);
   }
@@ -198,7 +199,7 @@ class DeskModelTest {
     return states;
   }
 
-  private static Map<String, Long> balances(PlainLedger ledger) {
+  private static Map<String, Long> balances(InMemoryLedger ledger) {
     Map<String, Long> balances = new TreeMap<>();
     for (String bank : RandomSteps.BANKS) {
       for (String currency : RandomSteps.CURRENCIES) {

@@ -10,8 +10,8 @@ import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -57,7 +57,7 @@ class DeskRestartTest extends DeskCase {
         step.accept(desk);
         ledger.loseAnswerAfter(Integer.MAX_VALUE);
         return killed;
-      } catch (PlainLedger.AnswerLostException lost) {
+      } catch (InMemoryLedger.AnswerLostException lost) {
         ledger.loseAnswerAfter(Integer.MAX_VALUE);
         killed++;
         reopen();
@@ -138,9 +138,9 @@ class DeskRestartTest extends DeskCase {
     return instances.size();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"missing", "old", "missing, copy damaged", "old, copy damaged"})
-  void aDeskWithoutACurrentFileStartsFromTheCopyOnTheLedger(String file) {
+  /** The cases share their ledger, since capturing its trades takes longer than a start. */
+  @Test
+  void aDeskWithoutACurrentFileStartsFromTheCopyOnTheLedger() throws IOException {
     open(RICH);
     desk.save();
     List<Trade> trades = new ArrayList<>();
@@ -157,6 +157,16 @@ class DeskRestartTest extends DeskCase {
     List<TradeView> captured = other.book().trades().toList();
     capture("A/late buys EUR 1000 from B for USD 1100");
 
+    for (String file : List.of("missing", "old", "missing, copy damaged", "old, copy damaged")) {
+      assertThat(transfersReadAtStart(file))
+          .as("transfers read: %s", file)
+          .matches(count -> file.endsWith("copy damaged") ? count > 50_000 : count < 2_000);
+      assertThat(desk.book().size()).as(file).isEqualTo(trades.size() + 2);
+      assertThat(desk.book().trades().limit(trades.size()).toList()).as(file).isEqualTo(captured);
+    }
+  }
+
+  private int transfersReadAtStart(String file) throws IOException {
     AtomicInteger read = new AtomicInteger();
     Ledger counting =
         new ForwardingLedger(ledger) {
@@ -175,13 +185,12 @@ class DeskRestartTest extends DeskCase {
                 });
           }
         };
-    Path own = folder.resolve(file.startsWith("old") ? "desk" : "missing");
+    Path own = folder.resolve(file);
+    if (file.startsWith("old")) {
+      Files.copy(folder.resolve("desk"), own);
+    }
     desk = Desk.open(counting, Samples.rules(RICH), own, () -> now);
-    assertThat(desk.book().size()).isEqualTo(trades.size() + 2);
-    assertThat(desk.book().trades().limit(trades.size())).containsExactlyElementsOf(captured);
-    assertThat(read.get())
-        .as("transfers read")
-        .matches(count -> file.endsWith("copy damaged") ? count > 50_000 : count < 2_000);
+    return read.get();
   }
 
   @ParameterizedTest
@@ -207,7 +216,11 @@ class DeskRestartTest extends DeskCase {
       case "of an earlier release" -> edit(file, /* keepsHead= */ false);
       case "of another ledger" -> {
         Desk other =
-            Desk.open(new PlainLedger(), Samples.rules("A: all 0", "B: all 0"), file, () -> now);
+            Desk.open(
+                InMemoryLedger.unsigned(Code::isOurs),
+                Samples.rules("A: all 0", "B: all 0"),
+                file,
+                () -> now);
         other.openDay(Samples.VALUE_DATE);
         other.catchUp();
         other.save();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A desk on the plain in-memory ledger, with the figures of the examples in its specification. */
+/** A desk on the in-memory ledger, with the figures of the examples in its specification. */
 class DeskTest extends DeskCase {
   private static final String FREE =
       ": EUR 900000000000, USD 900000000000, JPY 0, all 900000000000";
@@ -255,7 +255,7 @@ class DeskTest extends DeskCase {
     ledger.hold("fx:A:EUR", 8_000);
     assertThatThrownBy(() -> desk.payOut(Samples.payment("A", "EUR", 5_000, "out-1")))
         .hasMessageContaining("the bank has EUR 20.00 available; EUR 80.00 is on hold");
-    ledger.hold("fx:A:EUR", -8_000);
+    ledger.release("fx:A:EUR");
     assertThat(desk.payOut(Samples.payment("A", "EUR", 5_000, "out-1")).outcome())
         .isEqualTo(PaymentOutcome.DONE);
   }
@@ -276,14 +276,14 @@ class DeskTest extends DeskCase {
     assertThat(desk.schedule().dues())
         .as("posted: all is paid in")
         .allMatch(due -> due.amount() == 0);
-    ledger.hold("fx:A:EUR", -1);
+    ledger.release("fx:A:EUR");
     assertThat(desk.settle().settled()).hasSize(1);
   }
 
   @Test
   void aDebtIsAShortPositionBeforeAndAfterTheQuarantine() {
     open("A: all 0", "B: all 0");
-    ledger.submitForeign("bank-b", 1, new Movement("@bank-b/air", "fx:B:EUR", 150_000, "EUR"));
+    ledger.submitForeign(1, new Movement("@bank-b/air", "fx:B:EUR", 150_000, "EUR"));
     Movement spent = new Movement("fx:B:EUR", "ext:B:EUR", 100_000, "EUR");
     ledger.submit(List.of(Posting.of(new Id(0, 1), Codes.FX_PAY_OUT, spent))).join();
     payIn("B", "USD", 50_000);
@@ -307,7 +307,7 @@ class DeskTest extends DeskCase {
   @Test
   void aTradeThatAFullAccountCannotTakeKeepsNoOtherWaiting() {
     open("A: all 0", "B: all 0", "C: all 0");
-    ledger.submitForeign("f", 1, new Movement("@f/air", "fx:B:USD", Long.MAX_VALUE, "USD"));
+    ledger.submitForeign(1, new Movement("@f/air", "fx:B:USD", Long.MAX_VALUE, "USD"));
     payIn("A", "USD", 220);
     payIn("B", "EUR", 100);
     payIn("C", "EUR", 100);

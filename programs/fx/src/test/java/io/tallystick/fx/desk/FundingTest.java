@@ -12,8 +12,8 @@ import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -120,7 +120,7 @@ class FundingTest extends DeskCase {
     assertThat(List.of(balance("B", "EUR"), ledger.net(Accounts.line("B", "EUR"))))
         .containsExactly(1_000L, 0L);
 
-    ledger.hold("fx:B:EUR", -1);
+    ledger.release("fx:B:EUR");
     open("A: all 0", "B: all 0");
     assertThat(desk.settle().settled()).as("after a restart, under new ids").hasSize(2);
   }
@@ -247,7 +247,7 @@ class FundingTest extends DeskCase {
       ledger.loseAnswerAfter(random.nextInt(6));
       try {
         desk.settle();
-      } catch (PlainLedger.AnswerLostException killed) {
+      } catch (InMemoryLedger.AnswerLostException killed) {
         ledger.loseAnswerAfter(Integer.MAX_VALUE);
         reopen(book.rules());
       }

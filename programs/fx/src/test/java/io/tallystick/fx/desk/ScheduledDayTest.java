@@ -31,8 +31,8 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -356,7 +356,7 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
   void aServerThatIsKilledWhileABankIsShortWritesEveryOrder(int requests) throws IOException {
     fundInPart();
     ledger.loseAnswerAfter(requests);
-    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(PlainLedger.AnswerLostException.class);
+    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(InMemoryLedger.AnswerLostException.class);
     start();
     boolean wasPaid = balance("A", "EUR") < 10_000;
     payIn("B", "EUR", 4_000);
@@ -427,10 +427,10 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     at("05:00");
     at("17:00");
     ledger.loseAnswerAfter(requests);
-    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(PlainLedger.AnswerLostException.class);
+    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(InMemoryLedger.AnswerLostException.class);
 
     start();
-    // The plain ledger's clock is ahead, and an order is left to its writer for a minute.
+    // The in-memory ledger's clock is ahead, and an order is left to its writer for a minute.
     now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(61);
     round();
     assertThat(List.of(balance("A", "EUR"), balance("B", "USD"))).containsOnly(0L);

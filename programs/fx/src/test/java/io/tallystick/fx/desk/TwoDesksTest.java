@@ -9,8 +9,8 @@ import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -43,7 +43,7 @@ class TwoDesksTest {
 
   private static final class Day {
     final Random random;
-    final PlainLedger plain = new PlainLedger();
+    final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
     final DeskRules rules =
         Samples.rules(
             "A: EUR 2000, USD 1000, JPY 500, all 4000", "B: JPY 3000, all 9000", "C: all 0");
@@ -56,7 +56,7 @@ class TwoDesksTest {
       desks.add(open().sharing(tail));
       desks.add(open().sharing(tail));
       desks.get(0).setLimits();
-      plain.approveAll();
+      ledger.approveAll();
       desks.get(1).setLimits();
     }
 
@@ -71,7 +71,7 @@ class TwoDesksTest {
 
     Desk open() {
       return Desk.open(
-          new AuditedLedger(plain, rules, () -> now, this::actBetween),
+          new AuditedLedger(ledger, rules, () -> now, this::actBetween),
           rules,
           Path.of("target", "no-snapshot"),
           () -> now);
@@ -130,7 +130,7 @@ class TwoDesksTest {
      */
     void bothLegsOrNone() {
       Map<Id, List<Long>> paid = new HashMap<>();
-      plain.transfers(0, Long.MAX_VALUE, settled -> addLeg(settled, paid));
+      ledger.transfers(0, Long.MAX_VALUE, settled -> addLeg(settled, paid));
       Ids ids = new Ids();
       for (TradeView view : views(desks.get(0)).values()) {
         assertThat(paid.getOrDefault(ids.trade(view.trade().id()), List.of()))

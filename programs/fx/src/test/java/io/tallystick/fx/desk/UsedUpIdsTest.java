@@ -23,7 +23,7 @@ class UsedUpIdsTest extends DeskCase {
   private void useUp(String... keys) {
     for (String key : keys) {
       Posting refused =
-          Posting.of(new Ids().of(key), Code.TURN, Ops.none("no account", Accounts.TURNED));
+          Posting.of(new Ids().of(key), Code.TURN, Ops.none("no-account", Accounts.TURNED));
       assertThat(ledger.submit(List.of(refused)).join().get(0).isBurnt()).isTrue();
     }
   }

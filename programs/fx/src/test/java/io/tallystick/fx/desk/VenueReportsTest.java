@@ -19,9 +19,9 @@ import io.tallystick.fx.trade.VenueReport;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -227,7 +227,7 @@ class VenueReportsTest extends DeskCase {
   void whatReportsDo(String text, String last, String open) {
     List<TradeMessage> messages = messages(text);
     for (Way way : Way.values()) {
-      PlainLedger own = new PlainLedger();
+      InMemoryLedger own = InMemoryLedger.unsigned(Code::isOurs);
       Path snapshot = folder.resolve(way.name());
       List<Desk> stale = messages.stream().map(any -> open(own, snapshot)).toList();
       String result = way == Way.TOGETHER ? send(stale.get(0), messages) : "";
@@ -316,14 +316,14 @@ class VenueReportsTest extends DeskCase {
     TradeMessage report = message("X new 1 100 17=e");
     String digest =
         Execution.of(
-                open(new PlainLedger(), folder.resolve("other"))
+                open(InMemoryLedger.unsigned(Code::isOurs), folder.resolve("other"))
                     .apply(List.of(report))
                     .get(0)
                     .view()
                     .trade())
             .digest();
     for (Id id : List.of(new Ids().execution(digest, 0), new Ids().trade(id("A/2")))) {
-      ledger.submit(List.of(Posting.of(id, Code.TURN, Ops.none("no account", Accounts.TURNED))));
+      ledger.submit(List.of(Posting.of(id, Code.TURN, Ops.none("no-account", Accounts.TURNED))));
     }
     Desk stale = open(ledger, folder.resolve("none"));
     assertThat(send("X new 1 100 17=e; X new 2 100 17=e 97=Y")).isEqualTo("1");

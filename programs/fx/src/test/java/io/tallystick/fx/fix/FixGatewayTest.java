@@ -14,14 +14,15 @@ import io.tallystick.base.tls.PemFiles;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.Samples;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.load.FixSessionTable;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -48,8 +49,8 @@ import quickfix.Session;
 import quickfix.SessionID;
 
 /**
- * Banks' QuickFIX/J clients over TLS, with the plain ledger behind the desk. Each test has its own
- * trades.
+ * Banks' QuickFIX/J clients over TLS, with the in-memory ledger behind the desk. Each test has its
+ * own trades.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FixGatewayTest implements FixEvents {
@@ -90,7 +91,7 @@ class FixGatewayTest implements FixEvents {
     }
     Path own = certificates.get(0);
     Ledger ledger =
-        new ForwardingLedger(new PlainLedger()) {
+        new ForwardingLedger(InMemoryLedger.unsigned(Code::isOurs)) {
           @Override
           public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
             requests.incrementAndGet();

@@ -10,11 +10,12 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.ForwardingLedger;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
 
   private final Random random;
   private final Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final DeskRules rules;
   private final Desk observer;
   private final List<SimulatedGateway> gateways = new ArrayList<>();

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Payments from entry to settlement, using banks' commands. */
 class QueueCommandTest {
-  private static final Instant NOW = Instant.ofEpochSecond(PlainLedger.BEGIN_NS / 1_000_000_000);
+  private static final Instant NOW = Instant.ofEpochSecond(InMemoryLedger.BEGIN_NS / 1_000_000_000);
 
   @TempDir Path folder;
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(QueueCode::isOurs);
   private final StringWriter text = new StringWriter();
 
   private int run(String line) {

@@ -2,9 +2,10 @@ package io.tallystick.queue.settle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.queue.settle.QueueFunding.Money;
 import io.tallystick.queue.settle.QueueRounds.When;
+import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs every 30 seconds, and when a balance has risen by 100. */
 class QueueRoundsTest {
-  private final PlainLedger ledger = new PlainLedger();
-  private Instant now = Instant.ofEpochSecond(PlainLedger.BEGIN_NS / 1_000_000_000);
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(QueueCode::isOurs);
+  private Instant now = Instant.ofEpochSecond(InMemoryLedger.BEGIN_NS / 1_000_000_000);
   private final QueueRounds rounds =
       new QueueRounds(
           ledger,

@@ -8,10 +8,12 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PlainLedger;
-import io.tallystick.program.ledger.PlainLedger.AnswerLostException;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.program.memory.InMemoryLedger.AnswerLostException;
 import io.tallystick.queue.settle.QueueFunding.Money;
+import io.tallystick.queue.settle.chain.QueueAccounts;
+import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -34,10 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that are killed, or that compete with other processes. */
 class QueueRunsTest {
-  private static final Instant NOW = Instant.ofEpochSecond(PlainLedger.BEGIN_NS / 1_000_000_000);
+  private static final Instant NOW = Instant.ofEpochSecond(InMemoryLedger.BEGIN_NS / 1_000_000_000);
   private static final List<String> CIRCLE = List.of("A/1", "B/1", "C/1");
 
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(QueueCode::isOurs);
   private final QueueDesk desk = new QueueDesk(ledger, () -> NOW);
 
   private static RunFigures run(Ledger at) {
@@ -150,7 +152,8 @@ class QueueRunsTest {
   @Test
   void paymentsOfAFullAccountKeepNoOthersWaiting() {
     enterCircle();
-    ledger.submitForeign("f", 1, new Movement("@f/air", "pay:F:EUR", Long.MAX_VALUE, "EUR"));
+    ledger.open(QueueAccounts.of(List.of("F"), "EUR"));
+    ledger.submitForeign(1, new Movement("@f/air", "pay:F:EUR", Long.MAX_VALUE, "EUR"));
     payIn("D", 100);
     for (int number = 1; number <= 3; number++) {
       enter("D/" + number, "F", 1, Priority.NORMAL);
@@ -216,7 +219,7 @@ class QueueRunsTest {
     Money money = new Money(new PaymentName("A", "out"), "EUR", 5);
     assertThatThrownBy(() -> new QueueFunding(ledger).payOut(money, "test"))
         .hasMessageContaining("on hold");
-    ledger.hold("pay:A:EUR", -6);
+    ledger.release("pay:A:EUR");
     run(ledger);
     assertThat(states(List.of("A/1"))).containsExactly(State.SETTLED);
   }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.ledger.PlainLedger;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.queue.settle.NaiveQueue.Item;
 import io.tallystick.queue.settle.QueueFunding.Money;
+import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.choice.Choice;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -30,17 +31,16 @@ class RandomQueueTest {
   private static final List<String> BANKS = List.of("A", "B", "C");
   private static final List<Step> STEPS =
       List.of(Step.HOLD, Step.RELEASE, Step.CANCEL, Step.URGENT, Step.HIGH, Step.NORMAL);
-  private static final long SCOPE = 0x5CL;
   private static final int ACTIONS = 50;
   private static final int OPEN_MAX = 9;
   private static final int AMOUNT_MAX = 1_000_000;
   private static final long ANY = Instant.MAX.getEpochSecond();
 
   /** With ids as returned by the API for signed requests. */
-  private final PlainLedger ledger = new PlainLedger(SCOPE);
+  private final InMemoryLedger ledger = InMemoryLedger.signed(QueueCode::isOurs);
 
   private final NaiveQueue model = new NaiveQueue();
-  private long nowSeconds = PlainLedger.BEGIN_NS / 1_000_000_000;
+  private long nowSeconds = InMemoryLedger.BEGIN_NS / 1_000_000_000;
   private final QueueDesk desk = new QueueDesk(ledger, this::now);
   private final QueueRuns runs = new QueueRuns(ledger, new Choice(BestOfAll::of), this::now);
   private final QueueFunding funding = new QueueFunding(ledger);

@@ -3,8 +3,8 @@ package io.tallystick.queue.settle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.RowResult;
-import io.tallystick.program.ledger.PlainLedger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.queue.settle.chain.ChainAnswer;
 import io.tallystick.queue.settle.chain.ChainAnswer.Outcome;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The chain that settles a set, row by row. */
 class SettlementChainTest {
-  private final PlainLedger ledger = new PlainLedger();
+  private final InMemoryLedger ledger = InMemoryLedger.unsigned(QueueCode::isOurs);
   private final QueueDesk desk = new QueueDesk(ledger, () -> Instant.EPOCH);
 
   private Entry enter(String name, String payee, long amount) {
