@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.Seeds;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
@@ -36,10 +37,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ledger of the programs' tests answers random requests as a node does, apart from times. */
+@Tag("ci")
 class InMemoryLedgerTest {
   private static final int REQUESTS = 120;
   private static final String APPROVALS = "/v1/accounts/" + Ops.CONTROL + "/approvals";
@@ -54,7 +57,7 @@ class InMemoryLedgerTest {
           new AccountDraft("tok:1", "EUR", CardholderAccounts.CODE, LIMITED),
           new AccountDraft("iss:A:EUR", "EUR", CardholderAccounts.CODE, Set.of()));
 
-  private final Random random = new Random(1);
+  private final Random random = new Random(Seeds.or(1));
   private final InMemoryLedger memory = InMemoryLedger.signed(IS_OURS);
   private final SigningKey maker = SigningKey.generate();
   private final SigningKey approver = SigningKey.generate();

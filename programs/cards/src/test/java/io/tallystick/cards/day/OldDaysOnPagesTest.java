@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pages keep recent files and windows, and read an older one when it is asked for. */
+@Tag("ci")
 final class OldDaysOnPagesTest {
   @TempDir Path folder;
 

@@ -6,11 +6,13 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Permitted dependencies between the packages of {@code fx} and of {@code queue}, which it uses.
  */
+@Tag("ci")
 class FxRoomsTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
