@@ -45,6 +45,8 @@
     <cassandra.driver.version>4.19.4</cassandra.driver.version>
     <disruptor.version>4.0.0</disruptor.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- Its jars for different platforms have the same paths, so a class path can have only one. -->
+    <corretto.crypto.version>2.5.0</corretto.crypto.version>
     <typesafe.config.version>1.4.2</typesafe.config.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <kryo.version>5.6.2</kryo.version>
@@ -187,6 +189,7 @@
       </dependency>
       <dependency><groupId>org.apache.cassandra</groupId><artifactId>java-driver-core</artifactId><version>${cassandra.driver.version}</version></dependency>
       <dependency><groupId>org.apache.cassandra</groupId><artifactId>cassandra-all</artifactId><version>${cassandra.version}</version></dependency>
+      <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><version>${corretto.crypto.version}</version><classifier>linux-x86_64</classifier></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

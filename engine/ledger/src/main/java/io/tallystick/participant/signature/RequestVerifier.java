@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Authenticates signed requests. Each takes about 80 µs of CPU time, too long for threads that
+ * Authenticates signed requests. Each takes 70 to 200 µs of CPU time, too long for threads that
  * serve connections. Thread-safe.
  */
 public final class RequestVerifier {
@@ -32,14 +32,24 @@ public final class RequestVerifier {
   private final SignatureSettings settings;
   private final LongSupplier nowNanos;
   private final NonceMemory nonces;
-  private final Ed25519Verifier ed25519 = new Ed25519Verifier();
+  private final Ed25519Verifier ed25519;
   private final byte[] seed = new byte[16];
+
+  /** Verifies without native code. */
+  public RequestVerifier(
+      MemberDirectory members, SignatureSettings settings, LongSupplier nowNanos) {
+    this(members, settings, nowNanos, new Ed25519Verifier());
+  }
 
   /**
    * @param nowNanos clock, nanoseconds since 1970
    */
   public RequestVerifier(
-      MemberDirectory members, SignatureSettings settings, LongSupplier nowNanos) {
+      MemberDirectory members,
+      SignatureSettings settings,
+      LongSupplier nowNanos,
+      Ed25519Verifier ed25519) {
+    this.ed25519 = ed25519;
     this.members = members;
     this.settings = settings;
     this.nowNanos = nowNanos;

@@ -7,11 +7,13 @@ import io.tallystick.api.auth.CertificateGate;
 import io.tallystick.api.auth.SignedGate;
 import io.tallystick.api.http.Gate;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.node.crypto.NativeCrypto;
 import io.tallystick.participant.certificate.CertificateVerifier;
 import io.tallystick.participant.signature.RequestVerifier;
 import io.tallystick.participant.signature.SignatureSettings;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.protocol.key.Ed25519Verifier;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -42,9 +44,12 @@ final class NodeSecurity {
             security.noncesMax(),
             security.noncesPerKeyMax());
     Executor threads = system.classicSystem().dispatchers().lookup(DISPATCHER);
+    NativeCrypto crypto = NativeCrypto.get();
+    LOG.info("signatures are verified with {}", crypto.description());
+    Ed25519Verifier ed25519 = new Ed25519Verifier(crypto.provider());
     SignedGate gate =
         new SignedGate(
-            new RequestVerifier(pipelines.members(), accepted, WallClock::nowNanos),
+            new RequestVerifier(pipelines.members(), accepted, WallClock::nowNanos, ed25519),
             pipelines::appliedBarrier,
             threads,
             security.signaturesWaitingMax());

@@ -6,6 +6,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.member.KeyType;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.Provider;
 import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
@@ -39,11 +40,22 @@ public final class PublicKeyInfo {
 
   /** The JDK's representation of an Ed25519 key. */
   public static PublicKey of(byte[] publicKey) {
+    return of(publicKey, null);
+  }
+
+  /**
+   * @param provider whose representation to return; null for the JDK's
+   */
+  static PublicKey of(byte[] publicKey, Provider provider) {
     Checks.equal(publicKey.length, KEY_BYTES, "bytes of a public key");
     byte[] info = Arrays.copyOf(PREFIX, PREFIX.length + KEY_BYTES);
     System.arraycopy(publicKey, 0, info, PREFIX.length, KEY_BYTES);
     try {
-      return KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(info));
+      KeyFactory factory =
+          provider == null
+              ? KeyFactory.getInstance("Ed25519")
+              : KeyFactory.getInstance("Ed25519", provider);
+      return factory.generatePublic(new X509EncodedKeySpec(info));
     } catch (GeneralSecurityException e) {
       throw TallystickException.of(
           ErrorKind.INTERNAL, "ed25519_missing", "this Java cannot read an Ed25519 key", e);
