@@ -8,8 +8,10 @@ import io.tallystick.baseline.Metric;
 import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.report.CapacityPage;
 import io.tallystick.load.report.RunPage;
+import io.tallystick.node.crypto.NativeCrypto;
 import io.tallystick.options.WrongUsage;
 import io.tallystick.protocol.key.KeyFile;
+import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -122,8 +124,7 @@ public final class DriverCommand implements Callable<Integer> {
   }
 
   private int run(long seed, PrintWriter out, PrintWriter err) throws IOException {
-    RequestSigner signer =
-        options.key == null ? null : new RequestSigner(KeyFile.read(options.key));
+    RequestSigner signer = options.key == null ? null : signer(KeyFile.read(options.key));
     PrintWriter people = options.json ? err : out;
     ServerMeter meter = ServerMeter.of(options.serverPid, options.url.getHost(), options.port());
     int ledger = prepare(signer, people);
@@ -137,6 +138,11 @@ public final class DriverCommand implements Callable<Integer> {
       Thread.currentThread().interrupt();
       return NOT_CLEAN;
     }
+  }
+
+  /** The driver's own signatures must cost little; the Java client signs as in an application. */
+  private RequestSigner signer(SigningKey key) {
+    return options.scenario.usesClient() ? new RequestSigner(key) : NativeCrypto.get().signer(key);
   }
 
   private int runOnce(

@@ -2,6 +2,8 @@ package io.tallystick.node.crypto;
 
 import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,11 @@ public record NativeCrypto(Optional<Provider> provider, String description) {
   /** The first call loads the library. */
   public static NativeCrypto get() {
     return OF_PROCESS;
+  }
+
+  /** A signer that uses the native library if it has loaded. */
+  public RequestSigner signer(SigningKey key) {
+    return new RequestSigner(provider.map(key::using).orElse(key));
   }
 
   private static NativeCrypto load() {

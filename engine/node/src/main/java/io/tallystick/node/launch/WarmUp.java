@@ -10,9 +10,9 @@ import io.tallystick.config.NodeSettings;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.StartProgress;
+import io.tallystick.node.crypto.NativeCrypto;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
-import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -140,7 +140,8 @@ final class WarmUp {
     NodeOptions options =
         NodeOptions.single(folder, NodeOptions.DEFAULT_HOST, 0, CassandraChoice.none(), false);
     try (LocalNode node = LocalNode.start(options, configuration(key), step -> {});
-        WarmUpLoad load = new WarmUpLoad(node.url(), key.map(RequestSigner::new))) {
+        WarmUpLoad load =
+            new WarmUpLoad(node.url(), key.map(own -> NativeCrypto.get().signer(own)))) {
       if (!stopping) {
         load.openAccounts();
         do {

@@ -75,6 +75,16 @@ class NativeCryptoTest {
     }
   }
 
+  @Test
+  void bothLibrariesMakeTheSameSignature() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Draw draw = new Draw(seed);
+      SigningKey key = SigningKey.of(draw.secret);
+      assertThat(NativeCrypto.get().signer(key).key().sign(draw.message))
+          .isEqualTo(key.sign(draw.message));
+    }
+  }
+
   /** The native library accepts at most 1 MiB. */
   @Test
   void theLengthOfAMessageDoesNotMatter() {

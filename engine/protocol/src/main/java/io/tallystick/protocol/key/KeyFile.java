@@ -56,6 +56,14 @@ public final class KeyFile {
 
   private KeyFile() {}
 
+  /** The key in PKCS#8. */
+  static byte[] document(SigningKey key) {
+    byte[] secret = key.secret();
+    byte[] document = Arrays.copyOf(PREFIX, PREFIX.length + secret.length);
+    System.arraycopy(secret, 0, document, PREFIX.length, secret.length);
+    return document;
+  }
+
   /**
    * Creates a file that only its owner can read and write.
    *
@@ -63,10 +71,8 @@ public final class KeyFile {
    *     overwritten
    */
   public static void write(Path file, SigningKey key) throws IOException {
-    byte[] secret = key.secret();
-    byte[] document = Arrays.copyOf(PREFIX, PREFIX.length + secret.length);
-    System.arraycopy(secret, 0, document, PREFIX.length, secret.length);
-    String body = Base64.getMimeEncoder(PEM_LINE_CHARS, new byte[] {'\n'}).encodeToString(document);
+    String body =
+        Base64.getMimeEncoder(PEM_LINE_CHARS, new byte[] {'\n'}).encodeToString(document(key));
     byte[] pem = (BEGIN + "\n" + body + "\n" + END + "\n").getBytes(StandardCharsets.US_ASCII);
     FileAttribute<?>[] attributes =
         isPosix(file)
