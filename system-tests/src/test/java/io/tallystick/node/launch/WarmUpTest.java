@@ -2,6 +2,11 @@ package io.tallystick.node.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.config.tls.ClientTls;
+import io.tallystick.config.tls.DevCertificates;
+import io.tallystick.participant.certificate.TestCertificates;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.system.Launcher;
@@ -11,6 +16,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +66,36 @@ class WarmUpTest {
       assertThat(operator.get("/metrics").body())
           .contains("tallystick_transfers_total{result=\"created\"} 0.0")
           .doesNotContain("method=\"POST\"");
+    }
+  }
+
+  /** The warm-up fails unless its node accepts both its signatures and its certificate. */
+  @Test
+  void itUsesTlsAndClientCertificatesWithKeysOfItsOwn() throws Exception {
+    SigningKey key = SigningKey.generate();
+    Path tls = folder.resolve("tls");
+    Path own = DevCertificates.withShortKeys().make(tls, 1, List.of()).get(0);
+    SSLContext caller =
+        ClientTls.of(new TestCertificates(tls).folder(tls.resolve("operator"), key));
+    String settings =
+        Stream.of(
+                "security.mode=signed",
+                "security.operator-key=" + PublicKeyText.write(key.publicKey()),
+                "security.client-certificates=on",
+                "http.tls.enabled=true",
+                "http.tls.certificate=" + own.resolve("tls.crt"),
+                "http.tls.key=" + own.resolve("tls.key"),
+                "http.tls.client-ca=" + own.resolve("ca.crt"))
+            .collect(Collectors.joining(" -Dtallystick.", "-Dtallystick.", ""));
+    try (Running node = start("1ms", settings)) {
+      URI url = URI.create(node.awaitOutput("Listening on (\\S+)").group(1));
+      assertThat(node.err()).containsPattern("warmed up with [1-9]\\d* requests over TLS");
+      assertThat(warmUpFolders()).isEmpty();
+      try (LedgerClient operator =
+          LedgerClient.connect(ClientOptions.of(url).byCertificate(caller))) {
+        // The first operator and its key are the only records.
+        assertThat(operator.api().get("/v1/status").path("records").asInt()).isEqualTo(2);
+      }
     }
   }
 

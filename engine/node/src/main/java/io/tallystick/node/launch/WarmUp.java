@@ -10,14 +10,9 @@ import io.tallystick.config.NodeSettings;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.StartProgress;
-import io.tallystick.node.crypto.NativeCrypto;
-import io.tallystick.protocol.key.PublicKeyText;
-import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -25,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gets the path of requests compiled before a node serves, by sending transfers to a temporary node
- * in the same process. That node has its own folder, loopback port, meters and settings, and is
- * removed before the real one starts. A failed warm-up never fails the start.
+ * in the same process. That node has its own folder, loopback port, meters, keys and settings, and
+ * is removed before the real one starts. A failed warm-up never fails the start.
  */
 final class WarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
@@ -52,14 +47,12 @@ final class WarmUp {
       }
       """;
 
-  private final boolean signed;
-  private final long untilNanos;
+  private final NodeSettings real;
   private final CountDownLatch removed = new CountDownLatch(1);
   private volatile boolean stopping;
 
   private WarmUp(NodeSettings real) {
-    this.signed = real.security().signed();
-    this.untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
+    this.real = real;
   }
 
   /**
@@ -126,7 +119,7 @@ final class WarmUp {
   private void settleAndRemove(StartProgress progress) {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try (WarmUpFolder folder = WarmUpFolder.in(temporary)) {
-      progress.step("warmed up with " + settle(folder.path()) + " requests");
+      progress.step("warmed up with " + settle(folder.path()));
     } catch (IOException | RuntimeException problem) {
       LOG.warn("the warm-up in {} failed; starting without it: {}", temporary, problem.toString());
     } finally {
@@ -134,33 +127,31 @@ final class WarmUp {
     }
   }
 
-  /** Returns the number of requests. */
-  private long settle(Path folder) throws IOException {
-    Optional<SigningKey> key = signed ? Optional.of(SigningKey.generate()) : Optional.empty();
+  /** Describes the requests that it sent. */
+  private String settle(Path folder) throws IOException {
+    WarmUpSecurity security = WarmUpSecurity.like(real, folder.resolve("tls"));
+    // From here, so that creating keys takes no time from the requests.
+    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
     NodeOptions options =
-        NodeOptions.single(folder, NodeOptions.DEFAULT_HOST, 0, CassandraChoice.none(), false);
-    try (LocalNode node = LocalNode.start(options, configuration(key), step -> {});
-        WarmUpLoad load =
-            new WarmUpLoad(node.url(), key.map(own -> NativeCrypto.get().signer(own)))) {
+        NodeOptions.single(
+            folder.resolve("data"), NodeOptions.DEFAULT_HOST, 0, CassandraChoice.none(), false);
+    try (LocalNode node = LocalNode.start(options, configuration(security), step -> {});
+        WarmUpLoad load = new WarmUpLoad(node.url(), security)) {
       if (!stopping) {
         load.openAccounts();
         do {
           load.round();
         } while (!stopping && System.nanoTime() - untilNanos < 0);
       }
-      return load.requests();
+      return load.requests()
+          + " requests"
+          + (node.url().getScheme().equals("https") ? " over TLS" : "");
     }
   }
 
   /** Ignores system properties, which may name the real node's archive, ports and keys. */
-  private static NodeConfiguration configuration(Optional<SigningKey> key) {
-    Config security =
-        ConfigFactory.parseMap(
-            Map.of(
-                "tallystick.security.mode",
-                key.isPresent() ? "signed" : "development",
-                "tallystick.security.operator-key",
-                key.map(operator -> PublicKeyText.write(operator.publicKey())).orElse("")));
-    return NodeConfiguration.ofOnly(security.withFallback(ConfigFactory.parseString(SETTINGS)));
+  private static NodeConfiguration configuration(WarmUpSecurity security) {
+    Config own = ConfigFactory.parseMap(security.settings()).atPath("tallystick");
+    return NodeConfiguration.ofOnly(own.withFallback(ConfigFactory.parseString(SETTINGS)));
   }
 }

@@ -10,6 +10,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 
 /**
  * An HTTP connection of a warm-up, with one request in flight. A general client would take as much
@@ -21,17 +23,28 @@ final class WarmUpConnection implements AutoCloseable {
   private static final String END_OF_HEAD = "\r\n\r\n";
   private static final String LENGTH = "\r\nContent-Length: ";
 
-  private final Socket socket = new Socket(Proxy.NO_PROXY);
+  private final Socket socket;
   private final String host;
   private final Optional<RequestSigner> signer;
   private final byte[] buffer = new byte[BUFFER_BYTES];
 
-  WarmUpConnection(URI node, Optional<RequestSigner> signer) throws IOException {
+  WarmUpConnection(URI node, WarmUpSecurity security) throws IOException {
     this.host = node.getAuthority();
-    this.signer = signer;
-    socket.connect(new InetSocketAddress(node.getHost(), node.getPort()), TIMEOUT_MS);
-    socket.setSoTimeout(TIMEOUT_MS);
-    socket.setTcpNoDelay(true);
+    this.signer = security.signer();
+    Socket plain = new Socket(Proxy.NO_PROXY);
+    plain.connect(new InetSocketAddress(node.getHost(), node.getPort()), TIMEOUT_MS);
+    plain.setSoTimeout(TIMEOUT_MS);
+    plain.setTcpNoDelay(true);
+    this.socket = security.tls().isEmpty() ? plain : secured(plain, node, security.tls().get());
+  }
+
+  private static Socket secured(Socket plain, URI node, SSLContext tls) throws IOException {
+    SSLSocket secured =
+        (SSLSocket)
+            tls.getSocketFactory().createSocket(plain, node.getHost(), node.getPort(), true);
+    // A round may leave this connection unused, and the node closes one that sends no handshake.
+    secured.startHandshake();
+    return secured;
   }
 
   void get(String path) throws IOException {

@@ -1,11 +1,9 @@
 package io.tallystick.node.launch;
 
-import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
@@ -15,23 +13,28 @@ import java.util.UUID;
  */
 final class WarmUpLoad implements AutoCloseable {
   private static final int CONNECTIONS = 64;
+
+  /** A cold JVM takes seconds for all TLS handshakes, and only whole rounds can be stopped. */
+  private static final int OPENED_PER_ROUND_MAX = 8;
+
   private static final int ACCOUNTS = 1_000;
   private static final int LIST_ROWS = 20;
   private static final int FIRST_ACCOUNT = 1_000_000_000;
   private static final String TRANSFERS = "/v1/transfers";
 
   private final URI node;
-  private final Optional<RequestSigner> signer;
+  private final WarmUpSecurity security;
   private final List<WarmUpConnection> connections = new ArrayList<>();
   private final SplittableRandom random = new SplittableRandom(1);
   private long requests;
+  private long opened;
 
   /** The id of a hold that the next round posts; empty if there is none. */
   private String hold = "";
 
-  WarmUpLoad(URI node, Optional<RequestSigner> signer) {
+  WarmUpLoad(URI node, WarmUpSecurity security) {
     this.node = node;
-    this.signer = signer;
+    this.security = security;
   }
 
   long requests() {
@@ -43,7 +46,7 @@ final class WarmUpLoad implements AutoCloseable {
     for (int i = 0; i < ACCOUNTS; i++) {
       rows.add("{\"id\":\"" + account(i) + "\",\"ledger\":\"EUR\",\"code\":1}");
     }
-    try (WarmUpConnection connection = new WarmUpConnection(node, signer)) {
+    try (WarmUpConnection connection = new WarmUpConnection(node, security)) {
       connection.post("/v1/ledgers", "{\"code\":\"EUR\"}");
       connection.receive();
       connection.post("/v1/accounts", "[" + String.join(",", rows) + "]");
@@ -56,11 +59,13 @@ final class WarmUpLoad implements AutoCloseable {
     if (connections.size() == CONNECTIONS && random.nextInt(8) == 0) {
       connections.remove(0).close();
     }
-    while (connections.size() < CONNECTIONS) {
-      connections.add(new WarmUpConnection(node, signer));
+    for (int i = 0; i < OPENED_PER_ROUND_MAX && connections.size() < CONNECTIONS; i++) {
+      boolean even = opened++ % 2 == 0;
+      connections.add(
+          new WarmUpConnection(node, even ? security.preferringCertificate() : security));
     }
     // Every round waits for an fsync, so only a few have the single request of light load.
-    int count = random.nextInt(8) == 0 ? 1 : CONNECTIONS;
+    int count = random.nextInt(8) == 0 ? 1 : connections.size();
     sendOther(connections.get(0));
     for (int i = 1; i < count; i++) {
       String row = transfer(newId(), "");
