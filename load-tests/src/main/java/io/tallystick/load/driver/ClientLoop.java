@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 
 /**
  * Keeps a fixed number of single calls of the Java client in flight, as an application would. A
@@ -72,7 +73,10 @@ final class ClientLoop implements Runnable {
     Duration grace = Duration.ofSeconds(options.graceSeconds);
     ClientOptions client = ClientOptions.of(options.url).answerWithin(grace).retryFor(grace);
     client = signer == null ? client : client.signedBy(signer);
-    client = options.certificates() == null ? client : client.over(options.certificates());
+    SSLContext tls = options.certificates();
+    if (tls != null) {
+      client = options.byCertificate ? client.byCertificate(tls) : client.over(tls);
+    }
     return options.scenario.encoding() == Scenario.Encoding.COMBINING_CLIENT
         ? client.combining()
         : client.inFlight(options.connections());

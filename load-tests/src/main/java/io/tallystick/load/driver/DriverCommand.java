@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
@@ -119,8 +120,24 @@ public final class DriverCommand implements Callable<Integer> {
     people.flush();
     try (OwnServer server = new OwnServer(root, seed)) {
       server.start(options);
-      return run(seed, out, err);
+      return options.serve ? serve(out) : run(seed, out, err);
     }
+  }
+
+  /** Ends with this process, whose shutdown removes the nodes. */
+  private int serve(PrintWriter out) {
+    out.println(
+        "Ctrl-C stops and removes the nodes. Options for gatling: --url "
+            + options.url
+            + (options.key == null ? "" : " --key " + options.key)
+            + (options.tls == null ? "" : " --tls " + options.tls));
+    out.flush();
+    try {
+      new CountDownLatch(1).await();
+    } catch (InterruptedException stop) {
+      Thread.currentThread().interrupt();
+    }
+    return DONE;
   }
 
   private int run(long seed, PrintWriter out, PrintWriter err) throws IOException {

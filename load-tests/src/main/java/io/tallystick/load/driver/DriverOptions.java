@@ -50,7 +50,8 @@ public final class DriverOptions {
               + " bulk-ten-million-accounts, bulk-two-phase, bulk-escrow, bulk-linked, bulk-pvp,"
               + " json-single,"
               + " json-single-signed, json-bulk, client-single, client-combining,"
-              + " guarded-single, read-mix, three-nodes, or a file"
+              + " guarded-single, read-mix, three-nodes, production-single, production-combining,"
+              + " or a file"
               + " with the extension .conf (default: ${DEFAULT-VALUE}).")
   public Scenario scenario;
 
@@ -201,6 +202,20 @@ public final class DriverOptions {
   public boolean signed;
 
   @Option(
+      names = "--by-certificate",
+      description =
+          "Authenticate by client certificate instead of signatures. Temporary nodes then use TLS;"
+              + " with --url, the certificate is the one in --tls.")
+  public boolean byCertificate;
+
+  @Option(
+      names = "--serve",
+      description =
+          "Send no load: start the temporary nodes, print the options with which Gatling reaches"
+              + " them, and run until Ctrl-C.")
+  public boolean serve;
+
+  @Option(
       names = "--nodes",
       paramLabel = "N",
       description =
@@ -272,7 +287,12 @@ public final class DriverOptions {
 
   /** Whether every request is signed. */
   boolean signed() {
-    return signed || scenario.signed() || key != null;
+    return !byCertificate && (signed || scenario.signed() || key != null);
+  }
+
+  /** Whether the nodes that a run without {@code --url} starts use TLS. */
+  boolean startsWithTls() {
+    return scenario.tls() || byCertificate;
   }
 
   /** Number of nodes that a run without {@code --url} starts. */
@@ -313,6 +333,9 @@ public final class DriverOptions {
     parameters.put("seconds", Integer.toString(seconds()));
     parameters.put("warm-up", Integer.toString(warmUpSeconds));
     parameters.put("signed", Boolean.toString(signed()));
+    if (byCertificate) {
+      parameters.put("by-certificate", "true");
+    }
     if (open()) {
       parameters.put("rate", Double.toString(rate));
     }
@@ -334,8 +357,11 @@ public final class DriverOptions {
   }
 
   private String serverProblem() {
-    if (nodes() != 1 && (nodes() != 3 || signed())) {
-      return "--nodes must be 1 or 3, and 1 if requests are signed";
+    if (nodes() != 1 && nodes() != 3) {
+      return "--nodes must be 1 or 3";
+    }
+    if (byCertificate && (signed || key != null || (url != null && tls == null))) {
+      return "--by-certificate replaces --signed and --key; with --url it requires --tls";
     }
     if (url == null) {
       return key == null && serverPid == null
@@ -355,8 +381,8 @@ public final class DriverOptions {
     if (signed() && key == null) {
       return "--key must name the private key that signs the requests to --url";
     }
-    return withoutCassandra || nodes() != 1
-        ? "--without-cassandra and several nodes are only for temporary nodes, not for --url"
+    return withoutCassandra || serve || nodes() != 1
+        ? "--without-cassandra, --serve and several nodes are only for temporary nodes, not for --url"
         : null;
   }
 

@@ -4,12 +4,14 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
+import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
 import io.tallystick.load.process.RunFiles;
 import io.tallystick.load.process.RunFolder;
 import io.tallystick.protocol.key.KeyFile;
+import io.tallystick.protocol.key.PublicKeyInfo;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,10 +40,10 @@ final class OwnServer implements AutoCloseable {
     files = RunFiles.of(folder);
   }
 
-  /** Starts what the options require, and sets their URL, process id and key. */
+  /** Starts what the options require, and sets their URL, process id, key and TLS folder. */
   void start(DriverOptions options) throws IOException {
     Files.createDirectories(folder);
-    if (options.nodes() == 1) {
+    if (options.nodes() == 1 && !options.startsWithTls()) {
       startNode(options);
     } else {
       startGroup(options);
@@ -67,12 +69,34 @@ final class OwnServer implements AutoCloseable {
 
   private void startGroup(DriverOptions options) throws IOException {
     GroupPlan plan = GroupPlan.of(options.nodes(), 0, folder);
+    if (options.signed() || options.byCertificate) {
+      SigningKey operator = SigningKey.generate();
+      plan = plan.signedBy(operator);
+      if (options.signed()) {
+        options.key = folder.resolve("operator.pem");
+        KeyFile.write(options.key, operator);
+      }
+      if (options.startsWithTls()) {
+        options.tls = createCertificates(operator);
+        plan = plan.over(options.tls);
+      }
+    }
     NodeGroup group = NodeGroup.start(plan, launcher, Network.LOOPBACK, !options.withoutCassandra);
     stop = group::close;
     int leader = group.awaitLeader();
     options.url = plan.url(leader);
     options.serverPid = group.process(leader).pid();
-    options.key = null;
+  }
+
+  /** Returns the folder that {@link GroupPlan#over} requires. */
+  private Path createCertificates(SigningKey operator) throws IOException {
+    Path tls = folder.resolve("tls");
+    DevCertificates certificates = new DevCertificates();
+    certificates.make(tls, 1, List.of());
+    KeyFile.write(tls.resolve("tls.key"), operator);
+    certificates.issue(
+        tls, PublicKeyInfo.of(operator.publicKey()), "operator", tls.resolve("tls.crt"));
+    return tls;
   }
 
   @Override

@@ -165,6 +165,7 @@ final class RunReport {
       root.put("rate", options.rate);
     }
     root.put("signed", options.signed());
+    root.put("by_certificate", options.byCertificate);
     if (options.nodes() > 1) {
       root.put("nodes", options.nodes());
     }

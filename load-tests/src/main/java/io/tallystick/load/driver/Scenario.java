@@ -20,6 +20,7 @@ import io.tallystick.settlement.Body;
  *     {@code k^-exponent}; 0 for a uniform distribution
  * @param readPercent percentage of requests that read an account instead of moving money
  * @param signed whether every request carries a signature
+ * @param tls whether the nodes that a run starts use TLS, with clients and each other
  * @param nodes size of the group that a run starts for itself, 1 or 3
  */
 public record Scenario(
@@ -34,6 +35,7 @@ public record Scenario(
     double zipfExponent,
     int readPercent,
     boolean signed,
+    boolean tls,
     int nodes) {
   /** Maximum number of accounts: their ids have ten digits. */
   static final long ACCOUNTS_MAX = 1_000_000_000L;

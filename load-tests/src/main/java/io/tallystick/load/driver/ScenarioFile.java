@@ -31,7 +31,8 @@ import java.util.TreeSet;
  *   zipf-exponent = 0         # 0 … 5; 0: all accounts alike
  *   read-percent = 0          # 0 … 99 of a hundred requests read an account
  *   signed = false            # true: every request carries a signature; none may read
- *   nodes = 1                 # or 3: of the group that a run starts for itself; unsigned
+ *   tls = false               # true: the nodes that a run starts use TLS; signed only
+ *   nodes = 1                 # or 3: of the group that a run starts for itself
  * </pre>
  */
 public final class ScenarioFile {
@@ -54,7 +55,9 @@ public final class ScenarioFile {
           "client-combining",
           "guarded-single",
           "read-mix",
-          "three-nodes");
+          "three-nodes",
+          "production-single",
+          "production-combining");
 
   private static final String SUFFIX = ".conf";
   private static final Set<String> KEYS =
@@ -69,12 +72,13 @@ public final class ScenarioFile {
           "zipf-exponent",
           "read-percent",
           "signed",
+          "tls",
           "nodes");
   private static final Config DEFAULTS =
       ConfigFactory.parseString(
           "about = \"\", encoding = binary, accounts = 10000, rows = 8190, shape = single-phase,"
               + " chain-rows = 3, guarded = false, zipf-exponent = 0, read-percent = 0,"
-              + " signed = false, nodes = 1");
+              + " signed = false, tls = false, nodes = 1");
 
   private final String name;
   private final Config config;
@@ -148,6 +152,7 @@ public final class ScenarioFile {
             exponent(),
             (int) whole("read-percent", 0, 99),
             config.getBoolean("signed"),
+            config.getBoolean("tls"),
             nodes());
     if (scenario.encoding() != Encoding.BINARY && scenario.shape() != Shape.SINGLE_PHASE) {
       throw wrong(name, "shape = " + config.getString("shape") + ": needs encoding = binary");
@@ -164,8 +169,11 @@ public final class ScenarioFile {
     if (scenario.guarded() && (scenario.rows() != 1 || scenario.encoding() != Encoding.JSON)) {
       throw wrong(name, "guarded = true: needs rows = 1 and encoding = json");
     }
-    if (scenario.signed() && (scenario.reads() || scenario.nodes() != 1)) {
-      throw wrong(name, "signed = true: needs read-percent = 0 and nodes = 1");
+    if (scenario.signed() && scenario.reads()) {
+      throw wrong(name, "signed = true: needs read-percent = 0");
+    }
+    if (scenario.tls() && !scenario.signed()) {
+      throw wrong(name, "tls = true: needs signed = true");
     }
     return scenario;
   }

@@ -1,5 +1,6 @@
 package io.tallystick.load.process;
 
+import io.tallystick.base.Checks;
 import io.tallystick.base.process.Ports;
 import io.tallystick.cli.cluster.ClusterFolder;
 import io.tallystick.cli.cluster.ClusterPlan;
@@ -22,13 +23,15 @@ import java.util.stream.Stream;
  * @param nodes 1, 3 or 5; a single node has no peers
  * @param javaOptions options of each node's JVM, without spaces in any
  * @param operator signs all requests; empty if the nodes do not require signatures
+ * @param tls see {@link #over}; empty without TLS
  */
 public record GroupPlan(
     int nodes,
     ClusterPorts ports,
     ClusterFolder folder,
     List<String> javaOptions,
-    Optional<RequestSigner> operator) {
+    Optional<RequestSigner> operator,
+    Optional<Path> tls) {
   /** JVM options that {@code ./tallystick cluster start} gives its nodes. */
   public static final List<String> CLUSTER_JAVA_OPTIONS =
       List.of("-Xms256m", "-Xmx" + ClusterPlan.HEAP_DEFAULT);
@@ -50,7 +53,12 @@ public record GroupPlan(
   public static GroupPlan of(int nodes, int port, Path folder) {
     ClusterPorts ports = new ClusterPorts(Ports.freeRange(port, ClusterPorts.COUNT));
     return new GroupPlan(
-        nodes, ports, new ClusterFolder(folder), CLUSTER_JAVA_OPTIONS, Optional.empty());
+        nodes,
+        ports,
+        new ClusterFolder(folder),
+        CLUSTER_JAVA_OPTIONS,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** The same group with further JVM options. */
@@ -60,16 +68,30 @@ public record GroupPlan(
         ports,
         folder,
         Stream.concat(javaOptions.stream(), more.stream()).toList(),
-        operator);
+        operator,
+        tls);
   }
 
   /** The same group with signed requests, and this key for its first operator. */
   public GroupPlan signedBy(SigningKey key) {
-    return new GroupPlan(nodes, ports, folder, javaOptions, Optional.of(new RequestSigner(key)))
+    return new GroupPlan(
+            nodes, ports, folder, javaOptions, Optional.of(new RequestSigner(key)), tls)
         .with(
             List.of(
                 "-Dtallystick.security.mode=signed",
                 "-Dtallystick.security.operator-key=" + HexFormat.of().formatHex(key.publicKey())));
+  }
+
+  /**
+   * The same signed group with TLS. Callers must present a certificate, which replaces their
+   * signatures if they send none.
+   *
+   * @param certificates a folder of {@code tls create}, with a caller's {@code tls.crt} and {@code
+   *     tls.key} added; all nodes use the certificate in {@code node-1}
+   */
+  public GroupPlan over(Path certificates) {
+    Checks.that(operator.isPresent(), "a group with TLS is signed");
+    return new GroupPlan(nodes, ports, folder, javaOptions, operator, Optional.of(certificates));
   }
 
   /** The nodes' numbers. */
@@ -78,7 +100,7 @@ public record GroupPlan(
   }
 
   public URI url(int node) {
-    return URI.create("http://127.0.0.1:" + ports.http(node));
+    return URI.create((tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + ports.http(node));
   }
 
   /** The URLs of all nodes, node 1 first. */

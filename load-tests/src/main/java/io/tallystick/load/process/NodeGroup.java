@@ -3,6 +3,7 @@ package io.tallystick.load.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigUtil;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
@@ -16,6 +17,7 @@ import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.config.tls.ClientTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +45,14 @@ public final class NodeGroup implements AutoCloseable {
 
   private static final String SETTINGS = "include classpath(\"three-local-nodes.conf\")\n";
 
+  private static final String TLS_SETTINGS =
+      """
+      include classpath("tallystick-tls.conf")
+      tallystick.http.tls.client-ca = ${tallystick-tls.folder}"/ca.crt"
+      tallystick.security.client-certificates = on
+      tallystick-tls.folder = %s
+      """;
+
   private final GroupPlan plan;
   private final Network network;
   private final SharedCassandra cassandra;
@@ -65,12 +75,21 @@ public final class NodeGroup implements AutoCloseable {
     if (plan.operator().isEmpty()) {
       return new ApiClient(plan.url(node), ClusterProbe.ANSWER_TIMEOUT);
     }
-    return LedgerClient.connect(
-            ClientOptions.of(plan.url(node))
-                .signedBy(plan.operator().get())
-                .answerWithin(ClusterProbe.ANSWER_TIMEOUT)
-                .retryFor(Duration.ZERO))
+    ClientOptions signed =
+        ClientOptions.of(plan.url(node))
+            .signedBy(plan.operator().get())
+            .answerWithin(ClusterProbe.ANSWER_TIMEOUT)
+            .retryFor(Duration.ZERO);
+    return LedgerClient.connect(plan.tls().map(ClientTls::of).map(signed::over).orElse(signed))
         .api();
+  }
+
+  private static String settings(GroupPlan plan) {
+    return SETTINGS
+        + plan.tls()
+            .map(tls -> ConfigUtil.quoteString(tls.resolve("node-1").toString()))
+            .map(TLS_SETTINGS::formatted)
+            .orElse("");
   }
 
   /**
@@ -82,7 +101,7 @@ public final class NodeGroup implements AutoCloseable {
       GroupPlan plan, Launcher launcher, Network network, boolean withCassandra)
       throws IOException {
     Files.createDirectories(plan.folder().root());
-    Files.writeString(plan.folder().settings(), SETTINGS);
+    Files.writeString(plan.folder().settings(), settings(plan));
     SharedCassandra cassandra =
         withCassandra
             ? SharedCassandra.start(

@@ -48,6 +48,7 @@ final class ScenarioFileTest {
                 0.5,
                 0,
                 false,
+                false,
                 1));
   }
 
@@ -66,7 +67,8 @@ final class ScenarioFileTest {
         "nodes = 2              | nodes = 2: must be 1 or 3",
         "accounts = 2.5         | accounts = 2.5: must be a whole number",
         "shape = linked, chain-rows = 13 | chain-rows = 13: must be up to rows = 12",
-        "signed = true, nodes = 3 | signed = true: needs read-percent = 0 and nodes = 1",
+        "signed = true, read-percent = 1 | signed = true: needs read-percent = 0",
+        "tls = true             | tls = true: needs signed = true",
         "guarded = true         | guarded = true: needs rows = 1 and encoding = json",
         "accounts = many        | accounts has type STRING rather than NUMBER",
         "encoding = json, shape = linked | shape = linked: needs encoding = binary",

@@ -242,7 +242,9 @@ final class DriverCommandTest {
     assertThat(err.toString()).contains("--key must name the private key");
     assertThat(run("--url", "http://h:1", "--scenario", "three-nodes")).isEqualTo(2);
     assertThat(run("--nodes", "2")).isEqualTo(2);
-    assertThat(run("--nodes", "3", "--signed")).isEqualTo(2);
+    assertThat(run("--by-certificate", "--signed")).isEqualTo(2);
+    assertThat(run("--by-certificate", "--url", "https://h:1")).isEqualTo(2);
+    assertThat(run("--serve", "--url", "http://h:1")).isEqualTo(2);
     assertThat(run("--scenario", "read-mix", "--signed")).isEqualTo(2);
     assertThat(run("--server-pid", "1")).isEqualTo(2);
     assertThat(run("--report", "/no such folder/page.html")).isEqualTo(2);
