@@ -18,7 +18,8 @@
 #                certificates), a list of these, or cluster: three unsigned nodes, the leader first
 #   same_client  uses the client of the step before
 #   before       late_copy: the proxy forwards the request that it kept; leader_stops: the cluster loses its leader
-#   tls          the client's TLS folder: none (default), ca, client, or operator
+#   tls          the client's TLS folder: none (default), ca, client, or the certificate of a key: operator, stranger
+#                or maker, who has no accounts on that node at first
 #   proxy        the proxy's actions, one for each request; it passes later requests on
 #   requests     the number of requests that reach the proxy
 #
@@ -386,6 +387,18 @@
     - {call: create_ledger, with: *euro, server: tls, tls: operator, key: none, returns: {code: EUR}}
     - {call: create_ledger, with: *euro, server: tls, key: operator, retry: 60, fails: {kind: NothingEntered, code: tls_not_trusted}}
     - {call: account, with: {id: main}, server: tls, tls: ca, key: operator, fails: {kind: NothingEntered}}
+
+- name: a participant's client certificate replaces its signatures
+  steps:
+    - {call: create_ledger, with: *euro, server: tls, tls: operator, key: none, returns: {code: EUR}}
+    - {call: create_accounts, with: {ids: [main, shop]}, server: tls, tls: maker, key: none, returns: {refused: null}}
+    - {call: submit, with: &certified {rows: [{id: t-1, amount: 5}]}, server: tls, tls: maker, key: none, returns: {rows: [{result: created}]}}
+    - {call: submit, with: *certified, server: tls, tls: client, returns: {rows: [{result: exists}]}}
+    - {call: submit, with: {rows: [{id: many, amount: 1}], times: 1001}, server: tls, tls: maker, key: none, returns: {refused: null}}
+    - {call: transfers_of, with: {id: shop}, server: tls, tls: maker, key: none, returns: {count: 1002}}
+    - {call: reverse, with: {id: t-1}, server: tls, tls: maker, key: none, returns: {result: created}}
+    - {call: submit, with: *certified, server: tls, tls: stranger, key: none, retry: 60, fails: {code: certificate_unknown}}
+    - {call: submit, with: *certified, server: tls, tls: client, key: none, retry: 60, fails: {code: certificate_key_type}}
 
 - name: lists page by themselves
   paid: 1001

@@ -3,18 +3,22 @@ package io.tallystick.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.participant.certificate.TestCertificates;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.SignedBanks;
 import io.tallystick.system.SignedClient;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +76,7 @@ final class CaseSite implements AutoCloseable {
     Path tls = folder.resolve("tls");
     new DevCertificates().make(tls, 1, List.of());
     new TestCertificates(tls).folder(tls.resolve("operator"), operator);
+    new TestCertificates(tls).folder(tls.resolve("stranger"), SigningKey.generate());
     Files.copy(tls.resolve("ca.crt"), Files.createDirectory(tls.resolve("ca")).resolve("ca.crt"));
     tlsNode =
         TestNode.in(folder.resolve("tls-data"))
@@ -120,7 +125,7 @@ final class CaseSite implements AutoCloseable {
   }
 
   /** A step as drivers take it: with defaults, and with addresses and paths for names. */
-  JsonNode resolve(JsonNode written, Bank bank) throws IOException {
+  JsonNode resolve(JsonNode written, Bank bank) throws Exception {
     ObjectNode step = written.deepCopy();
     step.put("retry", written.path("retry").asInt(0));
     step.put("timeout", written.path("timeout").asInt(60));
@@ -136,7 +141,9 @@ final class CaseSite implements AutoCloseable {
           bank.key(key), PosixFilePermissions.fromString(written.get("key_mode").asText()));
     }
     if (written.has("tls")) {
-      step.put("tls", folder.resolve("tls").resolve(written.get("tls").asText()).toString());
+      String name = written.get("tls").asText();
+      Path tls = name.equals("maker") ? certificateOf(bank) : folder.resolve("tls").resolve(name);
+      step.put("tls", tls.toString());
     }
     if (written.path("with").has("times")) {
       ArrayNode rows = step.withObjectProperty("with").putArray("rows");
@@ -146,6 +153,27 @@ final class CaseSite implements AutoCloseable {
       }
     }
     return step;
+  }
+
+  /** On first use, issues the certificate and adds the participant to the node with TLS. */
+  private Path certificateOf(Bank bank) throws Exception {
+    Path own = bank.keys().resolve("tls");
+    if (Files.notExists(own)) {
+      Path tls = folder.resolve("tls");
+      String code = bank.keys().getFileName().toString();
+      ObjectMapper json = new ObjectMapper();
+      ClientOptions options =
+          ClientOptions.of(tlsNode.url()).byCertificate(ClientTls.of(tls.resolve("operator")));
+      try (LedgerClient operator = LedgerClient.connect(options)) {
+        ObjectNode participant = json.createObjectNode().put("code", code).put("name", code);
+        participant.putArray("roles").add("submit").add("read").add("admin");
+        operator.api().post("/v1/participants", participant);
+        String key = SignedBanks.add(bank.maker().key, "submit", "read", "admin");
+        operator.api().post("/v1/participants/" + code + "/keys", json.readTree(key));
+      }
+      new TestCertificates(tls).folder(own, bank.maker().key);
+    }
+    return own;
   }
 
   /** Does what a step's {@code before} names. */

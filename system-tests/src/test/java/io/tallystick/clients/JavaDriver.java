@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 
 /** Makes the calls of the cases with the Java client. */
 final class JavaDriver implements Driver {
@@ -50,7 +51,8 @@ final class JavaDriver implements Driver {
       options = options.signedBy(Path.of(step.get("key").asText()));
     }
     if (step.has("tls")) {
-      options = options.over(ClientTls.of(Path.of(step.get("tls").asText())));
+      SSLContext tls = ClientTls.of(Path.of(step.get("tls").asText()));
+      options = step.has("key") ? options.over(tls) : options.byCertificate(tls);
     }
     return LedgerClient.connect(options);
   }

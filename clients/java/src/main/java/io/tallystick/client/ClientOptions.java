@@ -212,7 +212,10 @@ public record ClientOptions(
     return changed(to -> to.participant = code);
   }
 
-  /** Sets the trusted CAs and the client certificate. */
+  /**
+   * Sets the trusted CAs and the client certificate. If that certificate identifies a participant
+   * in place of signatures, use {@link #byCertificate}.
+   */
   public ClientOptions over(SSLContext context) {
     return changed(to -> to.tls = Optional.of(context));
   }
