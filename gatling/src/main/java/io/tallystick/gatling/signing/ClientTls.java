@@ -2,6 +2,7 @@ package io.tallystick.gatling.signing;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.tls.KeyStores;
+import io.tallystick.base.tls.PemFiles;
 import io.tallystick.gatling.settings.Settings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.interfaces.EdECKey;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -94,6 +96,10 @@ public final class ClientTls {
       if (Files.exists(certificate)) {
         KeyStore shown = KeyStores.pair(certificate, key, PASSWORD.toCharArray());
         add(settings, "gatling.ssl.keyStore", shown, folder.resolve("shown.p12"));
+        // Netty's BoringSSL cannot present an Ed25519 certificate, which participants have.
+        if (PemFiles.privateKey(key) instanceof EdECKey) {
+          settings.put("gatling.ssl.useOpenSsl", "false");
+        }
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java cannot write key stores to " + folder, e);
