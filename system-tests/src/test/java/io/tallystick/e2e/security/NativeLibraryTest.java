@@ -10,9 +10,11 @@ import io.tallystick.system.SignedClient;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("packages")
 class NativeLibraryTest {
   /** The provider then searches the system's folders, where it finds no library. */
   private static final String NOT_LOADABLE =

@@ -8,9 +8,11 @@ import io.tallystick.system.Launcher;
 import io.tallystick.system.Ran;
 import io.tallystick.system.Running;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("packages")
 class ProductionScenarioTest {
   /** A run fails if nothing settles, so it must outlast a stall of a busy machine. */
   private static final String SHORT =
