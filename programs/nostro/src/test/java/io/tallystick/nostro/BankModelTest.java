@@ -65,6 +65,12 @@ final class BankModelTest {
     runSeeds(Seeds.from(1, 15, 60), RecoveryRun::new);
   }
 
+  /** These once found a fault. They become useless when the model's steps change. */
+  @Test
+  void seedsThatFoundSomethingHold() {
+    runSeeds(new int[] {467_473_807}, ModelRun::new);
+  }
+
   private void runSeeds(int[] seeds, BiFunction<Integer, Path, Run> runs) {
     Integer only = Integer.getInteger("bank.seed");
     List<Failure> failures =

@@ -232,6 +232,22 @@ final class ForwardDatedCreditsTest {
     bank.assertReconciled(50_00, 0);
   }
 
+  /** A bank that reuses its references makes a second credit look like such a repeat. */
+  @Test
+  void theStatementsValueDatePrevailsAlsoIfARepeatedNoticeHadIt() throws IOException {
+    String valued = "<ValDt><Dt>";
+    String booked = "<BookgDt><Dt>" + DAY + "</Dt></BookgDt><AcctSvcrRef>B1</AcctSvcrRef>";
+    String atOnce = entry("50", "CRDT", booked, detail("50", "NORTH", ""));
+    String later = atOnce.replace(valued + DAY, valued + DAY.plusDays(2));
+    bank.load(camt054(atOnce));
+    bank.load(camt054(later).replace("N-1", "N-2"));
+    assertThat(List.of(bank.has("NORTH"), bank.forward())).containsExactly(50_00L, 0L);
+
+    bank.load(camt053("100", "150", later));
+
+    assertThat(eurosByDay(4)).containsExactly(0L, 0L, 50L, 50L);
+  }
+
   @Test
   void whatAnEarlierReleaseCreditedStands() throws IOException {
     // As 77c28c75 booked it: at once, with the value date only in the note.

@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A day's ledger reads and memory use do not grow with the number of earlier days. */
+@Tag("ci")
 final class LongHistoryTest {
   private static final int DAYS_APART = 10;
 

@@ -26,7 +26,7 @@ record ValueDates(
     LocalDate today) {
   /**
    * The payments whose value date a statement's line corrects. Money that has reached its place is
-   * taken back only for a value date that no notice had announced.
+   * taken back only for a later value date than its first notice had.
    */
   List<BankPayment> redated(BankPayment notice, Report line) {
     if (line.source() != Source.STATEMENT

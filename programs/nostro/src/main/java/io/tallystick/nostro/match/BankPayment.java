@@ -138,9 +138,12 @@ public final class BankPayment {
         .flatMap(one -> one.forwardTo(today));
   }
 
-  /** Whether a report has a later value date than all that are recorded. */
+  /**
+   * Whether a report has a later value date than the first one, by which the money was booked. A
+   * repeated notice with another date moves no money, so its date does not count.
+   */
   public boolean isPostponedBy(Report report) {
-    return !any(known -> known.valueDay() >= report.valueDay());
+    return report.valueDay() > first().valueDay();
   }
 
   public void move(Placement to, int number) {
