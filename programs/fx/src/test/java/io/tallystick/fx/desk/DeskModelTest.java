@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -94,6 +95,12 @@ class DeskModelTest {
     live(new Day(seed, true));
   }
 
+  /** In this day, a trade takes over a UTI in the middle of a list. */
+  @Example
+  void aSeedThatFoundSomethingHolds() throws IOException {
+    live(new Day(-7_532_092_583_531_482_111L, true));
+  }
+
   @Property(tries = 100, seed = "56")
   void amendmentsRaceSettlementAndNeverDoBothVersionsSettle(@ForAll long seed) throws IOException {
     Path folder = Files.createTempDirectory("desks");
@@ -138,7 +145,15 @@ class DeskModelTest {
       if (!day.isKilled || trades.stream().noneMatch(one -> one.id().equals(trade.id()))) {
         trades.add(trade);
       }
+      // The desk records such a trade after the rest of its request, so it ends the request.
+      if (count == 0 || day.model.isUtiUsedBefore(trade)) {
+        capture(day, List.copyOf(trades));
+        trades.clear();
+      }
     }
+  }
+
+  private static void capture(Day day, List<Trade> trades) {
     List<String> expected =
         trades.stream().map(trade -> day.model.capture(trade, day.now)).toList();
     List<Capture> captures = day.ask(() -> day.desk.capture(trades));

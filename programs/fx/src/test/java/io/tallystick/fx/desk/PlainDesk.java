@@ -70,6 +70,16 @@ final class PlainDesk {
     return states.get(id);
   }
 
+  /** Whether another trade of the same bank has had this trade's UTI. */
+  boolean isUtiUsedBefore(Trade trade) {
+    String uti = trade.references().uti();
+    return !uti.isEmpty()
+        && trades.values().stream()
+            .anyMatch(
+                other ->
+                    other.party().equals(trade.party()) && other.references().uti().equals(uti));
+  }
+
   /**
    * Among several candidates it matches the one with its UTI, otherwise the oldest one without a
    * different UTI.
