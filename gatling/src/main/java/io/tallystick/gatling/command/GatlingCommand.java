@@ -129,6 +129,12 @@ final class GatlingCommand implements Callable<Integer> {
       return failed(NO_SERVER, e);
     } catch (IllegalStateException e) {
       return failed(FAILED, e);
+    } catch (ParameterException e) {
+      throw e;
+    } catch (Exception e) {
+      // Gatling also throws checked exceptions, such as that of an exhausted feeder.
+      output.aborted(name, e.getMessage());
+      throw e;
     } finally {
       TemporaryFolder.delete(folder);
     }
@@ -142,6 +148,9 @@ final class GatlingCommand implements Callable<Integer> {
   }
 
   private int run(Path folder, PrintWriter out) throws IOException, InterruptedException {
+    if (!help) {
+      beginOutput();
+    }
     Class<? extends Simulation> type = simulation();
     boolean hasUrl = setProperties();
     Predef$.MODULE$._configuration_$eq(GatlingConfiguration.load());
@@ -160,7 +169,6 @@ final class GatlingCommand implements Callable<Integer> {
     }
     Kind kind = new Kind("gatling " + type.getSimpleName(), compared(simulation));
     comparison.check(kind);
-    beginOutput();
     GatlingRun run = new GatlingRun(type, results(), folder, output);
     return simulation instanceof ProgramSimulation program
         ? runOnProgram(program, hasUrl, kind, run, out)
@@ -276,22 +284,18 @@ final class GatlingCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     out.println(run.simulation().getSimpleName() + " against " + server);
     out.flush();
-    int code = FAILED;
-    try {
-      // A plain simulation excludes no warm-up. A cold run in the spread would hide a regression.
-      if (comparison.judgesSpread()
-          && !MeasuredSimulation.class.isAssignableFrom(run.simulation())) {
-        out.println("warm-up run, not compared");
-        out.flush();
-        if (run.run(out, new LinkedHashMap<>()) != DONE) {
-          return FAILED;
-        }
-      }
-      code = comparison.run(kind, out, values -> run.run(out, values));
-      return code;
-    } finally {
-      output.end(run.simulation().getName(), code, comparison.objections());
+    int code = DONE;
+    // A plain simulation excludes no warm-up. A cold run in the spread would hide a regression.
+    if (comparison.judgesSpread() && !MeasuredSimulation.class.isAssignableFrom(run.simulation())) {
+      out.println("warm-up run, not compared");
+      out.flush();
+      code = run.run(out, new LinkedHashMap<>());
     }
+    if (code == DONE) {
+      code = comparison.run(kind, out, values -> run.run(out, values));
+    }
+    output.end(run.simulation().getName(), code, comparison.objections());
+    return code;
   }
 
   private Class<? extends Simulation> simulation() throws IOException {

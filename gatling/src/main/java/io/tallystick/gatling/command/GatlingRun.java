@@ -37,7 +37,11 @@ record GatlingRun(
     String[] arguments = {
       "-s", simulation.getName(), "-rf", results.toString(), "-rd", description
     };
-    boolean passed = output.gatling(() -> Gatling$.MODULE$.fromArgs(arguments)) == DONE;
+    LoggedErrors logged = new LoggedErrors();
+    boolean passed;
+    try (logged) {
+      passed = output.gatling(() -> Gatling$.MODULE$.fromArgs(arguments)) == DONE;
+    }
     // Gatling does not return its report's folder, and other processes may write reports there too.
     Optional<RunLog> log =
         reports().stream()
@@ -47,7 +51,7 @@ record GatlingRun(
             .findAny();
     if (log.isPresent()) {
       output.assertions(log.get(), out);
-      Optional<String> errors = log.get().errors();
+      Optional<String> errors = log.get().errors().or(logged::summary);
       errors.ifPresent(found -> output.errors(found, out));
       passed &= errors.isEmpty();
       out.println("report: " + log.get().folder().resolve(REPORT_PAGE));

@@ -28,8 +28,11 @@ import scala.jdk.javaapi.OptionConverters;
  * @param folder contains {@code simulation.log} and the report
  */
 record RunLog(Path folder, LogFileData data) {
-  /** Beyond that, names are probably generated, and each has too few requests for a percentile. */
-  private static final int NAMES_COMPARED_MAX = 20;
+  /** With more names, chance alone would make the percentiles of one of them worse. */
+  private static final int NAMES_JUDGED_MAX = 20;
+
+  /** With more names, they are probably generated, and differ from run to run. */
+  private static final int NAMES_COMPARED_MAX = 200;
 
   private static final int ERRORS_SHOWN_MAX = 5;
 
@@ -92,12 +95,13 @@ record RunLog(Path folder, LogFileData data) {
     Map<Metric, Double> values = new LinkedHashMap<>();
     values.put(Metric.rate("requests_per_s", false), succeeded.meanRequestsPerSec());
     values.put(new Metric("failed_percent", true, true, FAILED_RESOLUTION), failed * PERCENT / all);
-    values.putAll(percentiles("", succeeded));
+    values.putAll(percentiles("", succeeded, /* judged= */ true));
     List<RequestStatsPath> requests = requests();
+    boolean judged = requests.size() <= NAMES_JUDGED_MAX;
     if (requests.size() <= NAMES_COMPARED_MAX) {
       for (RequestStatsPath request : requests) {
         stats(request.group(), Option.apply(request.request()), SUCCESSFUL)
-            .ifPresent(own -> values.putAll(percentiles(title(request) + ": ", own)));
+            .ifPresent(own -> values.putAll(percentiles(title(request) + ": ", own, judged)));
       }
     }
     String summary =
@@ -109,6 +113,9 @@ record RunLog(Path folder, LogFileData data) {
             percentileMs(succeeded, 50),
             percentileMs(succeeded, 99),
             failed == 0 ? "none" : String.format(Locale.ROOT, "%,d", failed));
+    if (requests.size() > NAMES_COMPARED_MAX) {
+      summary += "; with over " + NAMES_COMPARED_MAX + " request names, a baseline has only totals";
+    }
     return new Figures(summary, values);
   }
 
@@ -137,10 +144,11 @@ record RunLog(Path folder, LogFileData data) {
     return String.join(" / ", parts);
   }
 
-  private static Map<Metric, Double> percentiles(String prefix, GeneralStats stats) {
+  private static Map<Metric, Double> percentiles(
+      String prefix, GeneralStats stats, boolean judged) {
     Map<Metric, Double> values = new LinkedHashMap<>();
-    values.put(Metric.time(prefix + "p50_ms", 1), (double) percentileMs(stats, 50));
-    values.put(Metric.time(prefix + "p99_ms", 1), (double) percentileMs(stats, 99));
+    values.put(new Metric(prefix + "p50_ms", true, judged, 1), (double) percentileMs(stats, 50));
+    values.put(new Metric(prefix + "p99_ms", true, judged, 1), (double) percentileMs(stats, 99));
     return values;
   }
 

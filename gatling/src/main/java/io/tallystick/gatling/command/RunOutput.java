@@ -69,7 +69,7 @@ final class RunOutput {
   /** Writes the file with the reason why the runs did not begin, or did not end. */
   void aborted(String simulation, String reason) throws IOException {
     if (junit != null) {
-      results.add(new Result("The server takes the load", false, String.valueOf(reason)));
+      results.add(new Result("The runs begin and end", false, String.valueOf(reason)));
       JunitFile.write(junit, simulation, results);
     }
   }

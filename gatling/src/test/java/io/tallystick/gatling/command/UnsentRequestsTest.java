@@ -8,16 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gatling.javaapi.core.Simulation;
 import io.tallystick.base.ScriptedServer;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** A run fails if requests were never sent, although all of its assertions hold. */
+@Tag("ci")
 final class UnsentRequestsTest {
   @TempDir Path folder;
   private final ScriptedServer server = new ScriptedServer(ScriptedServer.json(200, "{}"));
@@ -32,6 +41,17 @@ final class UnsentRequestsTest {
               scenario("customer")
                   .exec(session -> session.set(System.getProperty("column", "account"), "anna"))
                   .exec(http("status").get("/status"))
+                  .repeat(Integer.getInteger("names", 0), "page")
+                  .on(http("page #{page}").get("/page"))
+                  .exec(
+                      session ->
+                          session.set("fee", Integer.parseInt(System.getProperty("fee", "1"))))
+                  .doIf(System.getProperty("condition", "#{fee.exists()}"))
+                  .then(http("fee").get("/fee"))
+                  .feed(
+                      Collections.nCopies(
+                              Integer.getInteger("rows", 3), Map.<String, Object>of("row", 1))
+                          .iterator())
                   .doIf(session -> !Boolean.getBoolean("skip"))
                   .then(http("balance").get("/accounts/#{account}"))
                   .injectOpen(atOnceUsers(3)))
@@ -43,7 +63,8 @@ final class UnsentRequestsTest {
   @AfterEach
   void stopAndForgetSettings() {
     server.close();
-    Stream.of("url", "column", "skip", "tallystick.results").forEach(System::clearProperty);
+    Stream.of("url", "column", "skip", "names", "fee", "condition", "rows", "tallystick.results")
+        .forEach(System::clearProperty);
   }
 
   @Test
@@ -55,8 +76,39 @@ final class UnsentRequestsTest {
     assertThat(baseline()).doesNotExist();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "-Dfee=free, NumberFormatException",
+    "-Dcondition=#{nothing}, No attribute named",
+    "-Drows=2, feeder is now empty"
+  })
+  void anErrorThatIsInNoStatisticsFailsTheRun(String mistake, String reason) {
+    assertThat(gatling(mistake)).as("%s", printed).isEqualTo(1);
+    assertThat(junit()).content().contains("failures=\"1\"", reason);
+  }
+
   @Test
-  void aRequestOfTheBaselineThatIsSkippedFailsTheRun() {
+  void aRefusedCommandLeavesNoEarlierResult() throws IOException {
+    Files.writeString(junit(), "<testsuite failures=\"0\"/>");
+
+    assertThat(gatling("--baseline=" + folder.resolve("missing.json"))).isEqualTo(2);
+    assertThat(junit()).doesNotExist();
+  }
+
+  @Test
+  void aRunWithManyMoreRequestNamesIsStillCompared() {
+    assertThat(gatling("--save=" + baseline())).as("%s", printed).isZero();
+    System.setProperty("names", "30");
+
+    gatling("--baseline=" + baseline());
+
+    assertThat(printed.toString()).contains("than the baseline").doesNotContain("lack");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "30"})
+  void aRequestOfTheBaselineThatIsSkippedFailsTheRun(String otherNames) {
+    System.setProperty("names", otherNames);
     assertThat(gatling("--save=" + baseline())).as("%s", printed).isZero();
     assertThat(junit()).content().contains("failures=\"0\"");
 
