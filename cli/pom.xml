@@ -5,6 +5,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.5.0</version><relativePath>../engine/pom.xml</relativePath></parent>
   <artifactId>tallystick-cli</artifactId>
   <name>Tallystick: the command line</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-toolkit</artifactId></dependency>

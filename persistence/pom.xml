@@ -4,6 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.5.0</version></parent>
   <artifactId>tallystick-persistence</artifactId>
   <name>Tallystick: durable stores</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_${scala.binary}</artifactId></dependency>

@@ -10,6 +10,8 @@
     <!-- An embedded node takes over 100 MiB, and one test can start a dozen. -->
     <test.heap>4g</test.heap>
     <test.heap.initial>1500m</test.heap.initial>
+    <!-- The longest class, in smoke, then starts early instead of running alone at the end. -->
+    <run.order>reversealphabetical</run.order>
     <elections.skip>true</elections.skip>
     <side-by-side.tags>${test.tags}</side-by-side.tags>
   </properties>
@@ -44,7 +46,6 @@
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Only for its axe.min.js. -->
     <dependency>
@@ -74,8 +75,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The longest classes, in campaign and commands, then start early instead of running alone at the end. -->
-          <runOrder>alphabetical</runOrder>
+          <runOrder>${run.order}</runOrder>
           <systemPropertyVariables><package>${project.basedir}/../dist/target/tallystick-${project.version}.tar.gz</package></systemPropertyVariables>
         </configuration>
         <executions>
@@ -118,6 +118,8 @@
       <id>tier</id>
       <activation><property><name>tier</name></property></activation>
       <properties>
+        <!-- Here the longest are in archive, campaign and commands. -->
+        <run.order>alphabetical</run.order>
         <elections.skip>false</elections.skip>
         <side-by-side.tags>(${test.tags}) &amp; !elections</side-by-side.tags>
       </properties>

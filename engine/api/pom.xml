@@ -4,6 +4,7 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.5.0</version></parent>
   <artifactId>tallystick-api</artifactId>
   <name>Tallystick: the HTTP API</name>
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-transparency</artifactId></dependency>

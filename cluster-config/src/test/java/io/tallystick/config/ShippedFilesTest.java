@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ final class ShippedFilesTest {
     assertThat(configuration.settings().group().name()).isEqualTo("main");
   }
 
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("files")
   void everyNameIsOneThatALibraryKnows(Path file) {

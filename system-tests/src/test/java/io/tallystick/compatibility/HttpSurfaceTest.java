@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("verify")
+@Tag("ci")
 final class HttpSurfaceTest {
   private static final String RELEASED =
       """

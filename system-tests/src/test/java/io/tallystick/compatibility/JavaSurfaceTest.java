@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("verify")
+@Tag("ci")
 final class JavaSurfaceTest {
   private static final String OUTER = "io.tallystick.sample.V";
 

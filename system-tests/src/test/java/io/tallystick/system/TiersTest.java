@@ -104,9 +104,7 @@ class TiersTest {
     if (all.size() > 1) {
       return "is in two tiers";
     }
-    return !ofClass.contains("verify") && PROPERTY.matcher(source).find()
-        ? "jqwik ignores this tag"
-        : "";
+    return PROPERTY.matcher(source).find() ? "jqwik ignores this tag" : "";
   }
 
   private static List<String> tags(Pattern pattern, String source) {

@@ -9,6 +9,7 @@ import io.tallystick.base.ScriptedServer;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A response that starts but never ends does not block a program, on any JDK. */
 @Timeout(30)
+@Tag("ci")
 class DeadlineTest {
   private static final Duration PATIENCE = Duration.ofMillis(300);
 

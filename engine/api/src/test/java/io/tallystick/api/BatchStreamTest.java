@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers receive every batch once and in order, or an error that they were too slow. */
+@Tag("ci")
 final class BatchStreamTest {
   private static final int BUFFER = 64;
   private final List<Socket> sockets = new ArrayList<>();

@@ -22,9 +22,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server whose connections are all taken still serves other participants and probes. */
+@Tag("ci")
 final class FullServerTest {
   /** The reserve then has two slots, and one for each participant. */
   private static final int CONNECTIONS_MAX = 8;

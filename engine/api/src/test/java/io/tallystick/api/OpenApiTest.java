@@ -33,9 +33,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The OpenAPI document matches the running server: paths, statuses and schemas. */
+@Tag("ci")
 final class OpenApiTest {
 
   private static ServerUnderTest server;

@@ -12,6 +12,7 @@ import io.tallystick.protocol.member.KeyResult;
 import io.tallystick.protocol.member.KeyType;
 import io.tallystick.protocol.member.Roles;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Results of key changes; each test ends with a replay. */
@@ -297,6 +298,7 @@ class KeyRulesTest {
   }
 
   /** Keys are never removed, and all participants share one store. */
+  @Tag("ci")
   @Test
   void aParticipantDoesNotUseUpTheKeysOfAll() {
     created(bench.participant("root", "bank-a", ALL, 1, 2));

@@ -22,9 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same actor, driver and files with three members, over an in-memory network. */
+@Tag("ci")
 class ThreeReplicasTest {
   private static final List<ReplicaId> IDS =
       List.of(new ReplicaId(1, 1), new ReplicaId(2, 1), new ReplicaId(3, 1));

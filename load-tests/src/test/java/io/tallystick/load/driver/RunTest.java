@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.load.FakeServer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
+@Tag("ci")
 final class RunTest {
   @Test
   void aSecondsLatenciesExcludeTheWaitForAMissingStatus() {

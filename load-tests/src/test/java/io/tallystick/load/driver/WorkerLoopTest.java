@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 final class WorkerLoopTest {
   private static final String OK = empty("200 OK");
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

@@ -13,9 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lookups while ids are inserted, tables are sealed and runs are merged. */
+@Tag("ci")
 class IdIndexTest extends IndexCase {
   /** Ids that are inserted while other threads look them up. */
   private static final int RACED = 1_000_000;

@@ -3,8 +3,10 @@ package io.tallystick.persistence.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class MutableTableTest {
   private static final int BATCH = 8_190;
 

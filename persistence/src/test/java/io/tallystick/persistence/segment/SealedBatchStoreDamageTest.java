@@ -22,6 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,6 +104,7 @@ class SealedBatchStoreDamageTest {
     }
   }
 
+  @Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"headers", "records", "sides", "roots", "entries"})
   void theLastBatchCutAtAnyByteOfAnyFamilyIsTornAboveTheForcedHeightAndDamageBelow(String family) {

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads a file that is larger than the heap, in a separate process. */
+@Tag("ci")
 final class FlatMemoryTest {
   private static final int ROWS = 600_000;
   private static final int HEAP_MB = 24;

@@ -2,16 +2,17 @@ package io.tallystick.persistence.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.SeedSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("verify")
+@Tag("ci")
 class UnitBatcherTest {
   private static final HistoryRow HISTORY = TestJournal.group("batcher");
 
@@ -77,9 +78,29 @@ class UnitBatcherTest {
     assertThat(read.subList(0, 20)).isEqualTo(written);
   }
 
-  @Property(tries = 100, seed = "1")
-  void writesFollowEachOtherWithoutGapAndNeverCrossAPartition(
-      @ForAll @IntRange(max = 450) int from, @ForAll @IntRange(min = 0, max = 450) int closed) {
+  @ParameterizedTest
+  @SeedSource(few = 100, many = 500)
+  void writesFollowEachOtherWithoutGapAndNeverCrossAPartition(int seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    check(random.nextInt(451), random.nextInt(451));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0",
+    "0, 450",
+    "450, 0",
+    "450, 450",
+    "99, 100",
+    "100, 100",
+    "100, 200",
+    "199, 201"
+  })
+  void theSameHoldsAtTheEdges(int from, int closed) {
+    check(from, closed);
+  }
+
+  private static void check(int from, int closed) {
     MadeHistory local = new MadeHistory(HISTORY, 10, Math.max(from, closed));
     UnitBatcher batcher = new UnitBatcher(local);
     var units = batcher.next(after(local, from));

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,6 +100,7 @@ class SupplyReceiptTest {
     refused(List.of(released().get(0), "1".repeat(2 << 20)), "receipt_malformed");
   }
 
+  @Tag("ci")
   @Test
   void transfersOfZeroDoNotEndReceipts() throws IOException {
     int count = 1 << 15;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +149,7 @@ class ChainSubmitterTest {
     debited(100, 100);
   }
 
+  @Tag("ci")
   @Test
   void whereNobodySaysWhatBecameOfAChainItsActorsClaimAnew() {
     ChainNode node = nodeWith(100, 100);

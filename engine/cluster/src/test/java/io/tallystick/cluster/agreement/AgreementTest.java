@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas in separate actor systems, connected by sockets; node 1 leads. */
+@Tag("ci")
 class AgreementTest {
   private static final long NO_MAJORITY_MS = 2_000;
 

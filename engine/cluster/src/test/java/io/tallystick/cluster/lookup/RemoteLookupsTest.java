@@ -21,9 +21,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node without a replica sends lookups to one with a replica, over a socket. */
+@Tag("ci")
 class RemoteLookupsTest {
   private static final long HISTORY = 9;
 

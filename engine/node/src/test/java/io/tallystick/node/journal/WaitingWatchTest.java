@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * After a restart without requests for the account, waiting requests are still completed or expire.
  */
+@Tag("ci")
 class WaitingWatchTest {
   private static final long HOUR_S = 3_600;
 

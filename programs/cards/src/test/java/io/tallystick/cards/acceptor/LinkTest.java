@@ -39,10 +39,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links that misbehave, and a ledger that is late. */
+@Tag("ci")
 class LinkTest {
   private static final Path SAMPLES = Path.of("../../../shared/data/iso8583");
 

@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The demonstration on an in-memory ledger whose policy requires no approvals. */
+@Tag("ci")
 class DemoRunTest {
   private final InMemoryLedger memory = InMemoryLedger.unsigned(Code::isOurs);
   private final Ledger ledger =

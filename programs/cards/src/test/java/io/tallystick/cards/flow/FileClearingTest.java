@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,7 @@ class FileClearingTest {
     refused(Samples.file("X", 1, List.of(Samples.sale(3, "500"))), "member_unknown");
   }
 
+  @Tag("ci")
   @Test
   void aProgramThatDiedAnywhereGoesOn() {
     List<RecordDraft> records = new ArrayList<>();

@@ -32,11 +32,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A desk that is killed at any time can be restarted and continues. */
+@Tag("ci")
 class DeskRestartTest extends DeskCase {
   private static final int TRADES = 4_500;
   private static final String[] RICH = {"A: all 0", "B: all 0"};

@@ -7,9 +7,11 @@ import io.micrometer.core.instrument.distribution.CountAtBucket;
 import io.tallystick.api.ServerUnderTest;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node's figures for the last minutes. */
+@Tag("ci")
 final class ActivityTest {
   private static final double NANOS_PER_MILLI = 1_000_000;
 
