@@ -34,7 +34,7 @@ final class LoggedErrors extends AppenderBase<ILoggingEvent> implements AutoClos
   synchronized Optional<String> summary() {
     return count == 0
         ? Optional.empty()
-        : Optional.of(String.format(Locale.ROOT, "%s (%,d errors in all)", first, count));
+        : Optional.of(String.format(Locale.ROOT, "%s (errors in all: %,d)", first, count));
   }
 
   @Override

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stands in for the actor of {@link Ops#CONTROL}, with one policy: every debit needs an approval.
- * Like the actor, it first submits a request without grants, and lets it wait if the ledger misses
- * them. Not thread-safe.
+ * Imitates the actor of {@link Ops#CONTROL}, with one policy: every debit needs an approval. Like
+ * the actor, it first submits a request without grants, and lets it wait if the ledger misses them.
+ * Not thread-safe.
  */
 final class ControlApprovals {
   /** The actors see only single transfers, and single chains up to this length. */

@@ -55,7 +55,7 @@ final class MemoryNode {
   private Replica replica;
   private int holdsMax = LedgerLimits.PENDINGS_MAX_DEFAULT;
 
-  /** Who submits a body. */
+  /** The submitter of a body. */
   enum Sender {
     /** The programs' participant. */
     PROGRAM,
@@ -182,7 +182,7 @@ final class MemoryNode {
     return results;
   }
 
-  /** What the actor of a guarded account adds to approved rows. Claims the account at first. */
+  /** The grant that a guarded account's actor adds to approved rows, after a first claim. */
   Grants grants(String account) {
     Id id = accountId(account);
     if (replica.reads().guard(id.high(), id.low()) == null) {

@@ -52,7 +52,7 @@ public final class CommandSurface {
     }
   }
 
-  /** What may follow the name. Each use is an offer of its own, so further ones can be added. */
+  /** The accepted forms of the arguments. Each is listed separately, so more can be added. */
   private static List<String> uses(ArgSpec argument) {
     List<String> uses = new ArrayList<>();
     int least = argument.arity().min();
