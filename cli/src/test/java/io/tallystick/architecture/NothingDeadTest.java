@@ -77,6 +77,7 @@ class NothingDeadTest {
 
   private static final Set<String> OF_KUBECTL = Set.of("--cascade");
   private static final Set<String> OF_SYSTEMCTL = Set.of("--now");
+  private static final Set<String> OF_SHA256SUM = Set.of("--check", "--ignore-missing");
   private static final Set<String> OF_CI_RUN = Set.of("--keep-going");
 
   /** Production code without comments, by path. */
@@ -213,6 +214,7 @@ class NothingDeadTest {
     unknown.removeAll(OF_CURL);
     unknown.removeAll(OF_KUBECTL);
     unknown.removeAll(OF_SYSTEMCTL);
+    unknown.removeAll(OF_SHA256SUM);
     unknown.removeAll(OF_CI_RUN);
     assertThat(unknown).as("pages mention options that do not exist").isEmpty();
   }
