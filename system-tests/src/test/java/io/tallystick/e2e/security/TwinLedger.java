@@ -20,11 +20,13 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.awaitility.Awaitility;
 
 /** A node on which a bank makes payments that are hidden from an outsider. */
 final class TwinLedger implements AutoCloseable {
@@ -125,6 +127,9 @@ final class TwinLedger implements AutoCloseable {
 
   /** Sends a request as the outsider. */
   Response ask(Request request) throws Exception {
+    if (request.operation().equals("getStatus")) {
+      awaitPublicLog();
+    }
     HttpResponse<InputStream> response = send(outsider, request);
     Map<String, List<String>> fields = new TreeMap<>();
     response.headers().map().forEach((name, values) -> fields.put(name + ":", values));
@@ -146,6 +151,18 @@ final class TwinLedger implements AutoCloseable {
     fields.computeIfPresent(
         "record", (name, records) -> records.stream().map(TwinLedger::withoutTime).toList());
     return new Response(response.statusCode(), fields);
+  }
+
+  /** The log is signed in the background, so until then its size depends on the clock. */
+  private void awaitPublicLog() {
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              JsonNode status = json(node.operator().get("/v1/status"));
+              assertThat(status.required("public_log_size").asLong())
+                  .isEqualTo(status.required("records").asLong());
+            });
   }
 
   /** A stored record in hex, whose bytes 120 to 127 are its timestamp. */
