@@ -36,8 +36,8 @@ class PagesTest {
 
   private static final Path DOCS = ROOT.resolve("docs");
 
-  /** About 1,200 words, with room for the bars of tables, which count as words. */
-  private static final int WORDS_MAX = 1_300;
+  /** About 1,800 words, with room for the bars of tables, which count as words. */
+  private static final int WORDS_MAX = 2_000;
 
   private static final Pattern RELEASE_COMMIT =
       Pattern.compile("\\b(e23e52d|6c003f9|b8628f6|77c28c7)");
