@@ -43,6 +43,11 @@ public final class Accounts {
     return "col:" + member + ':' + currency;
   }
 
+  /** In {@link Ops#LEDGER}: 1 while a member is suspended. It exists from the first request on. */
+  public static String suspended(String member) {
+    return "suspended:" + member;
+  }
+
   /** A member's external bank. */
   public static String outside(String member, String currency) {
     return SharedAccounts.outside(member, currency).name();

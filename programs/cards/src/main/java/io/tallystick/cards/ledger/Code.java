@@ -91,6 +91,17 @@ public final class Code {
   /** A record has cleared although the ledger refused its charge or credit on the card. */
   public static final int UNBOOKED = Codes.CARD_UNBOOKED;
 
+  /** A member is suspended or reinstated. */
+  public static final int SUSPENSION = Codes.CARD_SUSPENSION;
+
+  /** What the network has covered for a member leaves its position and becomes its debt. */
+  public static final int COVERED_DEBT = Codes.CARD_COVERED_DEBT;
+
+  /** The network bears a member's debt. */
+  public static final int WRITE_OFF = Codes.CARD_WRITE_OFF;
+
+  public static final int COLLATERAL_RETURNED = Codes.CARD_COLLATERAL_RETURNED;
+
   private static final Map<Integer, String> NAMES =
       Map.ofEntries(
           Map.entry(INTERCHANGE, "INTERCHANGE"),
@@ -132,6 +143,10 @@ public final class Code {
           Map.entry(REFUND_TOTAL, "REFUND_TOTAL"),
           Map.entry(RESOLVED, "RESOLVED"),
           Map.entry(UNBOOKED, "UNBOOKED"),
+          Map.entry(SUSPENSION, "SUSPENSION"),
+          Map.entry(COVERED_DEBT, "COVERED_DEBT"),
+          Map.entry(WRITE_OFF, "WRITE_OFF"),
+          Map.entry(COLLATERAL_RETURNED, "COLLATERAL_RETURNED"),
           Map.entry(PAY_OUT_DUE, "PAY_OUT_DUE"),
           Map.entry(PAY_OUTS_FIXED, "PAY_OUTS_FIXED"),
           Map.entry(PAY_OUT_ENDED, "PAY_OUT_ENDED"));

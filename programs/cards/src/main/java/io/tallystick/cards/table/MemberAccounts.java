@@ -20,6 +20,12 @@ public final class MemberAccounts {
 
   private MemberAccounts() {}
 
+  /** The account that shows whether a member is suspended. */
+  public static AccountDraft suspended(String member) {
+    return new AccountDraft(
+        Accounts.suspended(member), Ops.LEDGER, OPERATIONS, Set.of(LIMITED, HISTORY));
+  }
+
   /** All accounts for these tables, including existing ones. */
   public static List<AccountDraft> of(Tables tables) {
     List<AccountDraft> accounts = new ArrayList<>();
