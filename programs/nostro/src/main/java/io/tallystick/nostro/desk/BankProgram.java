@@ -1,5 +1,6 @@
 package io.tallystick.nostro.desk;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankLedger;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
@@ -51,6 +52,16 @@ public interface BankProgram {
   /** Repays members' debts from what a settlement has just credited them. */
   default void collectDebts(Ledger ledger) {
     new Debts(ledger, money(ledger)).collect(tables(ledger).members());
+  }
+
+  /**
+   * The gate that every new pay-out to a member passes, in any currency and by any route. A program
+   * adds its own overdue debts and suspensions.
+   *
+   * @throws TallystickException of the kind {@code UNPROCESSABLE}, if the member is paid nothing
+   */
+  default void requirePayable(Ledger ledger, String member) {
+    new Debts(ledger, money(ledger)).requireNone(member);
   }
 
   /** The pay-outs of the program's queue that wait for a person after a recovery. */

@@ -3,7 +3,6 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.NostroFunds;
 import io.tallystick.nostro.ledger.OrderBook;
@@ -158,7 +157,7 @@ public final class PayOuts {
       if (guard.isPaidElseFree(payOut, use, who)) {
         return Optional.of(Paid.withoutOrder(PaymentOutcome.DONE_BEFORE));
       }
-      new Debts(ledger, money).requireNone(payOut.member());
+      program.requirePayable(ledger, payOut.member());
     }
     return repeated;
   }
@@ -189,7 +188,6 @@ public final class PayOuts {
             payOut.reference(),
             tables.instruction(payOut.member(), payOut.currency()),
             nostro);
-    new Debts(ledger, money).requireNone(payOut.member());
     return place(order, payment);
   }
 
@@ -209,8 +207,11 @@ public final class PayOuts {
       // Taken before the checks, so that an order which is placed meanwhile fails this attempt.
       List<Posting> rows = requests.placing(order, writer);
       try {
+        if (!order.isToPayer()) {
+          program.requirePayable(ledger, payOut.member());
+        }
         payment.refuseUnfunded();
-        new NostroFunds(ledger, money, orders).require(order, tables);
+        new NostroFunds(ledger, money).require(order, tables);
         if (!requests.isApproved(order)) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }

@@ -5,6 +5,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.ledger.MemberMoney.Typed;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
@@ -14,57 +16,84 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A nostro account's funds available for orders: its opening balance, its entries and unmatched
- * manual pay-ins, less forward-dated credits and orders not yet debited.
+ * The cash at a settlement bank: the one figure that members' shares and all orders use. It is the
+ * bank's balance and the manual pay-ins that the bank has yet to report, less credits in suspense,
+ * credits of later value dates and orders under way. Not thread-safe.
  */
 public final class NostroFunds {
   private final Ledger ledger;
   private final MemberMoney money;
-  private final OrderBook orders;
+  private final Registers registers;
 
-  public NostroFunds(Ledger ledger, MemberMoney money, OrderBook orders) {
+  /**
+   * @param held minor units, including {@code suspense}
+   * @param suspense credits that may be a stranger's; unidentified debits do not offset them
+   * @param forward credits of later value dates, which {@code held} excludes
+   */
+  private record Funds(long held, long suspense, long forward) {}
+
+  public NostroFunds(Ledger ledger, MemberMoney money) {
     this.ledger = ledger;
     this.money = money;
-    this.orders = orders;
+    this.registers = new Registers(ledger, money);
+  }
+
+  /** Minor units that pay-outs can draw on now; negative if the account is overdrawn. */
+  public long cash(Nostro nostro, BankTables tables) {
+    Funds funds = read(nostro, tables);
+    return funds.held - funds.suspense;
   }
 
   /**
-   * Refuses an order above what its account holds.
+   * Refuses an order above the {@link #cash}. Only the return of a credit may draw on suspense.
    *
    * @param order with the account's current row
    * @throws TallystickException {@code nostro_short}
    */
   public void require(PaymentOrder order, BankTables tables) {
     Nostro nostro = order.nostro();
-    // Read as of one time, or a debit that is booked meanwhile would count twice or never.
-    long atNs = ledger.newestNs();
-    BankAccounts accounts = new BankAccounts(money.program());
-    String bank = accounts.bank(nostro);
-    String forward = accounts.forward(nostro);
-    Map<String, Balances> balances = ledger.balances(List.of(bank, forward), atNs);
-    long held = nostro.openingBalance() + balances.get(bank).net() - balances.get(forward).net();
-    for (Placed placed : orders.placed(nostro, 0, Long.MAX_VALUE)) {
-      OrderProgress progress = placed.progressAt(atNs);
-      held += progress.awaitsDebit() ? progress.unbooked(placed.order().amount()) : 0;
-    }
-    if (held < order.amount()) {
-      // Read last, since it can only add.
-      List<Typed> typed = new BankLedger(ledger, money, nostro, tables).typedPayIns(atNs);
-      held += typed.stream().mapToLong(Typed::amount).sum();
-    }
-    if (held < order.amount()) {
+    Funds funds = read(nostro, tables);
+    long suspense = order.isToPayer() ? 0 : funds.suspense;
+    if (funds.held - suspense < order.amount()) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "nostro_short",
-          "the nostro account %s holds only %s %s after the orders under way%s: fund it, or load the"
+          "the nostro account %s holds only %s %s after the orders under way%s%s: fund it, or load the"
                   .formatted(
                       nostro.name(),
-                      BigDecimal.valueOf(held, order.scale()).toPlainString(),
+                      BigDecimal.valueOf(funds.held - suspense, order.scale()).toPlainString(),
                       nostro.currency(),
-                      balances.get(forward).net() == 0
-                          ? ""
-                          : " and without credits of a later value date")
+                      suspense == 0 ? "" : " and without credits in suspense",
+                      funds.forward == 0 ? "" : " and without credits of a later value date")
               + " bank's latest statement");
     }
+  }
+
+  private Funds read(Nostro nostro, BankTables tables) {
+    BankLedger books = new BankLedger(ledger, money, nostro, tables, registers);
+    List<Typed> typed = books.typedPayIns(ledger.newestNs());
+    // Read as of one time, or a debit that is booked meanwhile would count twice or never.
+    long atNs = books.register().catchUp().readToNs();
+    BankAccounts accounts = new BankAccounts(money.program());
+    String bank = accounts.bank(nostro);
+    Map<String, Balances> balances = ledger.balances(List.of(bank, accounts.forward(nostro)), atNs);
+    long forward = balances.get(accounts.forward(nostro)).net();
+    long held = nostro.openingBalance() + balances.get(bank).net() - forward;
+    for (Placed placed : money.orders().placed(nostro, 0, Long.MAX_VALUE)) {
+      OrderProgress progress = placed.progressAt(atNs);
+      held += progress.awaitsDebit() ? progress.unbooked(placed.order().amount()) : 0;
+    }
+    held +=
+        typed.stream()
+            .filter(one -> !books.register().isMatched(one))
+            .mapToLong(Typed::amount)
+            .sum();
+    long suspense =
+        books.register().books().payments().stream()
+            .filter(one -> one.place() == Place.SUSPENSE && !one.placement().isForward())
+            .mapToLong(BankPayment::amount)
+            .filter(amount -> amount > 0)
+            .sum();
+    return new Funds(held, suspense, forward);
   }
 }
