@@ -26,8 +26,8 @@ import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
-import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.health.HealthOption;
@@ -116,7 +116,7 @@ final class ServeCommand extends LedgerCommand {
         ConsoleServer browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
         FolderLock lock = new FolderLock(in);
-        ServerTasks tasks = new ServerTasks(4, log::failure)) {
+        Scheduler tasks = context.schedulers().create(4, log::failure)) {
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
       tasks.every(PAUSE, whileHeld(lock, members));
       tasks.every(PAUSE, windows(ledger, exchange));

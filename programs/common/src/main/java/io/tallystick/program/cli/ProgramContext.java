@@ -13,7 +13,15 @@ import java.util.function.Function;
  *
  * @param connect opens the ledger that the connection options name
  */
-public record ProgramContext(Invocation invocation, Function<ConnectionOptions, Ledger> connect) {
+public record ProgramContext(
+    Invocation invocation,
+    Function<ConnectionOptions, Ledger> connect,
+    Scheduler.Factory schedulers) {
+  /** Servers run their tasks on threads. */
+  public ProgramContext(Invocation invocation, Function<ConnectionOptions, Ledger> connect) {
+    this(invocation, connect, ServerTasks::new);
+  }
+
   /** Resolves relative paths against the working directory. */
   public ProgramContext(
       PrintWriter out,
@@ -27,7 +35,9 @@ public record ProgramContext(Invocation invocation, Function<ConnectionOptions, 
   /** Returns a copy with another clock. */
   public ProgramContext with(InstantSource other) {
     return new ProgramContext(
-        new Invocation(invocation.console(), environment(), invocation.folder(), other), connect);
+        new Invocation(invocation.console(), environment(), invocation.folder(), other),
+        connect,
+        schedulers);
   }
 
   /** The context of a command that runs inside this process, and may use only one ledger. */

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * exhausted heap, end the process, so that a supervisor restarts it: a process without one of its
  * tasks would look healthy.
  */
-public final class ServerTasks implements AutoCloseable {
+public final class ServerTasks implements Scheduler {
   /** Exit code after a defect or an exhausted heap. */
   public static final int DEFECT = 12;
 
@@ -22,18 +22,13 @@ public final class ServerTasks implements AutoCloseable {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final AtomicReference<Throwable> defect = new AtomicReference<>();
 
-  /**
-   * Tasks of one server.
-   *
-   * @param threadCount tasks that may run at the same time
-   * @param report receives the reason for the program's end, in one line
-   */
+  /** See {@link Scheduler.Factory#create}. */
   public ServerTasks(int threadCount, Consumer<String> report) {
     this.threads = Executors.newScheduledThreadPool(threadCount);
     this.report = report;
   }
 
-  /** Runs a task now and again after each pause. */
+  @Override
   public void every(Duration pause, Runnable task) {
     threads.scheduleWithFixedDelay(
         () -> {
@@ -51,7 +46,7 @@ public final class ServerTasks implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Waits until a defect stops a task; returns the program's exit code. */
+  @Override
   public int await() throws InterruptedException {
     stopped.await();
     report.accept("stopped by a defect: " + describe(defect.get()));

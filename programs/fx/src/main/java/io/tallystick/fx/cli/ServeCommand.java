@@ -22,8 +22,8 @@ import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
-import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.console.ProgramConsole;
@@ -149,7 +149,7 @@ final class ServeCommand extends LedgerCommand {
     try (HealthPort probes = healthOption.open(health, ledger, log);
         ConsoleServer browsers = console.start(pages, connection, log);
         FixGateway sessions = gateway;
-        ServerTasks tasks = new ServerTasks(TASKS, log::failure)) {
+        Scheduler tasks = context.schedulers().create(TASKS, log::failure)) {
       // A single task, because a desk is confined to one thread. A failing part does not stop the
       // others.
       Attempts files = Attempts.part(this::takeFiles, log);

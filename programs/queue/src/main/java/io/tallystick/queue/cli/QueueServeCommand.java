@@ -4,8 +4,8 @@ import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
-import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueRounds;
 import io.tallystick.queue.settle.QueueRounds.When;
@@ -66,7 +66,7 @@ final class QueueServeCommand extends LedgerCommand {
     if (!connection.isJson()) {
       log.log("a run every " + everySeconds + " s", log.event("started"));
     }
-    try (ServerTasks tasks = new ServerTasks(1, log::failure)) {
+    try (Scheduler tasks = context.schedulers().create(1, log::failure)) {
       tasks.every(PAUSE, new Attempts(() -> rounds.turn(run -> log(run, log)), log::failure));
       return tasks.await();
     }
