@@ -13,6 +13,7 @@ import { h, notice } from './view.js';
  * @typedef {object} Action
  * @property {string} id
  * @property {string} button
+ * @property {string} condition when to take it: the label of its step in the task
  * @property {string} effect
  * @property {boolean} is_drastic
  * @property {boolean} is_previewed
@@ -68,6 +69,8 @@ function precedents(flow, entered) {
     others.length > 0 && notice('info', `Recorded already: ${texts(others)}`));
 }
 
+const effect = (action) => h('p', null, h('b', null, `${action.condition}: `), action.effect);
+
 function ask(flow, failure = null) {
   const { action, dialog } = flow;
   const entered = read(flow);
@@ -79,7 +82,7 @@ function ask(flow, failure = null) {
     if (read(flow) === null) ask(flow, amountHint(action));
     else run(flow);
   };
-  dialog.draw('ask', h('p', { class: 'quiet' }, flow.about), h('p', null, action.effect),
+  dialog.draw('ask', h('p', { class: 'quiet' }, flow.about), effect(action),
     h('form', { class: 'stack', submit },
       action.fields.map((field) => input(field, flow)),
       transferList(stated.map((term) => ({ ...term, note: undefined, debit_account_id: term.debit, credit_account_id: term.credit }))),
@@ -152,7 +155,7 @@ async function review({ action, dialog }, rows) {
     };
     dialog.isBusy = false;
     dialog.element.addEventListener('close', () => resolve(false), { once: true });
-    dialog.draw('review', h('p', null, action.effect), transferList(shown),
+    dialog.draw('review', effect(action), transferList(shown),
       rows.some(isApproval) && h('p', { class: 'note' }, 'It waits for a second person if the approval policy requires one.'),
       h('div', { class: 'actions' }, button('cancel', 'Do not sign', decide(false)), button(tone(action), 'Sign and send', decide(true))));
   });

@@ -3,7 +3,7 @@ import { isApproval, movesMoney } from './action-check.js';
 import { consequences, decision } from './action-words.js';
 import { money } from './format.js';
 import { meaning } from './notes.js';
-import { h, patch } from './view.js';
+import { h, notice, patch } from './view.js';
 
 /** A dialog that stays above the page while that is refreshed. Only one is open at a time. */
 export class Dialog {
@@ -68,14 +68,18 @@ export const tickBox = (attributes, label) =>
 
 const AT_MOST = ['balancing_debit', 'balancing_credit'];
 
+/** Whether a row is that of `Evidence.java`. A waiting one counts only if the approval covers its note. */
+export const isEvidence = (row) => row.code === 923 && row.isNoteSigned !== false;
+
 /**
- * Transfers in words: decisions, the money that they and the other rows move, then bookkeeping.
+ * Transfers in words: decisions, their evidence, the money that moves, then bookkeeping.
  *
  * @param {import('./action-check.js').Row[]} rows each with its `scale`
  */
 export function transferList(rows) {
   const moving = [...rows.filter(movesMoney), ...rows.flatMap(consequences)];
-  const markers = rows.filter((row) => !movesMoney(row) && !isApproval(row));
+  const markers = rows.filter((row) => !movesMoney(row) && !isApproval(row) && !isEvidence(row));
+  const evidence = rows.filter(isEvidence).map((row) => row.note).join('');
   const decisions = [...new Set(markers.map(decision).filter(Boolean))];
   const records = markers.filter((row) => !decision(row));
   const kind = (row) => meaning(row)?.name ?? `Transfer with code ${row.code}`;
@@ -84,6 +88,7 @@ export function transferList(rows) {
   const amount = (row) => (row.flags?.some((flag) => AT_MOST.includes(flag)) ? 'up to ' : '') + (row.amount ? money(row.amount, row) : '');
   return [
     decisions.map((text) => h('p', null, h('b', null, text))),
+    evidence && notice('warn', evidence),
     moving.length > 0 && h('ul', { class: 'transfers', 'aria-label': 'Transfers' }, moving.map((row) => h('li', null,
       h('span', null, kind(row), flags(row)), h('b', null, amount(row)),
       h('small', { class: 'detail' }, 'From ', h('code', null, row.debit_account_id), ' to ', h('code', null, row.credit_account_id)),

@@ -26,6 +26,7 @@ const NAMES = {
   862: 'Queued payment', 867: 'Pay-in', 868: 'Pay-out',
   901: 'Entry at a settlement bank', 903: 'State of a payment order', 911: 'Bank statement', 917: 'Debt of a member, or its repayment',
   919: 'Credit with a later value date',
+  923: 'Evidence for the approver', 924: 'End of a duplicate request',
   928: 'Pay-out after a recovery', 929: 'Digest of a snapshot',
 };
 const RANGES = [[600, 799, 'the card network'], [800, 859, 'the FX desk'], [860, 869, 'the desk or its queue'],

@@ -1,5 +1,5 @@
 // The requests that wait for a second person, in words, on the page of their tasks.
-import { Dialog, button, tickBox, transferList } from './action-view.js';
+import { Dialog, button, isEvidence, tickBox, transferList } from './action-view.js';
 import { decision } from './action-words.js';
 import { find, ifAllowed, scaled } from './api.js';
 import { decode, submit } from './approvals.js';
@@ -94,7 +94,8 @@ function confirm(request, verb, changed) {
   if (Dialog.isOpen) return;
   const isDecline = verb === 'declines';
   const dialog = new Dialog(request.title, changed);
-  const mustConfirm = !isDecline && has(request, 'REPEAT');
+  const mustConfirm = !isDecline
+    && (has(request, 'REPEAT') || request.transfers.some((row) => isEvidence(row) && row.note.includes('Possible duplicate')));
   const decide = async () => {
     if (mustConfirm && !dialog.element.querySelector('[name=is_further]').reportValidity()) return;
     dialog.isBusy = true;

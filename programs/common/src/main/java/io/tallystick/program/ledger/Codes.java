@@ -10,7 +10,9 @@ package io.tallystick.program.ledger;
  * 800 to 859  currency desk, and 899
  * 860 to 869  liquidity queue; 860 and 861 are tables of the currency desk, too
  * 900 to 919  settlement banks
- * 920 to 927  quarantine of foreign money
+ * 920 to 922  quarantine of foreign money
+ * 923         evidence for approvers, of all programs
+ * 924         settlement banks
  * 928         pay-outs of all programs that a recovery has left in doubt
  * 929         snapshots of all programs
  * </pre>
@@ -212,6 +214,12 @@ public final class Codes {
 
   public static final int QUARANTINE_CONTROL = 922;
 
+  /** {@link Evidence} in a request for approval; moves no money. */
+  public static final int EVIDENCE = 923;
+
+  /** Takes the id of a requested credit that another has replaced; moves no money. */
+  public static final int BANK_SUPERSEDED = 924;
+
   /** A fact or a decision about a pay-out after a recovery; moves no money. */
   public static final int FORGOTTEN_PAY_OUT = 928;
 
@@ -235,6 +243,8 @@ public final class Codes {
 
   /** Whether a transfer concerns settlement banks. Each program has its own ids and accounts. */
   public static boolean isOfBanks(int code) {
-    return (code >= BANK_REFERENCE && code <= BANK_FORWARD) || code == FORGOTTEN_PAY_OUT;
+    return (code >= BANK_REFERENCE && code <= BANK_FORWARD)
+        || code == BANK_SUPERSEDED
+        || code == FORGOTTEN_PAY_OUT;
   }
 }

@@ -1,0 +1,65 @@
+package io.tallystick.program.ledger;
+
+import io.tallystick.client.UserData;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a requester typed, overrode or accepted, in sentences for the second person.
+ *
+ * <p>An approval signs transfers, but not their notes. Evidence is therefore a transfer of its own
+ * whose {@code user_data_128} is the digest of its note. The other rows of the request keep their
+ * ids and notes, so a repeat still recognises a step that was booked without evidence.
+ *
+ * @param sentences must be the same whenever the request is repeated, so they contain no times
+ */
+public record Evidence(List<String> sentences) {
+  public static final Evidence NONE = new Evidence(List.of());
+
+  /** Returns a copy with a further sentence. */
+  public Evidence and(String sentence) {
+    List<String> all = new ArrayList<>(sentences);
+    all.add(sentence.replaceAll("\\p{Cc}", " "));
+    return new Evidence(List.copyOf(all));
+  }
+
+  /**
+   * Returns a copy that shows a typed value beside the original, unless it is blank or the same.
+   *
+   * @param field begins the sentence, such as {@code Account}
+   * @param source of the original, such as {@code the statement}
+   * @param original empty if the source has none
+   */
+  public Evidence typed(String field, String typed, String source, String original) {
+    if (typed.isBlank() || typed.equals(original)) {
+      return this;
+    }
+    String instead = original.isEmpty() ? "none" : '"' + original + '"';
+    return and(
+        "%s: the requester entered \"%s\"; %s has %s.".formatted(field, typed, source, instead));
+  }
+
+  /**
+   * Appends the evidence to a chain. Returns the chain itself if there is no evidence, or if the
+   * chain does not debit {@link Ops#CONTROL}.
+   */
+  public List<Posting> on(List<Posting> chain) {
+    Optional<Posting> approval =
+        chain.stream().filter(row -> row.movement().debit().equals(Ops.CONTROL)).findFirst();
+    if (sentences.isEmpty() || approval.isEmpty()) {
+      return chain;
+    }
+    KeyedIds ids = new KeyedIds("evidence:" + KeyedIds.hex(approval.get().id()) + '/');
+    Movement none = Ops.none(approval.get().movement().credit(), Ops.CONTROL);
+    List<Posting> rows = new ArrayList<>(chain);
+    // Nothing is cut off, or a long value could push its original out of sight.
+    for (String note : NoteText.split(String.join(" ", sentences))) {
+      rows.add(
+          Posting.of(ids.of(rows.size() + "/" + note), Codes.EVIDENCE, none)
+              .with(new UserData(ids.digest(note), 0, 0))
+              .with(note));
+    }
+    return Ops.chain(rows);
+  }
+}
