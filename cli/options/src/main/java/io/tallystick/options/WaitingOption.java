@@ -3,7 +3,7 @@ package io.tallystick.options;
 import picocli.CommandLine.Option;
 
 /** The option of every command whose effect may wait for a second person's approval. */
-public final class WaitingOption {
+public class WaitingOption {
   @Option(
       names = "--fail-if-waiting",
       description = "Exit with 4 if a second person has to approve.")
@@ -14,7 +14,7 @@ public final class WaitingOption {
    *
    * @param isWaiting whether anything requested waits for approval
    */
-  public int exitCode(boolean isWaiting) {
+  public final int exitCode(boolean isWaiting) {
     return exitCode(isWaiting, ExitCode.DONE);
   }
 
@@ -23,7 +23,7 @@ public final class WaitingOption {
    *
    * @param usual the exit code without this option
    */
-  public int exitCode(boolean isWaiting, int usual) {
+  public final int exitCode(boolean isWaiting, int usual) {
     return isWaiting && isFailure ? ExitCode.WAITS : usual;
   }
 }

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cards.audit.Target;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.flow.Audit;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.CheckCommand;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.Ledger;
@@ -90,7 +90,7 @@ final class AuditCommands {
     @Option(names = "--accept", description = "Approve the credit instead; no money moves.")
     boolean keeps;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     Resolve(ProgramContext context) {
       super(context);

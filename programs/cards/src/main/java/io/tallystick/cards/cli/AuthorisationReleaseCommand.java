@@ -6,10 +6,10 @@ import io.tallystick.cards.card.References;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.flow.HoldRelease;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ final class AuthorisationReleaseCommand extends LedgerCommand {
       description = "The card; required only if several have this network id.")
   String token;
 
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   AuthorisationReleaseCommand(ProgramContext context) {
     super(context);

@@ -9,10 +9,10 @@ import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.flow.CardLoading;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.options.ReadingOption;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TextTable;
@@ -38,7 +38,7 @@ final class CardLoadCommand extends LedgerCommand {
 
   @Mixin final CardKeyOptions cardKeys = new CardKeyOptions();
   @Mixin final ReadingOption form = new ReadingOption();
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   CardLoadCommand(ProgramContext context) {
     super(context);

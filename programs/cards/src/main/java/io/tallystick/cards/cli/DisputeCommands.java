@@ -14,11 +14,11 @@ import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.DisputeReads;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.util.Locale;
@@ -183,7 +183,7 @@ final class DisputeCommands {
     @Parameters(index = "1", paramLabel = "MEMBER", description = "The winner.")
     String winner;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     Decide(ProgramContext context) {
       super(context);

@@ -11,9 +11,9 @@ import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.options.ReadingOption;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TableSummary;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class LoadCommand extends LedgerCommand {
   Path folder;
 
   @Mixin final ReadingOption form = new ReadingOption();
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   LoadCommand(ProgramContext context) {
     super(context);

@@ -12,11 +12,11 @@ import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.ForwardCredits;
 import io.tallystick.nostro.table.Nostro.Use;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -38,7 +38,7 @@ final class MoneyCommands {
     @Parameters(index = "0", paramLabel = "MEMBER", description = "The member's short name.")
     String member;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     Move(ProgramContext context) {
       super(context);

@@ -16,11 +16,11 @@ import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.nostro.ledger.ForwardCredits;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TextTable;
@@ -145,7 +145,7 @@ final class WindowCommands {
         description = "Only this currency (default: all currencies in which it is possible).")
     String only;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     Change(ProgramContext context) {
       super(context);

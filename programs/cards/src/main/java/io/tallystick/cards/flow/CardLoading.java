@@ -16,6 +16,7 @@ import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.RequestingLedger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.Treasury;
 import io.tallystick.protocol.Id;
@@ -133,7 +134,7 @@ public final class CardLoading {
   /** Empty while the request waits. */
   private Optional<FileApproval> approval(List<CardEntry> funded, Id digest, String who) {
     FileApproval approval = new FileApproval(digest, true);
-    Optional<Settled> given = ledger.find(approval.id(ids));
+    Optional<Settled> given = RequestingLedger.approval(ledger, approval.id(ids));
     if (given.isPresent()) {
       return given.map(FileApproval::of);
     }

@@ -10,6 +10,7 @@ import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.RequestingLedger;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,7 @@ public final class HoldRelease {
     Authorisation found = find(networkId, token);
     ReleaseRows rows = new ReleaseRows(found);
     if (!found.isOpen()) {
-      if (ledger.find(rows.id()).isPresent()) {
+      if (RequestingLedger.approval(ledger, rows.id()).isPresent()) {
         return new Released(found, PaymentOutcome.DONE_BEFORE);
       }
       throw refused(

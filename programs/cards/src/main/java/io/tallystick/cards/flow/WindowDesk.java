@@ -16,10 +16,12 @@ import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.RequestState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Settles closed windows: funding, settlement, and operators' decisions on held windows. */
@@ -156,14 +158,19 @@ public final class WindowDesk {
         latest.next(
             WindowState.HELD,
             "draw " + Money.format(shortfall.draw(), currency) + " of " + member + " by " + who);
-    return submit(latest, drawn, attempt -> FourEyes.draw(drawn, shortfall, ids, attempt));
+    return submit(
+        latest,
+        drawn,
+        "/draw/" + member,
+        (step, attempt) -> FourEyes.draw(drawn, shortfall, step, ids, attempt));
   }
 
   /** Requests network cover for shortfalls. A second person approves it. */
   public Step cover(int window, String currency, String who) {
     StateChange latest = held(window, currency);
     StateChange covered = latest.next(WindowState.HELD, "cover by " + who).withCover();
-    return submit(latest, covered, attempt -> FourEyes.change(covered, ids, attempt));
+    return submit(
+        latest, covered, "/cover", (step, attempt) -> FourEyes.change(covered, step, ids, attempt));
   }
 
   /**
@@ -175,11 +182,17 @@ public final class WindowDesk {
       throw refused("window_ended", "window " + window + " is " + latest.state());
     }
     StateChange carried = latest.next(WindowState.CARRIED, "carried by " + who);
-    return submit(latest, carried, attempt -> FourEyes.change(carried, ids, attempt));
+    return submit(
+        latest, carried, "/carry", (step, attempt) -> FourEyes.change(carried, step, ids, attempt));
   }
 
-  private Step submit(StateChange latest, StateChange next, IntFunction<List<Posting>> chain) {
-    List<RowResult> results = attempts.request(chain);
+  private Step submit(
+      StateChange latest,
+      StateChange next,
+      String step,
+      BiFunction<String, Integer, List<Posting>> chain) {
+    List<RowResult> results =
+        attempts.request(attempt -> named(step, name -> chain.apply(name, attempt)));
     if (results.get(0).isWaiting()) {
       return new Step(latest, Progress.WAITING, shortfalls(latest));
     }
@@ -191,6 +204,13 @@ public final class WindowDesk {
       throw Answers.refused(results);
     }
     return new Step(next, Progress.CHANGED, shortfalls(next));
+  }
+
+  /** Requests of 0.5.0 do not name their step. One that waits or was declined still counts. */
+  private List<Posting> named(String step, Function<String, List<Posting>> chain) {
+    RequestState unnamed = ledger.requestState(chain.apply(""));
+    boolean counts = unnamed == RequestState.WAITING || unnamed == RequestState.DECLINED;
+    return chain.apply(counts ? "" : step);
   }
 
   /** Members that are short now; empty after the final state. */

@@ -21,15 +21,17 @@ public final class FourEyes {
   private FourEyes() {}
 
   /**
-   * The network covers shortfalls, or a window's nets are carried into the next one.
+   * The network covers shortfalls, or a window's nets are carried into the next one. Like a {@link
+   * #draw}, it takes the id of the window's next state, so only one of them can settle.
    *
+   * @param step names the request among those for this state
    * @param attempt from 0; a refusal may have used up the ids of earlier ones
    */
-  public static List<Posting> change(StateChange change, Ids ids, int attempt) {
+  public static List<Posting> change(StateChange change, String step, Ids ids, int attempt) {
     Checks.that(
         change.covered() || change.state() == WindowState.CARRIED,
         "a state that moves nothing and needs two people covers or carries");
-    return Ops.chain(List.of(change.posting(ids), control(change, ids, attempt)));
+    return Ops.chain(List.of(change.posting(ids), control(change, step, ids, attempt)));
   }
 
   /**
@@ -37,7 +39,8 @@ public final class FourEyes {
    *
    * @param attempt from 0; a refusal may have used up the ids of earlier ones
    */
-  public static List<Posting> draw(StateChange held, Shortfall shortfall, Ids ids, int attempt) {
+  public static List<Posting> draw(
+      StateChange held, Shortfall shortfall, String step, Ids ids, int attempt) {
     Checks.that(held.state() == WindowState.HELD, "collateral is drawn while a window is held");
     String currency = held.currency();
     Posting draw =
@@ -59,7 +62,7 @@ public final class FourEyes {
                     shortfall.draw(),
                     currency))
             .with(new UserData(Id.ZERO, held.window(), 0));
-    return Ops.chain(List.of(held.posting(ids), control(held, ids, attempt), draw));
+    return Ops.chain(List.of(held.posting(ids), control(held, step, ids, attempt), draw));
   }
 
   /** A transfer entered by an operator, such as a pay-in, with the rows that follow from it. */
@@ -70,9 +73,9 @@ public final class FourEyes {
     return Ops.chain(rows);
   }
 
-  private static Posting control(StateChange change, Ids ids, int attempt) {
+  private static Posting control(StateChange change, String step, Ids ids, int attempt) {
     String key = "window/" + change.window() + '/' + change.currency() + '/' + change.number();
-    return control(key, ids, attempt);
+    return control(key + step, ids, attempt);
   }
 
   private static Posting control(String key, Ids ids, int attempt) {

@@ -8,6 +8,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.RequestingLedger;
+import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.tables.TypedAmount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +47,7 @@ public abstract class LedgerCommand implements Callable<Integer> {
     WatchedLedger ledger = new WatchedLedger(context.connect().apply(connection));
     int exitCode;
     try {
-      exitCode = run(ledger);
+      exitCode = run(new RequestingLedger(ledger, requester()));
     } catch (IOException | RuntimeException e) {
       Optional<FailureAfterBooking> late = FailureAfterBooking.of(e, ledger.hasBooked());
       throw late.isPresent() ? late.get() : e;
@@ -54,6 +56,16 @@ public abstract class LedgerCommand implements Callable<Integer> {
       throw FailureAfterBooking.ofOutput();
     }
     return exitCode;
+  }
+
+  /** A command without {@link RequestOptions}, such as {@code serve}, acts for no person. */
+  private Requester requester() {
+    return spec.mixins().values().stream()
+        .map(CommandSpec::userObject)
+        .filter(RequestOptions.class::isInstance)
+        .map(options -> ((RequestOptions) options).requester())
+        .findFirst()
+        .orElse(Requester.SERVER);
   }
 
   /**

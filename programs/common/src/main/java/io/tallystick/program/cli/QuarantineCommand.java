@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.Ledger;
@@ -42,7 +41,7 @@ public final class QuarantineCommand extends LedgerCommand {
       description = "An operator's key, to void holds that debit other participants' accounts.")
   Path operatorKey;
 
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   private final Program program;
 

@@ -169,6 +169,11 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
+  public RequestState requestState(List<Posting> chain) {
+    return ledger.requestState(chain);
+  }
+
+  @Override
   public RefusedTransfers refusedSince(int code, long fromNs) {
     return ledger.refusedSince(code, fromNs);
   }

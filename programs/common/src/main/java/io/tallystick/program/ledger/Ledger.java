@@ -152,6 +152,9 @@ public interface Ledger {
   /** The rows of all chains that wait for approval at {@link Ops#CONTROL}, oldest first. */
   List<WaitingRow> awaitingApproval();
 
+  /** What became of exactly this chain, which has an {@link Ops#approval}. Requests nothing. */
+  RequestState requestState(List<Posting> chain);
+
   /**
    * Refused transfers of a code, as far back as a bounded effort reaches. For charts only.
    *

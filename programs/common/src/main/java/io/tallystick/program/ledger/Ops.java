@@ -42,6 +42,15 @@ public final class Ops {
     return new Movement(CONTROL, credit, 1, LEDGER);
   }
 
+  /** Whether a row is an {@link #approval}. An operator names the account with its owner. */
+  public static boolean isApproval(Posting row) {
+    Movement moved = row.movement();
+    return moved.ledger().equals(LEDGER)
+        && moved.amount() > 0
+        && !row.phase().endsHold()
+        && (moved.debit().equals(CONTROL) || moved.debit().endsWith('/' + CONTROL));
+  }
+
   /** Links the rows, so that all of them settle or none. */
   public static List<Posting> chain(List<Posting> rows) {
     List<Posting> chain = new ArrayList<>(rows.size());

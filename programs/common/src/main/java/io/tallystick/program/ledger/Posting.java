@@ -44,6 +44,10 @@ public record Posting(
     return of(id, hold.code(), hold.movement()).with(Phase.voiding(hold.id()));
   }
 
+  Posting withId(Id other) {
+    return new Posting(other, code, movement, linked, data, note, levels, balancesDebit, phase);
+  }
+
   /** Returns a copy linked to the next transfer. */
   public Posting withLink() {
     return new Posting(id, code, movement, true, data, note, levels, balancesDebit, phase);

@@ -25,6 +25,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.RefusedTransfers;
+import io.tallystick.program.ledger.RequestState;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.WaitingRow;
@@ -267,6 +268,11 @@ public final class RemoteLedger implements Ledger {
   @Override
   public List<WaitingRow> awaitingApproval() {
     return WaitingRows.read(client);
+  }
+
+  @Override
+  public RequestState requestState(List<Posting> chain) {
+    return WaitingRows.state(client, chain);
   }
 
   @Override

@@ -8,7 +8,10 @@ import io.tallystick.client.Account;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.TransferState;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.RequestState;
 import io.tallystick.program.ledger.WaitingRow;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +45,19 @@ final class WaitingRows {
       query = cursor.isEmpty() ? "" : "?cursor=" + ApiClient.encode(cursor);
     } while (!query.isEmpty());
     return rows;
+  }
+
+  /** Only the debit of {@code control} counts: other rows may have settled with a rival step. */
+  static RequestState state(LedgerClient client, List<Posting> chain) {
+    int approval = chain.stream().map(Ops::isApproval).toList().indexOf(true);
+    List<TransferState> states = client.states(chain.stream().map(Translation::transfer).toList());
+    return switch (states.get(approval).state()) {
+      case "not_found" -> RequestState.UNKNOWN;
+      case "waiting" -> RequestState.WAITING;
+      case "declined" -> RequestState.DECLINED;
+      case "expired" -> RequestState.EXPIRED;
+      default -> RequestState.DECIDED;
+    };
   }
 
   private static JsonNode page(LedgerClient client, String query) {

@@ -1,6 +1,9 @@
 package io.tallystick.program.memory;
 
+import io.tallystick.account.guard.MemoryGuard;
 import io.tallystick.base.Checks;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.ChainResult;
 import io.tallystick.client.ClientEncoding;
 import io.tallystick.client.NewAccount;
 import io.tallystick.client.RowResult;
@@ -13,8 +16,10 @@ import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.RequestState;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.WaitingRow;
@@ -23,6 +28,7 @@ import io.tallystick.program.memory.TransferIndex.Row;
 import io.tallystick.program.remote.RemoteRules;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.Restores;
+import io.tallystick.settlement.Body;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +46,8 @@ import java.util.stream.Stream;
 /**
  * The programs' ledger on the engine's state machine, in memory and on the caller's thread.
  * Postings become binary rows through the code of {@code RemoteLedger} and the client, and the
- * engine decides every result. Only approvals have a stand-in, {@link ControlApprovals}.
+ * engine decides every result. Policies, approvals, declines and expiries follow the engine's rules
+ * too, through {@link MemoryGuard}.
  *
  * <p>The clock moves with {@link #pass}, and by about 8 microseconds with each request.
  * Thread-safe.
@@ -55,7 +62,22 @@ public final class InMemoryLedger extends ProgramReads {
   /** The code of accounts and holds that belong to no program. */
   private static final int OTHER_CODE = 1;
 
-  private final ControlApprovals approvals = new ControlApprovals(node);
+  /** One approval for every debit, within a day. */
+  private static final io.tallystick.protocol.policy.Policy ONE_APPROVER =
+      new io.tallystick.protocol.policy.Policy(
+          false,
+          Long.MAX_VALUE,
+          List.of(),
+          List.of(),
+          List.of(new Id(0, 1), new Id(0, 2)),
+          1,
+          0,
+          Duration.ofDays(1).toSeconds(),
+          1);
+
+  private final ControlAccount control = new ControlAccount(node);
+  private final MemoryGuard guard = control.guard();
+  private boolean isPolicyLost;
   private final SortedMap<Long, List<Settled>> discarded = new TreeMap<>();
   private Optional<Restore> restore = Optional.empty();
   private Optional<Path> snapshotFolder = Optional.empty();
@@ -69,6 +91,14 @@ public final class InMemoryLedger extends ProgramReads {
     LOST
   }
 
+  /**
+   * A request that waits for approval.
+   *
+   * @param rows as the program submitted them, with their notes
+   * @param expiresNs in nanoseconds since 1970
+   */
+  public record Request(Id id, List<Posting> rows, long expiresNs) {}
+
   /** Simulates a crash of the program. */
   public static final class AnswerLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -76,6 +106,7 @@ public final class InMemoryLedger extends ProgramReads {
 
   private InMemoryLedger(String owner, Predicate<Settled> isOurs) {
     super(owner, isOurs, BEGIN_NS);
+    guard.setPolicy(ONE_APPROVER);
   }
 
   /**
@@ -112,10 +143,14 @@ public final class InMemoryLedger extends ProgramReads {
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }
-    return CompletableFuture.completedFuture(
-        submitForAmounts(rows).stream()
-            .map(row -> new RowResult(row.result(), row.timestampNs(), Transfer.NO_AMOUNT, ""))
-            .toList());
+    try {
+      return CompletableFuture.completedFuture(
+          submitForAmounts(rows).stream()
+              .map(row -> new RowResult(row.result(), row.timestampNs(), Transfer.NO_AMOUNT, ""))
+              .toList());
+    } catch (TallystickException refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
   }
 
   @Override
@@ -124,11 +159,17 @@ public final class InMemoryLedger extends ProgramReads {
       throw failure;
     }
     List<Transfer> transfers = rows.stream().map(RemoteRules::transfer).toList();
-    List<RowResult> results = rows.isEmpty() ? List.of() : approvals.submit(transfers);
+    if (rows.stream().anyMatch(Ops::isApproval)) {
+      control.forgetEnded();
+    }
+    List<RowResult> results = rows.isEmpty() ? List.of() : control.send(transfers);
+    if (!results.isEmpty() && results.get(0).isWaiting()) {
+      control.remember(rows);
+    }
     if (answersUntilLoss-- == 0) {
       throw new AnswerLostException();
     }
-    return ClientEncoding.resolveRepeats(transfers, results, this::exists, approvals::submit);
+    return ClientEncoding.resolveRepeats(transfers, results, this::exists, control::send);
   }
 
   private boolean exists(Transfer row) {
@@ -216,36 +257,77 @@ public final class InMemoryLedger extends ProgramReads {
   }
 
   private void submitAsOperator(Transfer.Builder transfer) {
-    RowResult row =
-        node.submit(node.body(List.of(transfer.build()), Sender.OPERATOR), Grants.NONE).get(0);
+    Body body = node.body(List.of(transfer.build()), Sender.OPERATOR);
+    RowResult row = MemoryNode.results(node.submit(body, Grants.NONE)).get(0);
     Checks.that(row.isCreated(), "the ledger refused the test's transfer: " + row.result());
   }
 
   // --- approvals ---
 
-  /** Replaces the policy of {@code control}, which ends all waiting requests. */
+  /** Starts {@code control} with an empty journal: without requests and declines. */
   public synchronized void setPolicy(Policy next) {
-    approvals.setPolicy(next);
+    guard.forget();
+    isPolicyLost = next == Policy.LOST;
+    if (next == Policy.APPROVERS) {
+      guard.setPolicy(ONE_APPROVER);
+    }
+  }
+
+  /** As {@code policy set control}: requests go on waiting, under the new policy. */
+  public synchronized void setPolicy(io.tallystick.protocol.policy.Policy next) {
+    isPolicyLost = false;
+    guard.setPolicy(next);
+  }
+
+  public synchronized Optional<io.tallystick.protocol.policy.Policy> policy() {
+    return guard.policy();
+  }
+
+  /** The requests that have not expired by the clock, oldest first. */
+  public synchronized List<Request> waiting() {
+    return control.waiting();
+  }
+
+  /** Gives a request all its approvals. Returns {@code created}, or why it did not settle. */
+  public synchronized String approve(Request request) {
+    List<String> results = guard.approve(control.body(request.rows()));
+    return ChainResult.of(results.stream().map(RowResult::of).toList()).code();
+  }
+
+  public synchronized void decline(Request request) {
+    guard.decline(control.body(request.rows()));
   }
 
   /** A second person approves all waiting requests. Returns the results of the first rows. */
   public synchronized List<String> approveAll() {
-    return approvals.approveAll();
+    return waiting().stream().map(one -> guard.approve(control.body(one.rows())).get(0)).toList();
   }
 
-  /** All waiting requests end without approval. */
+  /** A second person declines all waiting requests. */
+  public synchronized void declineAll() {
+    waiting().forEach(this::decline);
+  }
+
+  /** All waiting requests expire now. */
   public synchronized void expireAll() {
-    approvals.expireAll();
+    guard.waiting().forEach(guard::expire);
   }
 
   @Override
   public synchronized List<WaitingRow> awaitingApproval() {
-    return approvals.rows();
+    return control.rows();
+  }
+
+  @Override
+  public synchronized RequestState requestState(List<Posting> chain) {
+    Id approval = chain.stream().filter(Ops::isApproval).findFirst().orElseThrow().id();
+    boolean isUsed = index().find(publicId(approval)).isPresent() || isRefused(approval);
+    return isUsed ? RequestState.DECIDED : control.state(chain);
   }
 
   @Override
   public synchronized boolean isPolicyLost() {
-    return approvals.isPolicyLost();
+    return isPolicyLost;
   }
 
   // --- recovery ---
@@ -259,7 +341,7 @@ public final class InMemoryLedger extends ProgramReads {
   public synchronized void recover(long toNs, long listedToNs) {
     List<Settled> before = index().created().oldestFirst(0, listedToNs).map(Row::settled).toList();
     node.rewind(toNs);
-    approvals.expireAll();
+    guard.waiting().forEach(guard::drop);
     List<Settled> known =
         before.stream().filter(transfer -> index().find(transfer.id()).isEmpty()).toList();
     if (known.isEmpty()) {

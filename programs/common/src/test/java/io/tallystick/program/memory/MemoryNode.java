@@ -32,6 +32,7 @@ import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,7 +144,7 @@ final class MemoryNode {
     }
   }
 
-  private Id accountId(String name) {
+  Id accountId(String name) {
     return accountIds.computeIfAbsent(name, text -> Id.parse(text, owner));
   }
 
@@ -161,7 +162,7 @@ final class MemoryNode {
   }
 
   /** The ledger's results for a body of transfers. */
-  List<RowResult> submit(Body body, Grants grants) {
+  Outcome submit(Body body, Grants grants) {
     SideItems notes = new SideItems(body.names(), body.values());
     int key = body.submitter().key();
     ApplyOutput out =
@@ -169,8 +170,20 @@ final class MemoryNode {
             body.rows(),
             holdsMax,
             to -> to.applyTransfers(body.records(), 0, body.rows(), true, grants, notes, key));
-    List<RowResult> results = new ArrayList<>(body.rows());
-    for (int row = 0; row < body.rows(); row++) {
+    int rows = body.rows();
+    return new Outcome(
+        0,
+        Arrays.copyOf(out.results(), rows),
+        Arrays.copyOf(out.timestamps(), rows),
+        Arrays.copyOf(out.firstResults(), rows),
+        null,
+        Arrays.copyOf(out.amounts(), rows),
+        null);
+  }
+
+  static List<RowResult> results(Outcome out) {
+    List<RowResult> results = new ArrayList<>(out.results().length);
+    for (int row = 0; row < out.results().length; row++) {
       int first = out.firstResults()[row];
       results.add(
           new RowResult(

@@ -19,8 +19,8 @@ import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.report.NextSteps;
 import io.tallystick.fx.report.NextSteps.Step;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.math.BigDecimal;
 import java.util.List;
@@ -108,7 +108,7 @@ final class DefaultCommands {
     @Parameters(index = "0", paramLabel = "BANK", description = "The bank in default.")
     String bank;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     OrderCommand(ProgramContext context) {
       super(context);

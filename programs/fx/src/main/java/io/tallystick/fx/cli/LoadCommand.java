@@ -25,9 +25,9 @@ import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.NostroChanges;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.options.ReadingOption;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -57,7 +57,7 @@ final class LoadCommand extends LedgerCommand {
 
   @Mixin final DeskFolder place = new DeskFolder();
   @Mixin final ReadingOption form = new ReadingOption();
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   @Option(
       names = "--rates-checked",

@@ -15,10 +15,10 @@ import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.ledger.ForwardCredits;
 import io.tallystick.nostro.load.BankFolder;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -38,7 +38,7 @@ final class PaymentCommands {
     String bank;
 
     @Mixin final DeskFolder place = new DeskFolder();
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     Move(ProgramContext context) {
       super(context);

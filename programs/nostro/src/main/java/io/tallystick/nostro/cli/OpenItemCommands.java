@@ -6,10 +6,10 @@ import io.tallystick.nostro.ledger.ItemDecisions;
 import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;
@@ -35,7 +35,7 @@ final class OpenItemCommands {
 
     private final BankProgram program;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     About(ProgramContext context, BankProgram program) {
       super(context);

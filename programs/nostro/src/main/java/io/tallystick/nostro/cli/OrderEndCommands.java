@@ -9,9 +9,9 @@ import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.ledger.OrderDecisions;
 import io.tallystick.nostro.ledger.OrderRequests;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions.Ending;
 import io.tallystick.program.forgotten.Undecided;
@@ -35,7 +35,7 @@ final class OrderEndCommands {
         description = "Its name or pay-out as bank order list shows them, or its reference.")
     String order;
 
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     private final BankProgram program;
 

@@ -7,9 +7,9 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.ledger.ForgottenDecisions;
 import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions.Ending;
 import io.tallystick.program.forgotten.Undecided;
@@ -44,7 +44,7 @@ final class ReleaseCommand extends LedgerCommand {
       description = "All that wait only because they were due before the confirmation.")
   boolean all;
 
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   private final BankProgram program;
 

@@ -7,9 +7,9 @@ import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.desk.Returns;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class ReturnCommand extends LedgerCommand {
       description = "Folder for the order (default: data/cards/bank/out or data/fx/bank/out).")
   Path payments;
 
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   private final BankProgram program;
 

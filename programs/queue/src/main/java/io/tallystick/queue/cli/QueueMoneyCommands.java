@@ -1,10 +1,10 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.queue.settle.QueueFunding;
@@ -51,7 +51,7 @@ final class QueueMoneyCommands {
           "Record a funding payment into the queue. The policy of control says who approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 700 --reference in-1"})
   static final class PayIn extends Move {
-    @Mixin final WaitingOption waiting = new WaitingOption();
+    @Mixin final RequestOptions waiting = new RequestOptions();
 
     PayIn(ProgramContext context) {
       super(context);

@@ -1,9 +1,9 @@
 package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.options.WaitingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -34,7 +34,7 @@ public final class QueueReconcileCommand extends LedgerCommand {
       description = "The bank has not made it, and will not: its money is free again.")
   String unpaid;
 
-  @Mixin final WaitingOption waiting = new WaitingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
 
   QueueReconcileCommand(ProgramContext context) {
     super(context);

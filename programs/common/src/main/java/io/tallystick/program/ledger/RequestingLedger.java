@@ -1,0 +1,140 @@
+package io.tallystick.program.ledger;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.protocol.Id;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Decides whether a step that was declined, or has expired, is requested again. Every command and
+ * server submits through this class, so a program needs no code of its own for that.
+ *
+ * <p>A decline bars the id of the chain's debit of {@code control}. A step is therefore requested
+ * in rounds: round 0 has the program's id, and each later round an id that follows from it. Rounds
+ * are made in order, so every process finds the same one.
+ *
+ * <p>No other row changes between rounds. A program's chain must follow two rules:
+ *
+ * <ul>
+ *   <li>The id of its debit of {@code control} names the <i>step</i>, such as the cover of a
+ *       window. A decline then bars no other step.
+ *   <li>The id of another row names the <i>matter</i>, such as the window's next state. The ledger
+ *       then settles at most one of all rounds and rival steps.
+ * </ul>
+ */
+public final class RequestingLedger extends ForwardingLedger {
+  /** Code of a step that an approver has declined. */
+  public static final String DECLINED = "request_declined";
+
+  /** Code of a step whose request has expired, and which only a person can repeat. */
+  public static final String EXPIRED = "approval_expired";
+
+  private static final int ROUNDS_MAX = 100;
+
+  private final Requester requester;
+
+  /** The sender of the requests. */
+  public enum Requester {
+    /** Never repeats a request that was declined or has expired. */
+    SERVER,
+    /** Repeats a request that has expired. */
+    PERSON,
+    /** Also repeats one that was declined: the option {@code --again}. */
+    PERSON_AGAIN
+  }
+
+  private record Round(int number, List<Posting> chain, RequestState state) {}
+
+  public RequestingLedger(Ledger ledger, Requester requester) {
+    super(ledger);
+    this.requester = requester;
+  }
+
+  /** Throws {@link #DECLINED} or {@link #EXPIRED} (UNPROCESSABLE) before it submits anything. */
+  @Override
+  public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+    return request(rows, super::submit, CompletableFuture::completedFuture);
+  }
+
+  @Override
+  public List<RowResult> submitForAmounts(List<Posting> rows) {
+    return request(rows, super::submitForAmounts, Function.identity());
+  }
+
+  private <T> T request(
+      List<Posting> rows, Function<List<Posting>, T> submit, Function<List<RowResult>, T> known) {
+    if (rows.stream().noneMatch(Ops::isApproval)) {
+      return submit.apply(rows);
+    }
+    Round round = current(this, rows);
+    if (isDeclined(round) && requester != Requester.PERSON_AGAIN) {
+      throw refused(
+          DECLINED,
+          "an approver declined this request. To request it again, run its command with --again");
+    }
+    if (requester == Requester.SERVER && round.state() == RequestState.EXPIRED) {
+      throw refused(
+          EXPIRED, "this request expired without approval. To request it again, run its command");
+    }
+    if (requester == Requester.SERVER && round.state() == RequestState.WAITING) {
+      // If it expired on the way, a repeat would open a new request.
+      return known.apply(Collections.nCopies(rows.size(), RowResult.of(RowResult.WAITING)));
+    }
+    return submit.apply(round.chain());
+  }
+
+  /** The state of a step's latest round. */
+  public static RequestState state(Ledger ledger, List<Posting> chain) {
+    Round round = current(ledger, chain);
+    return isDeclined(round) ? RequestState.DECLINED : round.state();
+  }
+
+  private static boolean isDeclined(Round current) {
+    return current.number() > 0 && current.state() == RequestState.UNKNOWN;
+  }
+
+  /** The first round that was not declined. */
+  private static Round current(Ledger ledger, List<Posting> rows) {
+    for (int number = 0; number < ROUNDS_MAX; number++) {
+      List<Posting> chain = inRound(rows, number);
+      RequestState state = ledger.requestState(chain);
+      if (state != RequestState.DECLINED) {
+        return new Round(number, chain, state);
+      }
+    }
+    throw refused("refused_too_often", "this request was declined " + ROUNDS_MAX + " times");
+  }
+
+  private static List<Posting> inRound(List<Posting> rows, int round) {
+    return rows.stream()
+        .map(row -> Ops.isApproval(row) ? row.withId(id(row.id(), round)) : row)
+        .toList();
+  }
+
+  private static Id id(Id first, int round) {
+    return round == 0 ? first : new KeyedIds("again:").of(KeyedIds.hex(first) + '/' + round);
+  }
+
+  /**
+   * A step's settled debit of {@code control}, of whichever round.
+   *
+   * @param first the id that the program gives the debit
+   */
+  public static Optional<Settled> approval(Ledger ledger, Id first) {
+    return ledger
+        .findAll(IntStream.range(0, ROUNDS_MAX).mapToObj(round -> id(first, round)).toList())
+        .stream()
+        .flatMap(found -> found.transfer().stream())
+        .findFirst();
+  }
+
+  private static TallystickException refused(String code, String message) {
+    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
+  }
+}
