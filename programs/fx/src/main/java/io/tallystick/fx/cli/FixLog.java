@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs FIX sessions. Thread-safe. */
 final class FixLog implements FixEvents {
@@ -24,6 +25,10 @@ final class FixLog implements FixEvents {
   private final ServerLog log;
   private final InstantSource clock;
   private final Map<Integer, Set<String>> problemsByPort = new HashMap<>();
+
+  /** Each is logged once, and none is dropped: an operator has to check them all. */
+  private final Set<String> misread = ConcurrentHashMap.newKeySet();
+
   private Instant minute = Instant.MIN;
 
   FixLog(ServerLog log, InstantSource clock) {
@@ -41,6 +46,15 @@ final class FixLog implements FixEvents {
     String shown = text.substring(0, Math.min(text.length(), CHARS_MAX));
     if (isNew(session, shown)) {
       log.log(name(session) + shown, event(session).put("problem", shown));
+    }
+  }
+
+  @Override
+  public void misread(FixSession session, String trade, String refusal) {
+    if (misread.add(trade)) {
+      String text = trade + " may have been misread: " + refusal;
+      String shown = text.substring(0, Math.min(text.length(), CHARS_MAX));
+      log.log(name(session) + shown, event(session).put("misread", trade).put("problem", shown));
     }
   }
 

@@ -101,8 +101,7 @@ final class BankApplication extends ApplicationAdapter {
         case MsgType.TRADE_CAPTURE_REPORT_REQUEST ->
             answer(
                 new TradeRequest(
-                    answerable(message, TradeRequestID.FIELD, TradeRequestType.FIELD),
-                    config.member()),
+                    answerable(message, TradeRequestID.FIELD, TradeRequestType.FIELD), config),
                 session);
         case MsgType.BUSINESS_MESSAGE_REJECT ->
             events.problem(
@@ -153,10 +152,22 @@ final class BankApplication extends ApplicationAdapter {
     }
     readAhead(sequence, session, reports);
     List<Capture> captures = desk.apply(reports.stream().map(Read::message).toList());
+    for (int at = 0; at < reports.size(); at++) {
+      warnIfMisread(reports.get(at).message, captures.get(at));
+    }
     for (int at = 1; at < reports.size(); at++) {
       prepared.put(reports.get(at).text, reports.get(at).ack(captures.get(at)));
     }
     return reports.get(0).ack(captures.get(0));
+  }
+
+  /** A repeat is acknowledged in spite of an objection, but its trade should not settle. */
+  private void warnIfMisread(TradeMessage report, Capture capture) {
+    if (report.objection().isPresent() && capture.isTaken() && !capture.view().state().isEnd()) {
+      TallystickException objection = report.objection().get();
+      events.misread(
+          config, capture.view().trade().label(), objection.code() + ": " + objection.getMessage());
+    }
   }
 
   private record Read(String text, FixFields fields, TradeMessage message) {
@@ -201,7 +212,7 @@ final class BankApplication extends ApplicationAdapter {
     DeskRules inForce = desk.rules();
     if (!inForce.versions().equals(readerVersions)) {
       readerVersions = inForce.versions();
-      reader = new ReportReader(config, inForce);
+      reader = new ReportReader(config, inForce, clock);
     }
     return reader;
   }

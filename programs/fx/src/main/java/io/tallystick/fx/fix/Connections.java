@@ -18,6 +18,7 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.SenderCompID;
 import quickfix.field.TargetCompID;
+import quickfix.field.TestMessageIndicator;
 import quickfix.mina.SessionConnector;
 import quickfix.mina.message.FIXProtocolCodecFactory;
 
@@ -99,11 +100,21 @@ final class Connections extends IoFilterAdapter {
     }
     if (text.length() > MESSAGE_BYTES_MAX) {
       closeTooLong(connection);
+    } else if (isTestLogon(text)) {
+      close(
+          connection,
+          "tag 464 \"Y\": the logon marks the session as a test, and every trade here is live");
     } else if (session == null
         ? isOwn(connection, text)
         : isWithinLimit(connection, session, text)) {
       next.messageReceived(connection, message);
     }
+  }
+
+  /** Checked here, since QuickFIX/J would first let such a logon reset the sequence numbers. */
+  private static boolean isTestLogon(String text) {
+    return MessageUtils.isLogon(text)
+        && "Y".equalsIgnoreCase(MessageUtils.getStringField(text, TestMessageIndicator.FIELD));
   }
 
   /** Before a logon, QuickFIX/J would look the CompIDs up among the sessions of all ports. */

@@ -5,11 +5,12 @@ import io.tallystick.base.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import quickfix.DataDictionary;
 
 /** QuickFIX/J's dictionary of FIX 4.4, with the UTI added to the trade capture report. */
-final class FixDictionary {
+public final class FixDictionary {
   /** RegulatoryTradeID, of FIX 5.0 SP2. */
   static final int UTI = 1903;
 
@@ -20,7 +21,11 @@ final class FixDictionary {
 
   private FixDictionary() {}
 
-  /** Writes it to a folder, from which it can also be given to banks. */
+  /** The build writes the package's copy, for banks' engines, to the folder that it names. */
+  public static void main(String[] arguments) throws IOException {
+    write(Files.createDirectories(Path.of(arguments[0])));
+  }
+
   static Path write(Path folder) throws IOException {
     String standard;
     try (InputStream in = DataDictionary.class.getResourceAsStream('/' + NAME)) {

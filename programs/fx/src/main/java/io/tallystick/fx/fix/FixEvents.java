@@ -11,4 +11,7 @@ public interface FixEvents {
 
   /** A connection or a message was rejected, or the port cannot be opened. */
   void problem(FixSession session, String text);
+
+  /** The repeat of a report was acknowledged, but as a new report it would have been refused. */
+  void misread(FixSession session, String trade, String refusal);
 }

@@ -2,6 +2,7 @@ package io.tallystick.fx.fix;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.TradeRow;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -76,6 +77,13 @@ final class FixFields {
     } catch (NumberFormatException unreadable) {
       return 0;
     }
+  }
+
+  /** All fields, for a {@link FieldTable}. */
+  List<FieldTable.Field> listed() {
+    return fields.stream()
+        .map(field -> new FieldTable.Field(Integer.toString(field.tag), field.value))
+        .toList();
   }
 
   /** Every value of a tag. */
@@ -181,6 +189,11 @@ final class FixFields {
       }
     }
     return parts;
+  }
+
+  static TallystickException refused(FieldTable.Finding found) {
+    return refused(
+        found.code(), Integer.parseInt(found.field().tag()), found.field().value(), found.remedy());
   }
 
   static TallystickException invalid(int tag, String value, String rule) {

@@ -14,6 +14,7 @@ import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.cli.Failures;
+import java.util.Set;
 import quickfix.Message;
 import quickfix.field.ExecType;
 import quickfix.field.Symbol;
@@ -29,6 +30,8 @@ import quickfix.fix44.TradeCaptureReportAck;
 final class ReportAcks {
   /** A value of TradeReportRejectReason (751). */
   private static final int INVALID_PARTY = 1;
+
+  private static final Set<String> TRANS_TYPES = Set.of("0", "1", "2", "3", "4");
 
   private ReportAcks() {}
 
@@ -80,12 +83,10 @@ final class ReportAcks {
   private static int reason(String code) {
     return switch (code) {
       case DeskTables.MEMBER_UNKNOWN, Trade.COUNTERPARTY_IS_PARTY -> INVALID_PARTY;
-      case Admission.CURRENCY_UNKNOWN,
-          CurrencyPair.MALFORMED,
-          AcceptedReports.PRODUCT_UNSUPPORTED ->
+      case Admission.CURRENCY_UNKNOWN, CurrencyPair.MALFORMED, ReportReader.PRODUCT_UNSUPPORTED ->
           TradeReportRejectReason.UNKNOWN_INSTRUMENT;
       case FileCapture.PARTY_DIFFERS -> TradeReportRejectReason.UNAUTHORIZED_TO_REPORT_TRADES;
-      case AcceptedReports.LEGS_UNSUPPORTED -> TradeReportRejectReason.INVALID_TRADE_TYPE;
+      case ReportReader.LEGS_UNSUPPORTED -> TradeReportRejectReason.INVALID_TRADE_TYPE;
       default -> TradeReportRejectReason.OTHER;
     };
   }
@@ -100,10 +101,11 @@ final class ReportAcks {
   private static Message ack(FixFields report, char execType, int status) {
     Message ack = new TradeCaptureReportAck();
     ack.setString(Symbol.FIELD, "[N/A]");
-    for (int tag :
-        new int[] {
-          TradeReportID.FIELD, TradeReportTransType.FIELD, TradeReportRefID.FIELD, Symbol.FIELD
-        }) {
+    // A validating engine would reject the acknowledgement for a value that FIX 4.4 lacks.
+    if (TRANS_TYPES.contains(report.first(TradeReportTransType.FIELD))) {
+      ack.setString(TradeReportTransType.FIELD, report.first(TradeReportTransType.FIELD));
+    }
+    for (int tag : new int[] {TradeReportID.FIELD, TradeReportRefID.FIELD, Symbol.FIELD}) {
       if (!report.first(tag).isEmpty()) {
         ack.setString(tag, report.first(tag));
       }

@@ -1,46 +1,41 @@
 package io.tallystick.fx.fix;
 
 import static io.tallystick.fx.fix.FixFields.invalid;
-import static io.tallystick.fx.fix.FixFields.refused;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.trades.Admission;
-import io.tallystick.fx.exchange.FileCapture;
-import io.tallystick.fx.load.Bics;
-import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Delivery;
+import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.Legs;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.fx.trade.VenueIds;
 import io.tallystick.fx.trade.VenueReport;
+import io.tallystick.fx.trade.VenueReport.Resent;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import quickfix.field.Account;
 import quickfix.field.AllocAccount;
 import quickfix.field.ExecID;
 import quickfix.field.ExecType;
 import quickfix.field.IndividualAllocID;
-import quickfix.field.LastPx;
-import quickfix.field.LastQty;
-import quickfix.field.NoPartyIDs;
 import quickfix.field.NoSides;
-import quickfix.field.PartyID;
-import quickfix.field.PartyRole;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
-import quickfix.field.SettlCurrAmt;
-import quickfix.field.SettlCurrency;
+import quickfix.field.PreviouslyReported;
 import quickfix.field.SettlDate;
 import quickfix.field.Symbol;
 import quickfix.field.TradeDate;
@@ -49,13 +44,21 @@ import quickfix.field.TradeReportRefID;
 import quickfix.field.TradeReportTransType;
 import quickfix.field.TradeReportType;
 
-/**
- * Reads the trade capture reports (AE) of one session. Amounts never pass through a double. Pure.
- */
+/** Reads the trade capture reports (AE) of one session. {@code fields.txt} lists every tag. */
 final class ReportReader {
+  /** Code of a report with more than one leg. */
+  static final String LEGS_UNSUPPORTED = "legs_unsupported";
 
-  static final int SIDE = quickfix.field.Side.FIELD;
-  static final int CURRENCY = quickfix.field.Currency.FIELD;
+  /** Code of anything but a deliverable spot or forward. */
+  static final String PRODUCT_UNSUPPORTED = "product_unsupported";
+
+  static final FieldTable FIELDS = new FieldTable(ReportReader.class);
+
+  /** TradeID, of FIX 5.0. */
+  private static final int DEAL_ID = 1003;
+
+  /** As a TradeID, any of these would make copies of all trades with equal terms. */
+  private static final Set<String> NO_ID = Set.of("", "0", "NONE", "NA", "N/A", "[N/A]");
 
   /** RegulatoryTradeIDType, of FIX 5.0 SP2. All but 0 are ids of other trades or of the venue. */
   private static final int UTI_TYPE = 1906;
@@ -70,14 +73,16 @@ final class ReportReader {
 
   private final FixSession session;
   private final DeskRules rules;
-  private final Bics bics;
+  private final InstantSource clock;
+  private final ReportParties parties;
   private final TradeRow rows;
   private final Set<String> venueNames;
 
-  ReportReader(FixSession session, DeskRules rules) {
+  ReportReader(FixSession session, DeskRules rules, InstantSource clock) {
     this.session = session;
     this.rules = rules;
-    this.bics = rules.tables().bics();
+    this.clock = clock;
+    this.parties = new ReportParties(session, rules);
     this.rows = new TradeRow(rules.scales(), new ValueDates(rules.calendars()));
     this.venueNames =
         Stream.concat(
@@ -94,49 +99,59 @@ final class ReportReader {
   /** Fails with the refusal of the report. */
   TradeMessage read(FixFields report) {
     Action action = action(report);
-    AcceptedReports.requireStatus(report, action);
-    Map<String, String> cells = new HashMap<>(Map.of("party", session.member()));
+    List<FieldTable.Field> fields = report.listed();
+    Optional<FieldTable.Finding> refusal = FIELDS.refusal(fields, action);
+    if (refusal.isPresent()) {
+      throw FixFields.refused(refusal.get());
+    }
     String reference = report.required(TradeReportID.FIELD);
     String replaces = action == Action.NEW ? "" : report.required(TradeReportRefID.FIELD);
-    if (action == Action.CANCEL) {
-      TradeMessage cancellation =
-          rows.message(action, reference, replaces, column -> cells.getOrDefault(column, ""))
-              .delivered(
-                  delivery(
-                      report, execId(report, report), statedPair(report), isOtherProduct(report)));
-      return legs(report).map(cancellation::cancelling).orElse(cancellation);
+    Optional<FieldTable.Finding> objection = FIELDS.objection(fields, action);
+    if (action != Action.CANCEL) {
+      return TradeMessage.read(
+          () -> trade(report, action, reference, replaces), objection.map(FixFields::refused));
     }
-    AcceptedReports.requireProduct(report);
-    List<FixFields> sides = report.group(NoSides.FIELD, SIDE);
-    FixFields side = ownSide(sides);
-    cells.put("counterparty", counterparty(sides, side));
-    addAmounts(report, side, cells);
+    boolean isOtherProduct =
+        objection
+            .filter(one -> List.of(PRODUCT_UNSUPPORTED, LEGS_UNSUPPORTED).contains(one.code()))
+            .isPresent();
+    TradeMessage cancellation =
+        rows.message(action, reference, replaces, column -> session.member())
+            .delivered(delivery(report, report, statedPair(report), isOtherProduct));
+    return legs(report).map(cancellation::cancelling).orElse(cancellation);
+  }
+
+  private TradeMessage trade(FixFields report, Action action, String reference, String replaces) {
+    List<FixFields> sides = report.group(NoSides.FIELD, ReportAmounts.SIDE);
+    FixFields side = parties.ownSide(sides);
+    Map<String, String> cells = new HashMap<>();
+    cells.put("party", session.member());
+    cells.put("counterparty", parties.counterparty(report, sides, side));
+    ReportAmounts amounts = new ReportAmounts(report, side, rules);
+    cells.putAll(amounts.cells(session.dialect().sideOf()));
     cells.put("trade_date", report.date(TradeDate.FIELD).toString());
     cells.put("value_date", report.date(SettlDate.FIELD).toString());
     cells.put("uti", uti(report));
-    return rows.message(action, reference, replaces, column -> cells.getOrDefault(column, ""))
-        .delivered(delivery(report, execId(report, side), Optional.empty(), false));
+    TradeMessage message =
+        rows.message(action, reference, replaces, column -> cells.getOrDefault(column, ""))
+            .delivered(delivery(report, side, Optional.empty(), false));
+    return amounts.objection(clock.instant()).map(message::objecting).orElse(message);
   }
 
   private Delivery delivery(
-      FixFields report, String execId, Optional<CurrencyPair> pair, boolean isOtherProduct) {
-    boolean isReplay = isSet(report, PossResend.FIELD);
-    boolean isResent = isReplay || isSet(report, PossDupFlag.FIELD);
+      FixFields report, FixFields side, Optional<CurrencyPair> pair, boolean isOtherProduct) {
+    Resent resent = Resent.NO;
+    if (isSet(report, PossResend.FIELD)) {
+      resent = Resent.REPLAYED;
+    } else if (isSet(report, PossDupFlag.FIELD)) {
+      resent = Resent.RETRANSMITTED;
+    }
     return new Delivery(
-        new VenueReport(session.venue(), session.name(), 1, execId, isResent),
+        new VenueReport(session.venue(), session.name(), 1, ids(report, side), resent),
         venueNames,
-        isReplay,
+        report.first(PreviouslyReported.FIELD).equals("Y"),
         pair,
         isOtherProduct);
-  }
-
-  private static boolean isOtherProduct(FixFields report) {
-    try {
-      AcceptedReports.requireProduct(report);
-      return false;
-    } catch (TallystickException unsupported) {
-      return true;
-    }
   }
 
   /** Empty for a placeholder such as {@code [N/A]}. */
@@ -156,17 +171,21 @@ final class ReportReader {
     return flag.equals("Y");
   }
 
-  /**
-   * Equal allocations of one execution differ only in their account or id. 0 is FIX's "no ExecID".
-   */
-  private static String execId(FixFields report, FixFields side) {
+  /** Equal allocations of one deal differ only in their account or id. 0 is FIX's "no ExecID". */
+  private static VenueIds ids(FixFields report, FixFields side) {
+    List<String> allocation = new ArrayList<>(side.all(AllocAccount.FIELD));
+    allocation.addAll(side.all(IndividualAllocID.FIELD));
     String execId = report.text(ExecID.FIELD);
-    return execId.isEmpty() || execId.equals("0")
-        ? ""
-        : Stream.of(
-                List.of(execId), side.all(AllocAccount.FIELD), side.all(IndividualAllocID.FIELD))
-            .flatMap(List::stream)
-            .collect(Collectors.joining(" "));
+    String execution =
+        execId.isEmpty() || execId.equals("0") ? "" : joined(List.of(execId), allocation);
+    String dealId = report.first(DEAL_ID);
+    return NO_ID.contains(dealId.toUpperCase(Locale.ROOT))
+        ? new VenueIds(execution, "", "")
+        : new VenueIds(execution, dealId, joined(allocation, side.all(Account.FIELD)));
+  }
+
+  private static String joined(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).collect(Collectors.joining(" "));
   }
 
   private static String uti(FixFields report) {
@@ -180,8 +199,9 @@ final class ReportReader {
   /** Empty unless a cancellation states the amounts as a new trade would. It need not. */
   private Optional<Legs> legs(FixFields report) {
     try {
-      Map<String, String> cells = new HashMap<>();
-      addAmounts(report, ownSide(report.group(NoSides.FIELD, SIDE)), cells);
+      FixFields side = parties.ownSide(report.group(NoSides.FIELD, ReportAmounts.SIDE));
+      Map<String, String> cells =
+          new ReportAmounts(report, side, rules).cells(session.dialect().sideOf());
       String received = cells.get("side").equals("buy") ? "base" : "quote";
       String paid = received.equals("base") ? "quote" : "base";
       return Optional.of(
@@ -217,141 +237,5 @@ final class ReportReader {
           "572, 856 or 150 marks this report as a change: state 1 (cancel) or 2 (replace)");
     }
     return action;
-  }
-
-  /**
-   * The side that names the bank as executing firm, or else the only one that can be the bank's.
-   */
-  private FixFields ownSide(List<FixFields> sides) {
-    List<FixFields> named =
-        sides.stream().filter(side -> isOwn(side, PartyRole.EXECUTING_FIRM)).toList();
-    List<FixFields> own =
-        !named.isEmpty()
-            ? named
-            : sides.stream()
-                .filter(
-                    side ->
-                        parties(side, PartyRole.EXECUTING_FIRM)
-                            .noneMatch(party -> member(party).isPresent()))
-                .filter(side -> !isOwn(side, PartyRole.CONTRA_FIRM))
-                .filter(
-                    side ->
-                        sides.stream()
-                            .allMatch(
-                                other -> other == side || isOwn(other, PartyRole.CONTRA_FIRM)))
-                .toList();
-    if (own.size() != 1) {
-      throw refused(
-          FileCapture.PARTY_DIFFERS,
-          NoSides.FIELD,
-          "",
-          "this session takes trades of "
-              + session.member()
-              + " only: name it on exactly one side, in 448 with 452=1");
-    }
-    return own.get(0);
-  }
-
-  private boolean isOwn(FixFields side, int role) {
-    return parties(side, role)
-        .anyMatch(party -> member(party).equals(Optional.of(session.member())));
-  }
-
-  private String counterparty(List<FixFields> sides, FixFields own) {
-    List<String> stated = parties(own, PartyRole.CONTRA_FIRM).toList();
-    List<String> names =
-        !stated.isEmpty()
-            ? stated
-            : sides.stream()
-                .filter(side -> side != own)
-                .flatMap(side -> parties(side, PartyRole.EXECUTING_FIRM))
-                .toList();
-    if (names.isEmpty()) {
-      throw refused(
-          TradeRow.FIELD_MISSING, PartyID.FIELD, "", "name the counterparty, with 452=17");
-    }
-    List<String> members =
-        names.stream().flatMap(name -> member(name).stream()).distinct().toList();
-    if (members.isEmpty()) {
-      throw refused(
-          DeskTables.MEMBER_UNKNOWN,
-          PartyID.FIELD,
-          names.get(0),
-          "no member has this name, BIC or CompID");
-    }
-    if (members.size() > 1) {
-      throw invalid(PartyID.FIELD, String.join(" ", members), "one counterparty");
-    }
-    return members.get(0);
-  }
-
-  private static Stream<String> parties(FixFields side, int role) {
-    return side.group(NoPartyIDs.FIELD, PartyID.FIELD).stream()
-        .filter(party -> party.first(PartyRole.FIELD).equals(Integer.toString(role)))
-        .map(party -> party.text(PartyID.FIELD));
-  }
-
-  private Optional<String> member(String party) {
-    return Optional.of(party)
-        .filter(rules.tables().members()::containsKey)
-        .or(() -> bics.member(party))
-        .or(
-            () ->
-                rules.fixSessions().stream()
-                    .filter(one -> one.compId().equals(party))
-                    .map(FixSession::member)
-                    .findFirst());
-  }
-
-  private void addAmounts(FixFields report, FixFields side, Map<String, String> cells) {
-    CurrencyPair pair = CurrencyPair.parse(report.required(Symbol.FIELD));
-    Admission.checkCurrency(rules.tables(), pair.base());
-    Admission.checkCurrency(rules.tables(), pair.quote());
-    String dealt = side.required(CURRENCY);
-    if (!pair.has(dealt)) {
-      throw invalid(CURRENCY, dealt, "one of the currencies of " + pair);
-    }
-    boolean isBaseDealt = dealt.equals(pair.base());
-    String other = pair.other(dealt);
-    BigDecimal quantity = report.decimal(LastQty.FIELD);
-    BigDecimal rate = report.decimal(LastPx.FIELD);
-    int scale = rules.scales().of(other);
-    BigDecimal otherAmount;
-    // FIX 4.4 has the tag in the side, later versions before it.
-    for (String settled : report.all(SettlCurrency.FIELD)) {
-      if (!settled.isEmpty() && !pair.has(settled)) {
-        throw refused(
-            AcceptedReports.PRODUCT_UNSUPPORTED,
-            SettlCurrency.FIELD,
-            settled,
-            "the desk delivers the two currencies of " + pair + " and no other");
-      }
-    }
-    FixFields stating =
-        side.text(SettlCurrAmt.FIELD).isEmpty() ? report.before(NoSides.FIELD) : side;
-    if (stating.text(SettlCurrency.FIELD).equals(other)
-        && !stating.text(SettlCurrAmt.FIELD).isEmpty()) {
-      otherAmount = stating.decimal(SettlCurrAmt.FIELD);
-    } else {
-      otherAmount =
-          isBaseDealt
-              ? quantity.multiply(rate).setScale(scale, RoundingMode.HALF_UP)
-              : quantity.divide(rate, scale, RoundingMode.HALF_UP);
-    }
-    boolean isOfBase = isBaseDealt || session.sideOf() == FixSession.SideOf.BASE;
-    cells.put("side", isBuy(side) == isOfBase ? "buy" : "sell");
-    cells.put("base", pair.base());
-    cells.put("quote", pair.quote());
-    cells.put("base_amount", (isBaseDealt ? quantity : otherAmount).toPlainString());
-    cells.put("quote_amount", (isBaseDealt ? otherAmount : quantity).toPlainString());
-    cells.put("rate", rate.toPlainString());
-  }
-
-  private static boolean isBuy(FixFields side) {
-    String text = side.required(SIDE);
-    if (!text.equals("1") && !text.equals("2")) {
-      throw invalid(SIDE, text, "1 (buy) or 2 (sell)");
-    }
-    return text.equals("1");
   }
 }

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
@@ -53,11 +54,11 @@ import quickfix.fix44.TradeCaptureReportRequestAck;
 /** A request for a bank's trades (AD), and its answers: one AQ, then an AE for each trade. Pure. */
 final class TradeRequest {
   private final FixFields request;
-  private final String bank;
+  private final FixSession session;
 
-  TradeRequest(FixFields request, String bank) {
+  TradeRequest(FixFields request, FixSession session) {
     this.request = request;
-    this.bank = bank;
+    this.session = session;
   }
 
   /** Selects the bank's own trades by the request's criteria. Fails if they are not supported. */
@@ -74,7 +75,7 @@ final class TradeRequest {
         };
     if (!text(TradeReportID.FIELD).isEmpty()) {
       String reference = text(TradeReportID.FIELD);
-      TradeId id = TradeId.ofReference(bank, reference);
+      TradeId id = TradeId.ofReference(session.member(), reference);
       selected =
           selected.and(
               view -> view.id().equals(id) || view.trade().statedReference().equals(reference));
@@ -103,7 +104,7 @@ final class TradeRequest {
                   !view.trade().terms().tradeDate().isBefore(dates.get(0))
                       && !view.trade().terms().tradeDate().isAfter(dates.get(dates.size() - 1)));
     }
-    Predicate<TradeView> isOwn = view -> view.trade().party().equals(bank);
+    Predicate<TradeView> isOwn = view -> view.trade().party().equals(session.member());
     return isOwn.and(selected);
   }
 
@@ -160,7 +161,7 @@ final class TradeRequest {
     report.setString(TradeDate.FIELD, terms.tradeDate().format(DateTimeFormatter.BASIC_ISO_DATE));
     report.setString(SettlDate.FIELD, terms.valueDate().format(DateTimeFormatter.BASIC_ISO_DATE));
     report.setUtcTimeStamp(TransactTime.FIELD, LocalDateTime.ofInstant(now, ZoneOffset.UTC));
-    if (!trade.references().uti().isEmpty()) {
+    if (!trade.references().uti().isEmpty() && !session.dialect().isPlain()) {
       report.setString(FixDictionary.UTI, ReportAcks.text(trade.references().uti()));
     }
     report.addGroup(side(view, scales));
@@ -171,11 +172,11 @@ final class TradeRequest {
     Trade trade = view.trade();
     CurrencyPair pair = trade.terms().pair();
     Group side = new TradeCaptureReport.NoSides();
-    side.setString(ReportReader.SIDE, trade.side() == Side.BUY ? "1" : "2");
+    side.setString(ReportAmounts.SIDE, trade.side() == Side.BUY ? "1" : "2");
     side.setString(OrderID.FIELD, trade.id().id());
     side.addGroup(party(trade.party(), PartyRole.EXECUTING_FIRM));
     side.addGroup(party(trade.counterparty(), PartyRole.CONTRA_FIRM));
-    side.setString(ReportReader.CURRENCY, pair.base());
+    side.setString(ReportAmounts.CURRENCY, pair.base());
     side.setString(
         SettlCurrAmt.FIELD,
         MinorUnits.format(trade.terms().quoteAmount(), scales.of(pair.quote())));

@@ -4,6 +4,7 @@ import io.tallystick.client.UserData;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.Execution;
+import io.tallystick.fx.trade.ExecutionClaim;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeNote;
@@ -56,27 +57,25 @@ public final class TradeRows {
   }
 
   /**
-   * The capture of a trade. If it has a UTI or an ExecID, the same chain claims them.
+   * The capture of a trade. The same chain claims its UTI and its executions.
    *
    * @param utiAttempt number of the UTI's id, from 0
-   * @param executions number of the bank's earlier trades with the same execution
    */
-  public List<Posting> captured(Trade trade, int utiAttempt, int executions) {
+  public List<Posting> captured(Trade trade, int utiAttempt, List<ExecutionClaim> executions) {
     Posting capture = capture(trade);
     List<Posting> rows = new ArrayList<>();
     if (!trade.references().uti().isEmpty()) {
       rows.add(claim(trade, utiAttempt).with(capture.data()));
     }
-    if (!trade.execId().isEmpty()) {
-      rows.add(claimExecution(trade, executions).with(capture.data()));
-    }
+    executions.forEach(one -> rows.add(claimExecution(trade, one).with(capture.data())));
     rows.add(capture);
     return Ops.chain(rows);
   }
 
   /** The claim of a trade's execution, without the digest of the trade. */
-  public Posting claimExecution(Trade trade, int earlier) {
-    String digest = Execution.of(trade).digest();
+  public Posting claimExecution(Trade trade, ExecutionClaim claim) {
+    String digest = claim.execution().digest();
+    int earlier = claim.earlier();
     return Posting.of(
             ids.execution(digest, earlier, attempts(ids.execution(digest, earlier))),
             Code.EXECUTION,

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +52,7 @@ public record DeskTables(
   public static final String ROW_REPEATED = "row_repeated";
 
   private static final Pattern RATE = Pattern.compile("[0-9]{1,12}(\\.[0-9]{1,12})?");
+  private static final Pattern LEI = Pattern.compile("[A-Z0-9]{18}[0-9]{2}");
   private static final Pattern PPM = Pattern.compile("[0-9]{1,7}");
 
   /** Programs write 1.0 for 1, but 1.00 may mean a hundred cents, and 1.000 a thousand. */
@@ -156,6 +158,7 @@ public record DeskTables(
     Map<String, Map<String, Long>> shortLimits = shortLimits(files, scales);
     Map<String, Member> members = new LinkedHashMap<>();
     Set<String> bics = new HashSet<>();
+    Set<String> leis = new HashSet<>();
     files.readSome(
         "members",
         TableColumns.MEMBERS,
@@ -171,10 +174,22 @@ public record DeskTables(
                   id,
                   row.text("name"),
                   new Limits(shortLimits.getOrDefault(id, Map.of()), limit),
-                  bic);
+                  bic,
+                  lei(row, leis));
           return once(members.put(id, member), "member", id);
         });
     return members;
+  }
+
+  private static String lei(Row row, Set<String> seen) {
+    String lei = row.text("lei").toUpperCase(Locale.ROOT);
+    if (!lei.isEmpty() && !LEI.matcher(lei).matches()) {
+      throw Lines.invalid("lei", lei, "an LEI: 18 letters or digits, then 2 check digits");
+    }
+    if (!lei.isEmpty() && !seen.add(lei)) {
+      throw Lines.repeated("lei", lei);
+    }
+    return lei;
   }
 
   /** Limits by member and currency. */

@@ -18,7 +18,7 @@ public record FixSession(
     String compId,
     int port,
     String certificate,
-    SideOf sideOf,
+    Dialect dialect,
     Optional<String> statedVenue,
     Optional<DailyReset> reset) {
   /** The currency that Side (54) buys or sells. Venues differ. */
@@ -29,12 +29,28 @@ public record FixSession(
     CURRENCY
   }
 
+  /**
+   * How the bank's venue and engine use FIX.
+   *
+   * @param counterpartyRole the PartyRole (452) or RootPartyRole (1119) of the counterparty
+   * @param isPlain whether the desk sends only fields of FIX 4.4, and so no UTI
+   */
+  public record Dialect(SideOf sideOf, int counterpartyRole, boolean isPlain) {
+    /** The standard's role of the counterparty. */
+    static final int CONTRA_FIRM = 17;
+
+    public Dialect(SideOf sideOf) {
+      this(sideOf, CONTRA_FIRM, false);
+    }
+  }
+
   /** The time at which both sides' sequence numbers restart at 1. */
   public record DailyReset(LocalTime time, ZoneId zone) {}
 
   /** A session without the optional columns. */
   public FixSession(String member, String compId, int port, String certificate, SideOf sideOf) {
-    this(member, compId, port, certificate, sideOf, Optional.empty(), Optional.empty());
+    this(
+        member, compId, port, certificate, new Dialect(sideOf), Optional.empty(), Optional.empty());
   }
 
   /** The CompID in upper case, as it is stored with trades. */

@@ -38,6 +38,7 @@ public final class FixSessionTable {
   private static final Pattern COMP_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
   private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+  private static final Pattern ROLE = Pattern.compile("[2-9]|[1-9][0-9]{1,3}");
   private static final int PORT_MAX = 65_535;
 
   private FixSessionTable() {}
@@ -58,7 +59,7 @@ public final class FixSessionTable {
                   row.required("comp_id"),
                   port(row),
                   fingerprint(row, files.file(TableFiles.FIX_SESSIONS)),
-                  sideOf(row),
+                  new FixSession.Dialect(sideOf(row), counterpartyRole(row), isPlain(row)),
                   venue(row),
                   reset(row));
           if (!members.contains(session.member())) {
@@ -150,6 +151,33 @@ public final class FixSessionTable {
               "side_of",
               text,
               "base if Side (54) refers to the base currency, or currency if it refers to Currency (15)");
+    };
+  }
+
+  private static int counterpartyRole(Row row) {
+    String text = row.text("counterparty_role");
+    if (text.isEmpty()) {
+      return FixSession.Dialect.CONTRA_FIRM;
+    }
+    if (!ROLE.matcher(text).matches()) {
+      throw Lines.invalid(
+          "counterparty_role",
+          text,
+          "a PartyRole (452) such as 17, 35 or 56, but not 1, which is the bank's own");
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static boolean isPlain(Row row) {
+    String text = row.text("dictionary");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "", "desk" -> false;
+      case "plain" -> true;
+      default ->
+          throw Lines.invalid(
+              "dictionary",
+              text,
+              "desk if the bank's engine has the desk's dictionary, or plain if it has that of FIX 4.4");
     };
   }
 

@@ -19,7 +19,8 @@ final class TableColumns {
           Column.name("member"),
           Column.text("name"),
           Column.amount("aggregate_limit_usd", USD_SCALE),
-          Column.text("bic").optional());
+          Column.text("bic").optional(),
+          Column.text("lei").optional());
   static final List<Column> RATES =
       List.of(
           Column.currency("currency"),
@@ -51,7 +52,9 @@ final class TableColumns {
           Column.text("side_of"),
           Column.text("venue").optional(),
           Column.text("reset_at").optional(),
-          Column.text("zone").optional());
+          Column.text("zone").optional(),
+          Column.code("counterparty_role").optional(),
+          Column.text("dictionary").optional());
 
   /**
    * By table, columns that are stored only if they have values, so that tables without them keep
@@ -60,13 +63,13 @@ final class TableColumns {
   static final Map<String, Set<String>> OPTIONAL =
       Map.of(
           "members",
-          Set.of("bic"),
+          Set.of("bic", "lei"),
           "currencies",
           Set.of("due_at"),
           TableFiles.MATCHING,
           Set.of("tolerance"),
           TableFiles.FIX_SESSIONS,
-          Set.of("venue", "reset_at", "zone"));
+          Set.of("venue", "reset_at", "zone", "counterparty_role", "dictionary"));
 
   private TableColumns() {}
 

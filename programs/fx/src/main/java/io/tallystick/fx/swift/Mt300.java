@@ -9,6 +9,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.trade.Action;
+import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import java.math.BigDecimal;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,19 +38,7 @@ final class Mt300 {
   private static final Pattern DATE = Pattern.compile("[0-9]{8}");
   private static final Pattern STRUCTURED_BIC = Pattern.compile("/ABIC/([A-Z0-9]{8,11})");
 
-  /** The deliverable products of 22U. Each leg of a swap has a confirmation of its own. */
-  private static final List<String> PRODUCTS = List.of("FXSPOT", "FXFORW", "FXSWAP");
-
-  private static final String NON_DELIVERABLE_FORWARD = "FXNDFO";
-
-  /** The standard allows these fields only in the opening or the fixing of an NDF. */
-  private static final List<String> FIXING_FIELDS = List.of("17O", "32E", "30U", "14S", "21A");
-
-  /** Before 17F existed, these codes in free text marked a non-deliverable trade. */
-  private static final Pattern FIXING_CODE = Pattern.compile("(?m)^/(VALD|SETC|SRCE|FIX)/");
-
-  private static final List<String> FREE_TEXT_FIELDS = List.of("77D", "72");
-  private static final String PRODUCT_UNSUPPORTED = "product_unsupported";
+  static final FieldTable FIELDS = new FieldTable(Mt300.class);
 
   /** The sequences after A and B, which use some tags again. */
   private static final List<String> LATER_SEQUENCES = List.of("15C", "15D", "15E", "15F");
@@ -83,6 +73,26 @@ final class Mt300 {
 
   TradeMessage message(TradeRow rows, Bics bics) {
     Action action = action();
+    return TradeMessage.read(
+        () -> message(action, rows, bics),
+        action == Action.CANCEL ? Optional.empty() : objection(action));
+  }
+
+  private Optional<TallystickException> objection(Action action) {
+    return FIELDS
+        .objection(
+            tags.stream().map(tag -> new FieldTable.Field(tag.getName(), value(tag))).toList(),
+            action)
+        .map(
+            found ->
+                refused(
+                    found.code(),
+                    found.field().tag(),
+                    found.field().value().replaceAll("\\R", " "),
+                    found.remedy()));
+  }
+
+  private TradeMessage message(Action action, TradeRow rows, Bics bics) {
     String reference = required("20");
     String replaces =
         action == Action.AMEND || action == Action.CANCEL
@@ -90,8 +100,6 @@ final class Mt300 {
             : action == Action.DUPLICATE ? optional("21") : "";
     Map<String, String> cells = new HashMap<>();
     if (action != Action.CANCEL) {
-      requireDeliverable();
-      requireSettledAsStated();
       addTerms(cells);
       cells.put("counterparty", member("87", bics));
       cells.put("uti", uti());
@@ -118,80 +126,6 @@ final class Mt300 {
       case "DUPL" -> Action.DUPLICATE;
       default -> throw invalid("22A", operation, "NEWT, EXOP, AMND, CANC or DUPL");
     };
-  }
-
-  private void requireDeliverable() {
-    if (isSet("17F")) {
-      throw nonDeliverable("17F", "Y");
-    }
-    for (Tag tag : tags) {
-      String name = tag.getName();
-      String value = value(tag);
-      Matcher code = FIXING_CODE.matcher(value);
-      if (FREE_TEXT_FIELDS.contains(name) && code.find()) {
-        throw nonDeliverable(name, code.group());
-      }
-      if (value.isEmpty()) {
-        continue;
-      }
-      if (FIXING_FIELDS.contains(name)
-          || (name.equals("22U") && value.equals(NON_DELIVERABLE_FORWARD))) {
-        throw nonDeliverable(name, value);
-      }
-      if (name.equals("22U") && !PRODUCTS.contains(value)) {
-        throw refused(
-            PRODUCT_UNSUPPORTED,
-            name,
-            value,
-            "the desk settles only " + String.join(", ", PRODUCTS) + ": settle it elsewhere");
-      }
-    }
-  }
-
-  private static TallystickException nonDeliverable(String name, String value) {
-    return refused(
-        "non_deliverable",
-        name,
-        value,
-        "the desk exchanges both currencies: settle a non-deliverable trade elsewhere");
-  }
-
-  /** Refuses amounts that other confirmations state again, or that are paid in parts. */
-  private void requireSettledAsStated() {
-    if (isSet("17T")) {
-      throw refused(
-          PRODUCT_UNSUPPORTED,
-          "17T",
-          "Y",
-          "a block trade would settle in addition to its allocations: confirm only those");
-    }
-    if (has("15F") || has("21H")) {
-      throw refused(
-          PRODUCT_UNSUPPORTED,
-          has("21H") ? "21H" : "15F",
-          first("21H"),
-          "a post-trade event would settle in addition to its original trade: amend or cancel"
-              + " that trade, and confirm what remains to be paid without sequence F");
-    }
-    if (isSet("17U") || has("15D")) {
-      throw refused(
-          "split_settlement",
-          isSet("17U") ? "17U" : "15D",
-          optional("17U"),
-          "each amount settles in one payment: confirm the trade without split settlement");
-    }
-  }
-
-  private boolean has(String name) {
-    return values(tags, name).findAny().isPresent();
-  }
-
-  private boolean isSet(String name) {
-    String indicator = optional(name);
-    if (!List.of("", "N", "Y").contains(indicator)) {
-      throw invalid(name, indicator, "Y or N");
-    }
-    return indicator.equals("Y");
   }
 
   private void addTerms(Map<String, String> cells) {

@@ -54,27 +54,30 @@ public final class CaptureChecks {
     return cutOffs.matching().isOver(terms.valueDate(), moment);
   }
 
-  /**
-   * Either amount may have been agreed, with the other derived from the rate. One of the two
-   * therefore has to be within a minor unit of the value derived from the other.
-   */
   private void checkAmounts(Terms terms) {
-    int baseScale = scales.of(terms.pair().base());
-    int quoteScale = scales.of(terms.pair().quote());
-    BigDecimal base = BigDecimal.valueOf(terms.baseAmount(), baseScale);
-    BigDecimal quote = BigDecimal.valueOf(terms.quoteAmount(), quoteScale);
-    BigDecimal madeOfBase =
-        base.multiply(terms.rate()).setScale(quoteScale, RoundingMode.HALF_EVEN);
-    BigDecimal madeOfQuote = quote.divide(terms.rate(), baseScale, RoundingMode.HALF_EVEN);
-    if (!areNear(madeOfBase, quote) && !areNear(madeOfQuote, base)) {
+    BigDecimal base = BigDecimal.valueOf(terms.baseAmount(), scales.of(terms.pair().base()));
+    BigDecimal quote = BigDecimal.valueOf(terms.quoteAmount(), scales.of(terms.pair().quote()));
+    if (!fitRate(base, quote, terms.rate())) {
       String stated = quote.toPlainString();
+      BigDecimal derived =
+          base.multiply(terms.rate()).setScale(quote.scale(), RoundingMode.HALF_EVEN);
       throw refused(
           RATE_AMOUNT_MISMATCH,
           "quote_amount",
           stated,
           "the trade has %s %s, its rate gives %s"
-              .formatted(stated, terms.pair().quote(), madeOfBase.toPlainString()));
+              .formatted(stated, terms.pair().quote(), derived.toPlainString()));
     }
+  }
+
+  /**
+   * Either amount may have been agreed, with the other derived from the rate. One of the two
+   * therefore has to be within a minor unit of the value derived from the other. Each amount has
+   * the scale of its currency.
+   */
+  public static boolean fitRate(BigDecimal base, BigDecimal quote, BigDecimal rate) {
+    return areNear(base.multiply(rate).setScale(quote.scale(), RoundingMode.HALF_EVEN), quote)
+        || areNear(quote.divide(rate, base.scale(), RoundingMode.HALF_EVEN), base);
   }
 
   /** Whether two amounts of the same scale differ by at most one minor unit. */

@@ -84,7 +84,8 @@ public final class ChangeRules {
       requireLegs(message, named);
       names.requireNoContradiction(message, named);
     }
-    if (delivery.isReplay() && message.action() == Action.AMEND) {
+    if (delivery.report().resent() == VenueReport.Resent.REPLAYED
+        && message.action() == Action.AMEND) {
       requireNotSuperseded(message, named, standing);
     }
     String reference = ReferenceUses.numbered(message.reference(), uses.free());

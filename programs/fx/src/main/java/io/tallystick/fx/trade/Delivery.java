@@ -9,19 +9,28 @@ import java.util.Set;
  *
  * @param venueNames the venue and all of its sessions, in upper case. The sessions identify its
  *     trades from before the venue was named or renamed
- * @param isReplay whether it may be a copy under a new reference (PossResend). A session's own
- *     retransmission (PossDupFlag) keeps the reference
+ * @param isReportedBefore PreviouslyReported (570). Some venues set it on every report
  * @param pair the pair that a cancellation states, if it states one
  * @param isOtherProduct whether a cancellation states a product that the desk does not capture
  */
 public record Delivery(
     VenueReport report,
     Set<String> venueNames,
-    boolean isReplay,
+    boolean isReportedBefore,
     Optional<CurrencyPair> pair,
     boolean isOtherProduct) {
-  public Delivery(VenueReport report, Set<String> venueNames, boolean isReplay) {
-    this(report, venueNames, isReplay, Optional.empty(), false);
+  public Delivery(VenueReport report, Set<String> venueNames, boolean isReportedBefore) {
+    this(report, venueNames, isReportedBefore, Optional.empty(), false);
+  }
+
+  /** Whether the report may be a copy of a trade with which it shares no id. */
+  public boolean isSuspect() {
+    return report.isResent() || isRecalledByDealId();
+  }
+
+  /** Whether it is marked as reported before, and names its trade only by a TradeID. */
+  boolean isRecalledByDealId() {
+    return isReportedBefore && report.ids().execId().isEmpty() && !report.ids().dealId().isEmpty();
   }
 
   /** Whether an earlier report came from the same venue. */

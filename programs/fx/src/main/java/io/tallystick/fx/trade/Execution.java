@@ -3,11 +3,14 @@ package io.tallystick.fx.trade;
 import java.time.LocalDate;
 
 /**
- * An ExecID together with a bank's terms. Allocations and the legs of a swap may share an ExecID,
- * but not the terms.
+ * An ExecID, or a venue's TradeID, together with a bank's terms. Allocations and the legs of a swap
+ * may share an id, but not the terms.
  */
 public final class Execution {
   private static final int HASH_DIGITS = 32;
+
+  /** Tells a TradeID from an equal ExecID, which never has a control character. */
+  private static final String DEAL = "deal\t";
 
   private final MatchKey terms;
   private final String execId;
@@ -23,6 +26,11 @@ public final class Execution {
     return new Execution(MatchKey.of(trade), trade.execId(), false);
   }
 
+  static Execution ofDeal(Trade trade) {
+    String dealId = trade.venueIds().dealId();
+    return new Execution(MatchKey.of(trade), dealId.isEmpty() ? "" : DEAL + dealId, false);
+  }
+
   /** Stands for all trades with these terms, whatever their ExecIDs. */
   static Execution any(Trade trade) {
     return new Execution(MatchKey.of(trade), "", false);
@@ -35,6 +43,10 @@ public final class Execution {
 
   boolean isOnlyResent() {
     return isOnlyResent;
+  }
+
+  boolean isOfDeal() {
+    return execId.startsWith(DEAL);
   }
 
   public boolean isKnown() {

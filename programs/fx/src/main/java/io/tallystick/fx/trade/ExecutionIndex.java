@@ -15,6 +15,8 @@ import java.util.function.Predicate;
 public final class ExecutionIndex {
   private final Collection<CapturedTrade> all;
   private final Index byExecId = new Index(Execution::of, trade -> true);
+  private final Index byDealId =
+      new Index(Execution::ofDeal, trade -> !trade.venueIds().dealId().isEmpty());
 
   /** Only resent reports need it. */
   private final Index byTerms = new Index(Execution::any, trade -> true);
@@ -64,11 +66,15 @@ public final class ExecutionIndex {
     if (execution.isOnlyResent()) {
       return resentByTerms.of(execution);
     }
+    if (execution.isOfDeal()) {
+      return byDealId.of(execution);
+    }
     return (execution.isKnown() ? byExecId : byTerms).of(execution);
   }
 
   void add(Trade trade) {
     byExecId.add(trade);
+    byDealId.add(trade);
     byTerms.add(trade);
     resentByTerms.add(trade);
   }
@@ -76,6 +82,7 @@ public final class ExecutionIndex {
   /** Drops the trades that have left the book. */
   void forget() {
     byExecId.forget();
+    byDealId.forget();
     byTerms.forget();
     resentByTerms.forget();
   }

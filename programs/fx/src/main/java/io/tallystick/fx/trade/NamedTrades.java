@@ -140,8 +140,8 @@ final class NamedTrades {
         .isPresent()) {
       return Optional.of("counterparty");
     }
-    String execId = delivery.report().execId();
-    return both.stream().anyMatch(one -> VenueReport.mayBeOneExecution(execId, one.execId()))
+    String execId = delivery.report().ids().execId();
+    return both.stream().anyMatch(one -> !VenueIds.differ(execId, one.execId()))
         ? Optional.empty()
         : Optional.of("ExecID");
   }

@@ -1,14 +1,17 @@
 package io.tallystick.fx.trade;
 
+import io.tallystick.base.TallystickException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the FIX report of a new trade is one, or a copy of a trade that the desk has.
  * Pure.
  *
- * <p>References and ExecIDs hold within a venue. Reports of two venues are the same trade only if
- * one of them is flagged as resent, whichever arrives first.
+ * <p>References, ExecIDs and TradeIDs hold within a venue. Reports of two venues are the same trade
+ * only if one of them is flagged as resent, whichever arrives first.
  */
 public final class ReportRules {
   private final TradeVersions versions;
@@ -23,12 +26,8 @@ public final class ReportRules {
     TradeId reported();
   }
 
-  /**
-   * A new trade, which still has to pass the checks of one.
-   *
-   * @param earlier number of the bank's trades with the same {@link Execution}, from other venues
-   */
-  public record Fresh(Trade trade, int earlier) implements Decision {
+  /** A new trade, which still has to pass the checks of one. */
+  public record Fresh(Trade trade, List<ExecutionClaim> claims) implements Decision {
     @Override
     public TradeId reported() {
       return trade.id();
@@ -67,41 +66,102 @@ public final class ReportRules {
         return alias(stated, known.get());
       }
     }
-    return byExecution(stated, delivery);
-  }
-
-  private Decision byExecution(Trade stated, Delivery delivery) {
-    Execution execution = Execution.of(stated);
-    List<Trade> same = execution.isKnown() ? versions.of(execution) : List.of();
-    Optional<Trade> own =
-        same.stream().filter(one -> delivery.isVenueOf(one.origin().report())).findFirst();
-    if (own.isPresent() && !stated.isResent()) {
-      throw TradeRefusals.repeatAmbiguous(
-          "exec_id",
-          stated.execId(),
-          own.get().label()
-              + " has the same ExecID and terms: flag a copy with 97=Y, or give another trade its own ExecID");
-    }
-    Optional<Trade> original =
-        own.or(() -> same.stream().filter(one -> stated.isResent() || one.isResent()).findFirst());
+    Optional<Trade> original = byDealId(stated, delivery).or(() -> byExecId(stated, delivery));
     if (original.isPresent()) {
       return alias(stated, original.get());
     }
     requireNoDoubt(stated, delivery);
-    return new Fresh(stated, same.size());
+    return new Fresh(stated, versions.claimsOf(stated));
+  }
+
+  /** A TradeID names one deal, so within its venue a copy needs no flag. */
+  private Optional<Trade> byDealId(Trade stated, Delivery delivery) {
+    Optional<Trade> original =
+        original(
+            Execution.ofDeal(stated),
+            stated,
+            delivery,
+            one -> !one.venueIds().isOtherAllocation(stated.venueIds()));
+    if (original.isEmpty()) {
+      return original;
+    }
+    Trade known = original.get();
+    if (isContradicted(stated, known)
+        || !known.venueIds().allocation().equals(stated.venueIds().allocation())) {
+      throw ambiguous(
+          stated,
+          known,
+          "has the same TradeID and terms, but its other ids differ: repeat them all in a copy, or give another trade its own TradeID");
+    }
+    // The venue may be booking the deal anew.
+    if (!stated.isResent() && versions.current(known.id()).state() == TradeState.CANCELLED) {
+      throw ambiguous(
+          stated,
+          known,
+          "has the same TradeID and terms, and was cancelled: flag a copy with 97=Y, or give another trade its own TradeID");
+    }
+    return original;
+  }
+
+  /**
+   * Equal allocations may share an ExecID without naming their accounts, so a copy needs a flag.
+   */
+  private Optional<Trade> byExecId(Trade stated, Delivery delivery) {
+    Optional<Trade> original = original(Execution.of(stated), stated, delivery, one -> true);
+    if (original.isEmpty()) {
+      return original;
+    }
+    Trade known = original.get();
+    if (!stated.isResent() && delivery.isVenueOf(known.origin().report())) {
+      throw TradeRefusals.repeatAmbiguous(
+          "exec_id",
+          stated.execId(),
+          known.label()
+              + " has the same ExecID and terms: flag a copy with 97=Y, or give another trade its own ExecID");
+    }
+    if (isContradicted(stated, known)) {
+      throw ambiguous(
+          stated,
+          known,
+          "has the same ExecID and terms, but its other ids differ: repeat them all in a copy, or give another trade its own ExecID");
+    }
+    return original;
+  }
+
+  /**
+   * The venue's own trade of an execution, or else another venue's if one of the two is flagged.
+   */
+  private Optional<Trade> original(
+      Execution execution, Trade stated, Delivery delivery, Predicate<Trade> isCandidate) {
+    List<Trade> same =
+        execution.isKnown()
+            ? versions.of(execution).stream().filter(isCandidate).toList()
+            : List.of();
+    return Stream.concat(
+            same.stream().filter(one -> delivery.isVenueOf(one.origin().report())),
+            same.stream()
+                .filter(
+                    one -> (stated.isResent() || one.isResent()) && !isContradicted(stated, one)))
+        .findFirst();
+  }
+
+  private static boolean isContradicted(Trade stated, Trade known) {
+    return stated.venueIds().contradict(known.venueIds())
+        || stated.references().hasOtherUti(known.references());
+  }
+
+  private static TallystickException ambiguous(Trade stated, Trade known, String remedy) {
+    return TradeRefusals.repeatAmbiguous(
+        "trade_id", stated.statedReference(), known.label() + ' ' + remedy);
   }
 
   private void requireNoDoubt(Trade stated, Delivery delivery) {
-    Execution like = stated.isResent() ? Execution.any(stated) : Execution.anyResent(stated);
+    Execution like = delivery.isSuspect() ? Execution.any(stated) : Execution.anyResent(stated);
     for (Trade known : versions.of(like)) {
-      if (mayBeCopy(stated, delivery, known)) {
+      Optional<CopyDoubt> doubt = CopyDoubt.between(stated, delivery, known);
+      if (doubt.isPresent()) {
         throw TradeRefusals.repeatAmbiguous(
-            "trade_id",
-            stated.statedReference(),
-            (stated.isResent()
-                    ? "it is flagged as resent and has the terms of %s, which no ExecID tells from it: if it is another trade, send it again without the flag"
-                    : "%s was flagged as resent and has these terms, and no ExecID tells the two apart: if this is another trade, capture it from a file")
-                .formatted(known.label()));
+            "trade_id", stated.statedReference(), doubt.get().remedy(known));
       }
     }
   }
@@ -111,26 +171,12 @@ public final class ReportRules {
    */
   public static boolean dependsOn(TradeMessage message, Trade unrecorded) {
     Delivery delivery = message.delivery().orElseThrow();
-    return (delivery.report().isResent() || unrecorded.isResent())
-        && MatchKey.areEqual(message.trade(), unrecorded)
-        && mayBeCopy(
-            message.trade().stored(message.reference(), delivery.report()), delivery, unrecorded);
-  }
-
-  private static boolean mayBeCopy(Trade stated, Delivery delivery, Trade known) {
-    // Without any ExecID, equal trades after a session's retransmission are too common to refuse.
-    boolean isOneFlagged =
-        (stated.isResent() || known.isResent())
-            && delivery.isVenueOf(known.origin().report())
-            && !(stated.execId().isEmpty() && known.execId().isEmpty())
-            && VenueReport.mayBeOneExecution(stated.execId(), known.execId());
-    return (isOneFlagged
-            || delivery.isReplay()
-            || (stated.isResent() && known.origin().report().isEmpty()))
-        && !stated.references().hasOtherUti(known.references())
-        // A correction may have an ExecID of its own, and be replayed under that of the original.
-        && (known.replaces().isPresent()
-            || VenueReport.mayBeOneExecution(stated.execId(), known.execId()));
+    return MatchKey.areEqual(message.trade(), unrecorded)
+        && CopyDoubt.between(
+                message.trade().stored(message.reference(), delivery.report()),
+                delivery,
+                unrecorded)
+            .isPresent();
   }
 
   /** The trade of an earlier message with the same reference, unless the report contradicts it. */
@@ -138,7 +184,8 @@ public final class ReportRules {
     return Optional.of(versions.get(earlier.trade()).trade())
         .filter(known -> earlier.action() != Action.CANCEL && MatchKey.areEqual(known, stated))
         .filter(known -> !known.references().hasOtherUti(stated.references()))
-        .filter(known -> !References.differ(known.execId(), stated.execId()));
+        .filter(known -> !References.differ(known.execId(), stated.execId()))
+        .filter(known -> !References.differ(known.venueIds().dealId(), stated.venueIds().dealId()));
   }
 
   private static Alias alias(Trade stated, Trade original) {

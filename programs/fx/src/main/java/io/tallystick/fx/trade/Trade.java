@@ -41,7 +41,15 @@ public record Trade(
 
   /** Empty if no FIX report stated one. */
   public String execId() {
-    return origin.report().map(VenueReport::execId).orElse("");
+    return venueIds().execId();
+  }
+
+  VenueIds venueIds() {
+    return origin.report().map(VenueReport::ids).orElse(VenueIds.NONE);
+  }
+
+  boolean isReplay() {
+    return origin.report().filter(one -> one.resent() == VenueReport.Resent.REPLAYED).isPresent();
   }
 
   public boolean isResent() {

@@ -1,7 +1,9 @@
 package io.tallystick.fx.trade;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.TallystickException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A row of a file, an MT300 or a FIX report, independent of its format.
@@ -17,6 +19,9 @@ import java.util.Optional;
  * @param cancelled the currencies and amounts that a cancellation states, if its format has them
  * @param delivery empty unless it came by FIX
  * @param isForUnmatched whether an amendment is refused once its trade has a match
+ * @param objection the refusal of a field that changes the meaning of {@code trade}. It applies
+ *     unless the message repeats one that the desk has taken: an acknowledgement stays valid, even
+ *     if it was given by a release that ignored the field
  */
 public record TradeMessage(
     Action action,
@@ -28,12 +33,14 @@ public record TradeMessage(
     String source,
     Optional<Legs> cancelled,
     Optional<Delivery> delivery,
-    boolean isForUnmatched) {
+    boolean isForUnmatched,
+    Optional<TallystickException> objection) {
   public TradeMessage {
     Checks.that(
         (trade == null) == (action == Action.CANCEL), "only a cancellation states no trade");
     Checks.that(trade == null || trade.party().equals(bank), "a bank states its own trades");
     Checks.that(cancelled.isEmpty() || trade == null, "only a cancellation states legs alone");
+    Checks.that(objection.isEmpty() || trade != null, "any trade can be cancelled");
   }
 
   public TradeMessage(
@@ -54,7 +61,8 @@ public record TradeMessage(
         source,
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        Optional.empty());
   }
 
   /** The capture of a new trade. */
@@ -74,7 +82,8 @@ public record TradeMessage(
         itsSource,
         cancelled,
         delivery,
-        isForUnmatched);
+        isForUnmatched,
+        objection);
   }
 
   /** The same cancellation with the legs that it states. */
@@ -89,7 +98,8 @@ public record TradeMessage(
         source,
         Optional.of(legs),
         delivery,
-        isForUnmatched);
+        isForUnmatched,
+        objection);
   }
 
   /** The same message as a FIX report. */
@@ -104,7 +114,8 @@ public record TradeMessage(
         source,
         cancelled,
         Optional.of(how),
-        isForUnmatched);
+        isForUnmatched,
+        objection);
   }
 
   /** Returns an amendment that never becomes a request to change a matched pair. */
@@ -119,7 +130,44 @@ public record TradeMessage(
         source,
         cancelled,
         delivery,
-        true);
+        true,
+        objection);
+  }
+
+  /**
+   * Reads a message to which its fields may have raised an objection. If it cannot be read at all,
+   * the objection is the likely cause, and is thrown instead.
+   */
+  public static TradeMessage read(
+      Supplier<TradeMessage> reader, Optional<TallystickException> objection) {
+    try {
+      TradeMessage message = reader.get();
+      return objection.map(message::objecting).orElse(message);
+    } catch (TallystickException unreadable) {
+      throw objection.orElse(unreadable);
+    }
+  }
+
+  public TradeMessage objecting(TallystickException refusal) {
+    return new TradeMessage(
+        action,
+        bank,
+        reference,
+        replaces,
+        trade,
+        mayReuseReference,
+        source,
+        cancelled,
+        delivery,
+        isForUnmatched,
+        Optional.of(refusal));
+  }
+
+  /** Called once the message is known not to be a repeat. */
+  public void requireNoObjection() {
+    if (objection.isPresent()) {
+      throw objection.get();
+    }
   }
 
   /** Whether an earlier message came from the same venue. Files count as one venue. */

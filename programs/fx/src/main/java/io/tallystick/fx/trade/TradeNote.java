@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.trade.VenueReport.Resent;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -72,8 +73,17 @@ public final class TradeNote {
     writeUnlessEmpty(
         json, "session", report.session().equals(report.venue()) ? "" : report.session());
     writeUnlessEmpty(json, "number", report.number() == 1 ? "" : Integer.toString(report.number()));
-    writeUnlessEmpty(json, "exec_id", report.execId());
-    writeUnlessEmpty(json, "resent", report.isResent() ? "yes" : "");
+    writeUnlessEmpty(json, "exec_id", report.ids().execId());
+    writeUnlessEmpty(json, "deal_id", report.ids().dealId());
+    writeUnlessEmpty(json, "allocation", report.ids().allocation());
+    writeUnlessEmpty(
+        json,
+        "resent",
+        switch (report.resent()) {
+          case NO -> "";
+          case RETRANSMITTED -> "yes";
+          case REPLAYED -> "replay";
+        });
   }
 
   private static Optional<VenueReport> report(Map<String, String> members, SharedValues shared) {
@@ -84,8 +94,15 @@ public final class TradeNote {
                     shared.of(venue),
                     shared.of(members.getOrDefault("session", venue)),
                     Integer.parseInt(members.getOrDefault("number", "1")),
-                    members.getOrDefault("exec_id", ""),
-                    members.containsKey("resent")));
+                    new VenueIds(
+                        members.getOrDefault("exec_id", ""),
+                        members.getOrDefault("deal_id", ""),
+                        members.getOrDefault("allocation", "")),
+                    switch (members.getOrDefault("resent", "")) {
+                      case "" -> Resent.NO;
+                      case "replay" -> Resent.REPLAYED;
+                      default -> Resent.RETRANSMITTED;
+                    }));
   }
 
   /** Reads what {@link #write} wrote; {@code trade_note_malformed} for anything else. */

@@ -36,7 +36,8 @@ public record TradeReference(
   }
 
   private static VenueReport report(String[] parts) {
-    return new VenueReport(parts[0], parts[1], Integer.parseInt(parts[2]), "", false);
+    return new VenueReport(
+        parts[0], parts[1], Integer.parseInt(parts[2]), VenueIds.NONE, VenueReport.Resent.NO);
   }
 
   /** Such as {@code cancel A/c-17 A/17}, followed by the source or {@code via=VENUE,SESSION,1}. */

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the current version of a trade from any of its references. */
 public final class TradeVersions {
@@ -34,6 +35,14 @@ public final class TradeVersions {
   /** All versions that state an execution, in order of capture. */
   public List<Trade> of(Execution execution) {
     return executions.apply(execution).stream().map(id -> get(id).trade()).toList();
+  }
+
+  /** What a new version has to claim on the ledger: its ExecID and its TradeID, if it has them. */
+  public List<ExecutionClaim> claimsOf(Trade trade) {
+    return Stream.of(Execution.of(trade), Execution.ofDeal(trade))
+        .filter(Execution::isKnown)
+        .map(execution -> new ExecutionClaim(execution, executions.apply(execution).size()))
+        .toList();
   }
 
   /** The message that has an id. */

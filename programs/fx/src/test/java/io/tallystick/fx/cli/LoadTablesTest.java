@@ -130,6 +130,32 @@ class LoadTablesTest {
     assertThat(output.contains("warning: A has several FIX sessions")).isEqualTo(warns);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          56,plain | loaded now: fix-sessions
+          1,desk   | counterparty_role "1": a PartyRole
+          ,FIX50   | dictionary "FIX50": desk if
+          """)
+  void dialectsOfSessions(String cells, String expected) throws IOException {
+    String table =
+        "member,comp_id,port,certificate,side_of,counterparty_role,dictionary\nA,a,9001,%s,base,%s\n";
+    assertThat(load("fix-sessions.csv", table.formatted("a".repeat(64), cells))).contains(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', loaded now: members",
+    "AAAA00LEI00000000042, 'row_repeated: members.csv: line 3, lei'",
+    "BBBBUS33, an LEI"
+  })
+  void leisAreChecked(String ofB, String expected) throws IOException {
+    String table = "member,name,aggregate_limit_usd,lei\nA,,0,aaaa00lei00000000042\nB,,0," + ofB;
+    assertThat(load("members.csv", table + '\n')).contains(expected);
+  }
+
   @Test
   void loadingAHolidayNamesTheOpenTradesOfThatDay() throws IOException {
     String row = "%s,A,B,buy,EUR,USD,100.00,110.00,1.1,2026-12-22,%s\n";

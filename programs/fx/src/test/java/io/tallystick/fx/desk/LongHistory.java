@@ -88,8 +88,8 @@ final class LongHistory {
     for (int number = from; number < from + OF_DAY; number++) {
       Trade one = trade(number, valueDate);
       Trade other = Samples.mirrored(one);
-      captures.add(rows.captured(one, 0, 0));
-      captures.add(rows.captured(other, 0, 0));
+      captures.add(rows.captured(one, 0, List.of()));
+      captures.add(rows.captured(other, 0, List.of()));
       matches.add(rows.matched(one.id(), other.id()));
       ends.add(List.of(rows.ended(one.id(), other.id(), TradeState.SETTLED)));
       ends.add(List.of(rows.ended(other.id(), one.id(), TradeState.SETTLED)));

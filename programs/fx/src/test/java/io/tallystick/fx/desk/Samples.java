@@ -187,7 +187,13 @@ public final class Samples {
     Map<String, String> bics = Map.of("A", "AAAADEFF", "B", "BBBBUS33", "C", "CCCCJPJT100");
     Map<String, Member> members = new LinkedHashMap<>(rules.tables().members());
     members.replaceAll(
-        (id, member) -> new Member(id, member.name(), member.limits(), bics.get(id)));
+        (id, member) ->
+            new Member(
+                id,
+                member.name(),
+                member.limits(),
+                bics.get(id),
+                id.repeat(4) + "00LEI00000000042"));
     DeskTables tables =
         new DeskTables(
             members,

@@ -2,6 +2,8 @@ package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.desk.history.Snapshot;
@@ -15,7 +17,9 @@ import io.tallystick.fx.trade.Legs;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.VenueIds;
 import io.tallystick.fx.trade.VenueReport;
+import io.tallystick.fx.trade.VenueReport.Resent;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -63,26 +67,35 @@ class VenueReportsTest extends DeskCase {
                     .filter(word -> !word.contains("="))
                     .collect(Collectors.joining(" ")));
     TradeMessage plain = tag(words, "with").map(bank -> with(bank, stated)).orElse(stated);
-    TradeMessage message =
+    TradeMessage withLegs =
         tag(words, "legs")
             .map(Long::parseLong)
             .map(euros -> plain.cancelling(new Legs("EUR", euros, "USD", euros * 11 / 10)))
             .orElse(plain);
-    boolean isReplay = words.contains("97=Y");
+    TradeMessage message =
+        tag(words, "objection")
+            .map(
+                code ->
+                    withLegs.objecting(TallystickException.of(ErrorKind.INVALID, code, "a field")))
+            .orElse(withLegs);
+    Resent retransmitted = words.contains("43=Y") ? Resent.RETRANSMITTED : Resent.NO;
     VenueReport report =
         new VenueReport(
             venue,
             venue,
             1,
-            tag(words, "17").orElse("").replace('+', ' '),
-            isReplay || words.contains("43=Y"));
+            new VenueIds(
+                tag(words, "17").orElse("").replace('+', ' '),
+                tag(words, "1003").orElse(""),
+                tag(words, "79").orElse("")),
+            words.contains("97=Y") ? Resent.REPLAYED : retransmitted);
     return venue.equals("file")
         ? message
         : message.delivered(
             new Delivery(
                 report,
                 Set.of(venue),
-                isReplay,
+                words.contains("570=Y"),
                 tag(words, "55").map(CurrencyPair::parse),
                 words.contains("167=FXNDF")));
   }
@@ -124,6 +137,8 @@ class VenueReportsTest extends DeskCase {
   @CsvSource({
     "X new 2 100 17=e 97=Y; X new 1 100 17=e+fund",
     "X new 2 100 97=Y; X new 1 100 17=e",
+    "X new 2 100 97=Y; X new 1 100",
+    "Y new 2 100 97=Y; X new 1 100",
     "X new 2 100 17=e+fund 43=Y; X new 1 100"
   })
   void anOriginalThatItsReplayHasOvertakenIsRefused(String both) {
@@ -173,6 +188,41 @@ class VenueReportsTest extends DeskCase {
       X new 1 100 17=e; X new 2 100 17=e+fund 97=Y                      | repeat_ambiguous  | 1
       X new 1 100 17=e+fund; X new 2 100 17=e 97=Y                      | repeat_ambiguous  | 1
       X new 1 100 17=e+fund; X new 2 100 17=e+other 97=Y                | 2                 | 1 2
+      # the venue's TradeID
+      X new 1 100 1003=d; X new 2 100 1003=d                            | 1                 | 1
+      X new 1 100 17=e 1003=d; X new 2 100 1003=d 570=Y                 | 1                 | 1
+      X new 2 100 1003=d 97=Y; X new 1 100 17=e 1003=d                  | 2                 | 2
+      X new 1 100 1003=d; X new 2 100 1003=d; X cancel 3 2              | 1                 | ''
+      X new 1 100 1003=d; X new 2 200 1003=d                            | 2                 | 1 2
+      X new 1 100 1003=d; X new 2 100 1003=c 97=Y                       | 2                 | 1 2
+      X new 1 100 1003=d; X new 1 100 1003=c                            | trade_id_conflict | 1
+      X new 1 100 1003=d 79=a; X new 2 100 1003=d 79=b                  | 2                 | 1 2
+      X new 1 100 1003=d 79=a; X new 2 100 1003=d 79=b; X new 3 100 1003=d 79=b | 2         | 1 2
+      X new 1 100 1003=d 79=a; X new 2 100 1003=d                       | repeat_ambiguous  | 1
+      X new 1 100 17=e 1003=d; X new 2 100 17=f 1003=d                  | repeat_ambiguous  | 1
+      X new 1 100 17=e 1003=d; X new 2 100 17=e 1003=c 97=Y             | repeat_ambiguous  | 1
+      X new 1 100 U 1003=d; X new 2 100 V 1003=d                        | repeat_ambiguous  | 1
+      X new 1 100 1003=d; X cancel 2 1; X new 3 100 1003=d              | repeat_ambiguous  | ''
+      X new 1 100 1003=d; X cancel 2 1; X new 3 100 1003=d 97=Y         | 1                 | ''
+      X new 1 100 1003=d; X amend 2 1 200 1003=d; X new 3 200 1003=d    | 2                 | 2
+      X new 1 100 1003=d; X amend 2 1 200 1003=d; X new 3 100 1003=d    | 1                 | 2
+      X new 1 100 1003=d; Y new 2 100 1003=d                            | 2                 | 1 2
+      X new 1 100 1003=d; Y new 2 100 1003=d 97=Y                       | 1                 | 1
+      X new 1 100 17=d; X new 2 100 17=f 1003=d                         | 2                 | 1 2
+      X new 1 100; X new 2 100 1003=d 570=Y                             | repeat_ambiguous  | 1
+      X new 1 100; X new 2 100 570=Y                                    | 2                 | 1 2
+      X new 1 100 1003=c 570=Y; X new 2 100 1003=d 570=Y                | 2                 | 1 2
+      # an objection refuses all but repeats
+      X new 1 100 objection=no                                          | no                | ''
+      file new 1 100 objection=no                                       | no                | ''
+      X new 1 100; X new 1 100 1003=d objection=no                      | 1                 | 1
+      file new 1 100; file new 1 100 objection=no                       | 1                 | 1
+      X new 1 100; X new 1 200 objection=no                             | no                | 1
+      X new 1 100 17=e; X new 2 100 17=e 97=Y objection=no              | 1                 | 1
+      X new 1 100; X amend 2 1 200 objection=no                         | no                | 1
+      X new 1 100; X amend 2 1 200; X amend 2 1 200 objection=no        | 2                 | 2
+      file new 1 100; file amend 2 1 200; file amend 2 1 200 objection=no | 2               | 2
+      file amend 2 1 200 objection=no                                   | no                | ''
       # trades without an ExecID
       file new 1 100; X new 2 100 17=e 97=Y                             | repeat_ambiguous  | 1
       file new 1 100; X new 2 100 17=e 43=Y                             | repeat_ambiguous  | 1
@@ -256,7 +306,10 @@ class VenueReportsTest extends DeskCase {
     desk = open(ledger, folder.resolve("desk"));
     send("X new 1 100");
     Delivery named =
-        new Delivery(new VenueReport("EBS", "Y", 1, "", false), Set.of("EBS", "X", "Y"), false);
+        new Delivery(
+            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO),
+            Set.of("EBS", "X", "Y"),
+            false);
     assertThat(send(desk, List.of(message("Y new 1 100").delivered(named)))).isEqualTo("1");
   }
 
@@ -272,6 +325,8 @@ class VenueReportsTest extends DeskCase {
     assertThat(send("X new 2 100 17=e 97=Y")).isEqualTo("1");
     assertThat(send("X new 3 100 17=e")).isEqualTo("repeat_ambiguous");
     assertThat(send("X new 5 500")).isEqualTo("5");
+    assertThat(send("X new 1 100 17=e objection=no")).isEqualTo("1");
+    assertThat(send("file new 5 500 objection=no")).isEqualTo("5");
     assertThat(send("X new 6 500 97=Y")).isEqualTo("after_cut_off");
     assertThat(send(desk, List.of(later("X new 1 300")))).isEqualTo("trade_id_conflict");
     assertThat(send(desk, List.of(later("Z new 1 300")))).isEqualTo("1~3");
@@ -377,6 +432,9 @@ class VenueReportsTest extends DeskCase {
             "\"reference\":\"1~2\",\"venue\":\"Y\",\"number\":\"2\",\"exec_id\":\"e\",\"resent\":\"yes\"}");
     assertThat(ledger.find(ids.of("trade/A/2")).orElseThrow().note())
         .isEqualTo("duplicate A/2 " + second + " via=Y,Y,1");
+    send("X new 3 300 1003=d 79=a 97=Y");
+    assertThat(ledger.find(ids.of("trade/A/3")).orElseThrow().note())
+        .endsWith("\"venue\":\"X\",\"deal_id\":\"d\",\"allocation\":\"a\",\"resent\":\"replay\"}");
     assertThat(ledger.find(ids.of("execution/7cc083d6973a4003a963be0f8b837292/0"))).isPresent();
   }
 }

@@ -34,7 +34,7 @@ class DailyResetTest {
             "BANK",
             1,
             "",
-            FixSession.SideOf.BASE,
+            new FixSession.Dialect(FixSession.SideOf.BASE),
             Optional.empty(),
             zone.isEmpty()
                 ? Optional.empty()

@@ -55,6 +55,12 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
    */
   public FixBank(String compId, int port, Path own)
       throws IOException, GeneralSecurityException, ConfigError {
+    this(compId, port, own, FixDictionary.write(own).toString());
+  }
+
+  /** The client validates as QuickFIX/J does by default, and rejects what its dictionary lacks. */
+  FixBank(String compId, int port, Path own, String dictionary)
+      throws IOException, GeneralSecurityException, ConfigError {
     id = new SessionID(FixVersions.BEGINSTRING_FIX44, compId, "TALLYSTICK", "client" + port);
     SessionSettings settings = new SessionSettings();
     Map.ofEntries(
@@ -64,7 +70,7 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
             Map.entry("HeartBtInt", "30"),
             Map.entry("ReconnectInterval", "1"),
             Map.entry("NonStopSession", "Y"),
-            Map.entry("AllowUnknownMsgFields", "Y"),
+            Map.entry("DataDictionary", dictionary),
             Map.entry("SocketUseSSL", "Y"),
             Map.entry(
                 "SocketKeyStore",
@@ -179,6 +185,14 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
   @Override
   public void fromAdmin(Message message, SessionID session) throws FieldNotFound {
     if (message.getHeader().getString(MsgType.FIELD).equals(MsgType.REJECT)) {
+      receiver.accept(message);
+    }
+  }
+
+  /** Its own rejections of the desk's messages are received too. */
+  @Override
+  public void toAdmin(Message message, SessionID session) {
+    if (fields(message.getHeader(), MsgType.FIELD).equals(MsgType.REJECT)) {
       receiver.accept(message);
     }
   }

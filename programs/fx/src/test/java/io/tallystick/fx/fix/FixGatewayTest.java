@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -74,10 +75,15 @@ class FixGatewayTest implements FixEvents {
     problems.add(session.member() + ": " + text);
   }
 
+  @Override
+  public void misread(FixSession session, String trade, String refusal) {
+    problems.add(trade + " misread: " + refusal);
+  }
+
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
     certificates = FixBank.certificates(folder.resolve("tls"), 3);
-    int firstPort = Ports.freeRange(0, 3);
+    int firstPort = Ports.freeRange(0, 4);
     for (String bank : List.of("A", "B", "C")) {
       String certificate =
           FixSessionTable.fingerprint(
@@ -91,6 +97,15 @@ class FixGatewayTest implements FixEvents {
               certificate,
               FixSession.SideOf.BASE));
     }
+    sessions.add(
+        new FixSession(
+            "A",
+            "PLAIN-A",
+            firstPort + 3,
+            sessions.get(0).certificate(),
+            new FixSession.Dialect(FixSession.SideOf.BASE, 17, true),
+            Optional.empty(),
+            Optional.empty()));
     Path own = certificates.get(0);
     Ledger ledger =
         new ForwardingLedger(InMemoryLedger.unsigned(Code::isOurs)) {
@@ -163,6 +178,41 @@ class FixGatewayTest implements FixEvents {
         .isEqualTo("a3 H 0 CANCELLED");
     a.send("35=AD 568=q 569=0 263=1");
     assertThat(fields(a.next(), 750, 58)).startsWith("2 request_unsupported");
+  }
+
+  @Test
+  void anEngineWithTheStockDictionaryRejectsNothingOnAPlainSession() throws Exception {
+    try (FixBank plain =
+        new FixBank("PLAIN-A", sessions.get(3).port(), certificates.get(1), "FIX44.xml")
+            .awaitLogon()) {
+      assertThat(ack(plain, report("p1", 1, 33, "C") + " 1903=U2")).isEqualTo("p1 F 0 ALLEGED");
+      assertThat(ack(plain, report("p2", 1, 33, "C").replace("487=0", "487=9")))
+          .startsWith("p2 8 1 value_invalid");
+      plain.send("35=AD 568=q 569=0 571=p1");
+      assertThat(fields(plain.next(), 748)).isEqualTo("1");
+      assertThat(fields(plain.next(), 571, 1903, 371)).isEqualTo("p1 - -");
+    }
+  }
+
+  @Test
+  void aRepeatIsAcknowledgedThoughItWouldBeRefusedAsNew() throws InterruptedException {
+    String contracts = report("m1", 2, 5, "C").replace("32=", "231=1000000 32=");
+    assertThat(ack(b, contracts)).startsWith("m1 8 1 quantity_unsupported: tag 231");
+    assertThat(ack(b, report("m1", 2, 5, "C"))).isEqualTo("m1 F 0 ALLEGED");
+    assertThat(ack(b, contracts)).isEqualTo("m1 F 0 ALLEGED");
+    assertThat(problems).anyMatch(one -> one.startsWith("B/m1 misread: quantity_unsupported"));
+    assertThat(ack(b, contracts.replace("m1 487=0", "m2 487=1 572=m1")))
+        .isEqualTo("m2 H 0 CANCELLED");
+  }
+
+  @Test
+  void aLogonThatIsMarkedAsATestIsNotAnswered() throws Exception {
+    try (Socket socket = connectAsC()) {
+      socket.setSoTimeout(60_000);
+      socket.getOutputStream().write(ofC("A", 1, "98=0|108=30|141=Y|464=Y"));
+      assertThat(socket.getInputStream().read()).isEqualTo(-1);
+    }
+    assertThat(problems).anyMatch(problem -> problem.startsWith("C: connection closed: tag 464"));
   }
 
   @Test

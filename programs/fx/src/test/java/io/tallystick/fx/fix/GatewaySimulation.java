@@ -105,7 +105,13 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
 
   private static FixSession row(String bank, String name, Optional<String> venue) {
     return new FixSession(
-        bank, name + '.' + bank, 1, "", FixSession.SideOf.BASE, venue, Optional.empty());
+        bank,
+        name + '.' + bank,
+        1,
+        "",
+        new FixSession.Dialect(FixSession.SideOf.BASE),
+        venue,
+        Optional.empty());
   }
 
   private final class StallingLedger extends ForwardingLedger {
@@ -320,6 +326,11 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
 
   @Override
   public void problem(FixSession session, String text) {}
+
+  @Override
+  public void misread(FixSession session, String trade, String refusal) {
+    unexpected.add(refusal);
+  }
 
   @Override
   public void close() throws IOException {

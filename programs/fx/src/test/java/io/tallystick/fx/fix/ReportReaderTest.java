@@ -7,15 +7,22 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Delivery;
+import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.Legs;
 import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.VenueIds;
 import io.tallystick.fx.trade.VenueReport;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
 
 /** Rules for reading trade capture reports, on a session of A. */
 class ReportReaderTest {
@@ -25,9 +32,7 @@ class ReportReaderTest {
 
   private static String read(String fields, FixSession.SideOf sideOf) {
     try {
-      return Samples.text(
-          new ReportReader(new FixSession("A", "BANK-A", 2, "", sideOf), RULES)
-              .read(FixFields.of(FixBank.message(fields))));
+      return Samples.text(message(fields, new FixSession.Dialect(sideOf)));
     } catch (TallystickException refused) {
       return refused.code();
     }
@@ -47,6 +52,8 @@ class ReportReaderTest {
       BASE     | 1 | 32=0.25 31=2       | 15=USD                    | buy EUR/USD 13 25
       BASE     | 1 | 32=1 31=1.125      | 15=EUR 119=1.12 120=USD   | buy EUR/USD 100 112
       BASE     | 1 | 119=1.12 120=USD 32=1 31=1.125 | 15=EUR        | buy EUR/USD 100 112
+      BASE     | 1 | 15=USD 32=1000 31=1.1 | 58=x                   | buy EUR/USD 90909 100000
+      BASE     | 1 | 32=1000 31=1.1 1056=909.09 | 15=USD            | buy EUR/USD 90909 100000
       BASE     | 1 | 32=1 31=1.125      | 15=EUR 119=1.00 120=EUR   | buy EUR/USD 100 113
       BASE     | 1 | 32=99999999999.99 31=1. | 15=EUR               | buy EUR/USD 9999999999999 9999999999999
       """)
@@ -79,6 +86,9 @@ class ReportReaderTest {
       552=1    | 552=1 15=USD                    | value_invalid
       15=EUR   | 15=EUR 120=JPY                  | product_unsupported
       EUR/USD  | EURUSD                          | NEW A/r buy EUR/USD 100000 110000 B
+      15=EUR   | 15=EUR 78=2 79=F 80=400 79=G 80=600 | NEW A/r buy EUR/USD 100000 110000 B
+      15=EUR   | 15=EUR 78=1 79=F 80=400         | quantity_unsupported
+      15=EUR   | 15=EUR 78=1 79=F 736=JPY        | product_unsupported
       EUR/USD  | EUR/CHF                         | currency_unknown
       15=EUR   | 15=JPY                          | value_invalid
       15=EUR   | ''                              | field_missing
@@ -88,6 +98,14 @@ class ReportReaderTest {
       64=20261112 | 64=20261132                  | value_invalid
       448=B    | 448=BBBBUS33XXX                 | NEW A/r buy EUR/USD 100000 110000 B
       448=B    | 448=BANK-B                      | NEW A/r buy EUR/USD 100000 110000 B
+      448=B    | 448=BBBB00LEI00000000042        | NEW A/r buy EUR/USD 100000 110000 B
+      452=17   | 452=3 1116=2 1117=A 1119=1 1117=B 1119=17 | NEW A/r buy EUR/USD 100000 110000 B
+      452=17   | 452=3 1116=2 1117=C 1119=1 1117=B 1119=17 | party_differs
+      31=1.1   | 31=11                           | NEW A/r buy EUR/USD 100000 1100000 B
+      31=1.1   | 31=11.01                        | rate_implausible
+      31=1.1   | 31=0.11                         | NEW A/r buy EUR/USD 100000 11000 B
+      31=1.1   | 31=0.109                        | rate_implausible
+      EUR/USD  | JPY/EUR                         | rate_implausible
       448=B    | 448=X                           | member_unknown
       448=B    | 448=A                           | party_differs
       453=1    | 453=2 448=C 452=1               | party_differs
@@ -148,6 +166,26 @@ class ReportReaderTest {
       1 | 856=3                           | status_unsupported 856
       0 | 63=SP 828=1000 9001=a 9001=b    | accepted
       0 | 32=2000                         | value_invalid 32
+      0 | 231=1.0 854=0 423=20 826=4 1193=P 464=N 1147=1 | accepted
+      0 | 231=1000000                     | quantity_unsupported 231
+      0 | 854=1                           | quantity_unsupported 854
+      0 | 423=21                          | price_unsupported 423
+      0 | 826=1                           | product_unsupported 826
+      0 | 1193=C                          | product_unsupported 1193
+      0 | 828=57                          | product_unsupported 828
+      0 | 464=Y                           | message_not_live 464
+      0 | 577=6                           | settled_elsewhere 577
+      0 | 378=2                           | status_unsupported 378
+      2 | 378=2                           | accepted
+      2 | 231=1000000                     | quantity_unsupported 231
+      1 | 231=1000000 423=21 826=1 1193=C 1056=7 | accepted
+      0 | 1056=1100.01                    | accepted
+      0 | 1056=0                          | accepted
+      0 | 1056=1100.02                    | rate_amount_mismatch 1056
+      0 | 15=USD                          | value_invalid 15
+      0 | 194=1.1 195=0                   | accepted
+      0 | 194=1.09 195=0.01               | accepted
+      0 | 194=1.1 195=-0.01               | price_unsupported 195
       0 | 97=maybe                        | value_invalid 97
       """)
   void productsAndStatuses(int type, String fields, String expected) {
@@ -162,25 +200,83 @@ class ReportReaderTest {
   }
 
   private static TradeMessage message(String fields) {
-    return new ReportReader(new FixSession("A", "Bank-A", 2, "", FixSession.SideOf.BASE), RULES)
-        .read(FixFields.of(FixBank.message(fields)));
+    return message(fields, new FixSession.Dialect(FixSession.SideOf.BASE));
+  }
+
+  /** As the desk sees a report that is no repeat. */
+  private static TradeMessage message(String fields, FixSession.Dialect dialect) {
+    FixSession session =
+        new FixSession("A", "Bank-A", 2, "", dialect, Optional.empty(), Optional.empty());
+    TradeMessage message =
+        new ReportReader(session, RULES, () -> Samples.CAPTURE)
+            .read(FixFields.of(FixBank.message(fields)));
+    message.requireNoObjection();
+    return message;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {35, 56})
+  void aSessionNamesTheRoleOfTheCounterparty(int role) {
+    FixSession.Dialect dialect = new FixSession.Dialect(FixSession.SideOf.BASE, role, false);
+    String inSide = REPORT.replace("453=1", "453=2 448=C 452=" + role);
+    assertThat(message(inSide, dialect).trade().counterparty()).isEqualTo("C");
+    assertThat(message(inSide).trade().counterparty()).isEqualTo("B");
+    String inRoot = REPORT.replace("55=", "1116=1 1117=C 1119=" + role + " 55=");
+    assertThat(message(inRoot, dialect).trade().counterparty()).isEqualTo("C");
+  }
+
+  @Test
+  void everyFieldOfTheDictionaryHasARow() throws ConfigError {
+    DataDictionary dictionary = new DataDictionary("FIX44.xml");
+    List<FieldTable.Row> rows = ReportReader.FIELDS.rows();
+    List<Integer> tags =
+        IntStream.of(dictionary.getOrderedFields())
+            .filter(
+                tag ->
+                    dictionary.isHeaderField(tag)
+                        || dictionary.isTrailerField(tag)
+                        || dictionary.isMsgField("AE", tag)
+                        || isInGroup(dictionary, tag))
+            .boxed()
+            .toList();
+    assertThat(tags).hasSizeGreaterThan(350);
+    assertThat(rows.stream().map(row -> row.tag() + ' ' + row.name()))
+        .containsAll(tags.stream().map(tag -> tag + " " + dictionary.getFieldName(tag)).toList());
+    assertThat(
+            rows.stream().filter(row -> row.section().equals("harmless")).map(FieldTable.Row::tag))
+        .allMatch(tag -> rows.stream().filter(row -> row.tag().equals(tag)).count() == 1);
+  }
+
+  private static boolean isInGroup(DataDictionary parent, int tag) {
+    return IntStream.of(parent.getOrderedFields())
+        .filter(count -> parent.isGroup("AE", count))
+        .mapToObj(count -> parent.getGroup("AE", count).getDataDictionary())
+        .anyMatch(group -> group.isField(tag) || isInGroup(group, tag));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "570=Y 17=e,  '',              e,     false, false",
-    "97=Y 17=e,   '',              e,     true,  true",
-    "43=Y 17=0,   '',              '',    true,  false",
-    "17=e,        78=1 79=F 467=7, e F 7, false, false"
+    "570=Y 17=e,  '',                  e,     '', '',    NO",
+    "97=Y 17=e,   '',                  e,     '', '',    REPLAYED",
+    "43=Y 17=0,   '',                  '',    '', '',    RETRANSMITTED",
+    "17=e,        78=1 79=F 467=7,     e F 7, '', '',    NO",
+    "17=e 1003=d, 1=X 78=1 79=F 467=7, e F 7, d,  F 7 X, NO",
+    "1003=N/A,    1=X,                 '',    '', '',    NO"
   })
-  void executionAndFlags(
-      String body, String side, String execId, boolean isResent, boolean isReplay) {
+  void idsAndFlags(
+      String body,
+      String side,
+      String execId,
+      String dealId,
+      String allocation,
+      VenueReport.Resent resent) {
     assertThat(message(REPORT.replace("570=N", body) + ' ' + side).delivery())
         .contains(
             new Delivery(
-                new VenueReport("BANK-A", "BANK-A", 1, execId, isResent),
+                new VenueReport(
+                    "BANK-A", "BANK-A", 1, new VenueIds(execId, dealId, allocation), resent),
                 Set.of("BANK-A"),
-                isReplay));
+                body.contains("570=Y")));
   }
 
   @Test

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.prowidesoftware.swift.model.mt.mt3xx.MT300;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
+import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.Legs;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,7 +74,8 @@ class Mt300Test {
           if (message == null) {
             return read;
           }
-          read.add(Samples.text(message));
+          read.add(
+              message.objection().map(TallystickException::code).orElse(Samples.text(message)));
         } catch (TallystickException refused) {
           assertThat(refused.kind()).isIn(ErrorKind.INVALID, ErrorKind.UNPROCESSABLE);
           assertThat(refused.getMessage()).startsWith("line ");
@@ -141,6 +145,18 @@ class Mt300Test {
       :82A:AAAADEFFXXX | :82J:/ABIC/CCCCJPJT100      | NEW C/FX/26/001 buy EUR/USD 100000 110000 B
       AAAADEFFXXX~    | CCCCJPJTXXX~                 | member_unknown
       :82A:           | :82D:                        | field_missing
+      :57A:BBBBUS33   | :57A:/123~CLSBUS33XXX        | settled_elsewhere
+      :57A:AAAADEFF   | :57J:/ABIC/CLSBUS33~/NAME/CLS | settled_elsewhere
+      :57A:AAAADEFF   | :57J:/NETS/                  | settled_elsewhere
+      :57A:AAAADEFF   | :57D:NONE                    | settled_elsewhere
+      :57A:AAAADEFF   | :57J:/SSIS/                  | NEW A/FX/26/001 buy EUR/USD 100000 110000 B
+      :22A:NEWT       | :21:R1~:22A:CANC~:57A:CLSBUS33 | CANCEL A/FX/26/001 R1
+      -}              | :15E:~:81A:LCHLGB2L~-}       | settled_elsewhere
+      -}              | :15E:~:17H:P~-}              | product_unsupported
+      -}              | :15D:~-}                     | split_settlement
+      :82A:           | :94A:BROK~:82A:              | message_unsupported
+      :82A:           | :94A:AGNT~:17I:Y~:82A:       | NEW A/FX/26/001 buy EUR/USD 100000 110000 B
+      :82A:           | :17T:X~:82A:                 | value_invalid
       I300            | I320                         | message_unsupported
       """)
   void whatAConfirmationMeans(String from, String to, String expected) throws IOException {
@@ -202,6 +218,18 @@ class Mt300Test {
       case 'N' -> acknowledgement.formatted("{451:1}{405:T27}");
       default -> name;
     };
+  }
+
+  /** Prowide's model of the message has a getter for each field and letter option. */
+  @Test
+  void everyFieldOfTheStandardHasARow() {
+    assertThat(Mt300.FIELDS.rows().stream().map(FieldTable.Row::tag).distinct())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(MT300.class.getDeclaredMethods())
+                .map(Method::getName)
+                .filter(name -> name.matches("getField[0-9]{2}[A-Z]?"))
+                .map(name -> name.substring("getField".length()))
+                .toList());
   }
 
   @Test

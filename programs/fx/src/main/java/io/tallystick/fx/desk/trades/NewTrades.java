@@ -8,6 +8,7 @@ import io.tallystick.fx.desk.trades.ChainBodies.Answer;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TradeRows;
+import io.tallystick.fx.trade.ExecutionClaim;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeRefusals;
@@ -23,7 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 
 /**
  * Records new trades on the ledger. A UTI belongs to one trade or swap of each bank. Once that
@@ -50,10 +51,10 @@ final class NewTrades {
    * Records trades. Returns the refusals of those whose id, UTI or execution belongs to another
    * trade.
    *
-   * @param executions for each trade, the number of earlier ones with the same execution
+   * @param executions the claims of each trade
    */
   Map<TradeId, TallystickException> store(
-      Collection<Trade> trades, ToIntFunction<Trade> executions) {
+      Collection<Trade> trades, Function<Trade, List<ExecutionClaim>> executions) {
     // Each trade begins at 0, so that it meets every earlier claim of its UTI.
     Map<TradeId, Integer> utiAttempts = new HashMap<>();
     Map<TradeId, TallystickException> refusals = new LinkedHashMap<>();
@@ -67,7 +68,7 @@ final class NewTrades {
                           rows.captured(
                               trade,
                               utiAttempts.getOrDefault(trade.id(), 0),
-                              executions.applyAsInt(trade)))
+                              executions.apply(trade)))
                   .toList());
       if (!answers.stream().allMatch(answer -> answer.result().isCreated())) {
         // Another desk was first: read its transfers.

@@ -8,6 +8,7 @@ import io.tallystick.fx.desk.trades.ChainBodies.Answer;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TradeRows;
 import io.tallystick.fx.trade.Execution;
+import io.tallystick.fx.trade.ExecutionClaim;
 import io.tallystick.fx.trade.ReportRules;
 import io.tallystick.fx.trade.ReportRules.Alias;
 import io.tallystick.fx.trade.ReportRules.Decision;
@@ -18,6 +19,7 @@ import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeVersions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,7 +74,7 @@ final class ReportedTrades {
 
   /** Returns one result per report. */
   List<Capture> capture(List<TradeMessage> reports, Instant moment) {
-    if (reports.stream().anyMatch(report -> report.delivery().orElseThrow().report().isResent())) {
+    if (reports.stream().anyMatch(report -> report.delivery().orElseThrow().isSuspect())) {
       // An original without an ExecID shares no id with its copy, so the ledger would take both.
       history.catchUp();
     }
@@ -94,6 +96,10 @@ final class ReportedTrades {
     List<Pending> captures = new ArrayList<>();
     List<Pending> aliases = new ArrayList<>();
     for (Pending pending : left) {
+      if (pending.message.objection().isPresent() && !fresh.isEmpty()) {
+        // Its refusal would be final, but it may repeat one of these.
+        break;
+      }
       decide(pending, inMemory, moment);
       if (pending.result.isPresent()) {
         continue;
@@ -101,11 +107,12 @@ final class ReportedTrades {
       if (pending.decision instanceof Alias) {
         aliases.add(pending);
       } else if (pending.decision instanceof Fresh one) {
-        Execution execution = Execution.of(one.trade());
+        List<Execution> claimed = one.claims().stream().map(ExecutionClaim::execution).toList();
         if (!isIndependent(pending.message, one, fresh, resent)
-            || (execution.isKnown() && !executions.add(execution))) {
+            || !Collections.disjoint(executions, claimed)) {
           break;
         }
+        executions.addAll(claimed);
         fresh.put(one.trade().id(), one);
         captures.add(pending);
         if (one.trade().isResent()) {
@@ -116,7 +123,7 @@ final class ReportedTrades {
     Map<TradeId, TallystickException> refusals =
         newTrades.store(
             fresh.values().stream().map(Fresh::trade).toList(),
-            trade -> fresh.get(trade.id()).earlier());
+            trade -> fresh.get(trade.id()).claims());
     for (Pending pending : captures) {
       pending.refusal = Optional.ofNullable(refusals.get(pending.decision.reported()));
       if (pending.refusal.isEmpty()) {
@@ -129,7 +136,7 @@ final class ReportedTrades {
   private static boolean isIndependent(
       TradeMessage message, Fresh one, Map<TradeId, Fresh> others, List<Fresh> resent) {
     return !others.containsKey(one.trade().id())
-        && (message.delivery().orElseThrow().report().isResent() ? others.values() : resent)
+        && (message.delivery().orElseThrow().isSuspect() ? others.values() : resent)
             .stream().noneMatch(other -> ReportRules.dependsOn(message, other.trade()));
   }
 
@@ -150,6 +157,7 @@ final class ReportedTrades {
       pending.decision = decision;
       pending.refusal = Optional.empty();
       if (decision instanceof Fresh fresh) {
+        pending.message.requireNoObjection();
         Trade trade = fresh.trade();
         admission.check(trade, moment);
         history.book().requireFreeUti(trade);
@@ -161,7 +169,7 @@ final class ReportedTrades {
       if (!TradeChanges.REFUSALS.contains(e.kind())) {
         throw e;
       }
-      return Optional.of(e);
+      return Optional.of(pending.message.objection().orElse(e));
     }
   }
 

@@ -10,7 +10,6 @@ import io.tallystick.fx.ledger.TradeRows;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeRules;
-import io.tallystick.fx.trade.Execution;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
@@ -111,6 +110,9 @@ final class TradeChanges {
   private Plan plan(TradeMessage message, Instant moment) {
     try {
       Change change = rules.decide(message);
+      if (message.action() == Action.AMEND && !change.isRepeat()) {
+        message.requireNoObjection();
+      }
       List<Posting> claims = new ArrayList<>();
       Trade replacement = change.replacement();
       if (replacement != null) {
@@ -119,10 +121,9 @@ final class TradeChanges {
         if (!replacement.references().uti().equals(change.standing().trade().references().uti())) {
           newTrades.claim(replacement).ifPresent(claims::add);
         }
-        if (!replacement.execId().isEmpty()) {
-          claims.add(
-              rows.claimExecution(replacement, versions.of(Execution.of(replacement)).size()));
-        }
+        versions
+            .claimsOf(replacement)
+            .forEach(one -> claims.add(rows.claimExecution(replacement, one)));
       }
       return new Plan(
           message, change, change.isRepeat() ? List.of() : rows.changed(change, claims), null);
@@ -130,7 +131,7 @@ final class TradeChanges {
       if (!REFUSALS.contains(e.kind())) {
         throw e;
       }
-      return new Plan(message, null, List.of(), e);
+      return new Plan(message, null, List.of(), message.objection().orElse(e));
     }
   }
 

@@ -102,6 +102,10 @@ public final class TradeDesk {
 
   /** Applies messages in order. Returns one result per message, as of the end of the last one. */
   public List<Capture> apply(List<TradeMessage> messages, Instant moment) {
+    if (messages.stream().anyMatch(message -> message.objection().isPresent())) {
+      // Such a message never reaches the ledger, which would show that another desk has taken it.
+      history.catchUp();
+    }
     List<Capture> results = new ArrayList<>(messages.size());
     while (results.size() < messages.size()) {
       int from = results.size();
@@ -112,7 +116,7 @@ public final class TradeDesk {
               .toList();
       results.addAll(
           switch (kind) {
-            case NEW_ROW -> capture(run.stream().map(TradeMessage::trade).toList(), moment);
+            case NEW_ROW -> captureRows(run, moment);
             case NEW_REPORT -> captureReports(run, moment);
             case CHANGE -> changes.apply(run, moment);
           });
@@ -134,14 +138,20 @@ public final class TradeDesk {
 
   /** Captures and matches trades in order. Returns one result per trade. */
   public List<Capture> capture(List<Trade> trades, Instant moment) {
+    return captureRows(trades.stream().map(TradeMessage::of).toList(), moment);
+  }
+
+  private List<Capture> captureRows(List<TradeMessage> messages, Instant moment) {
+    List<Trade> trades = messages.stream().map(TradeMessage::trade).toList();
     Map<TradeId, TradeView> before = past.find(trades);
     Map<TradeId, Trade> fresh = new LinkedHashMap<>();
     List<TallystickException> refusals = new ArrayList<>(trades.size());
-    for (Trade trade : trades) {
-      TradeView known = before.get(trade.id());
-      refusals.add(known == null ? refusal(trade, fresh, moment) : conflict(trade, known));
+    for (TradeMessage message : messages) {
+      TradeView known = before.get(message.trade().id());
+      refusals.add(
+          known == null ? refusal(message, fresh, moment) : conflict(message.trade(), known));
     }
-    Map<TradeId, TallystickException> late = newTrades.store(fresh.values(), trade -> 0);
+    Map<TradeId, TallystickException> late = newTrades.store(fresh.values(), trade -> List.of());
     // Another desk may have captured the same trade from a FIX report, with another note.
     late.keySet().removeIf(id -> book.find(id).filter(fresh.get(id)::isRestatedBy).isPresent());
     matchWithinTolerance(moment);
@@ -163,13 +173,16 @@ public final class TradeDesk {
   }
 
   /** Validates a trade and adds it to {@code fresh} if it is new; returns the refusal, or null. */
-  private TallystickException refusal(Trade trade, Map<TradeId, Trade> fresh, Instant moment) {
+  private TallystickException refusal(
+      TradeMessage message, Map<TradeId, Trade> fresh, Instant moment) {
+    Trade trade = message.trade();
     try {
       Trade before = fresh.get(trade.id());
       if (before != null && !before.isRestatedBy(trade)) {
         return TradeRefusals.idConflict(trade.id());
       }
       if (before == null && !book.isKnown(trade)) {
+        message.requireNoObjection();
         admission.check(trade, moment);
         book.requireFreeUti(trade);
         fresh.put(trade.id(), trade);

@@ -1,0 +1,225 @@
+package io.tallystick.fx.fix;
+
+import static io.tallystick.fx.fix.FixFields.invalid;
+import static io.tallystick.fx.fix.FixFields.refused;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.trades.Admission;
+import io.tallystick.fx.load.FixSession;
+import io.tallystick.fx.risk.Rates;
+import io.tallystick.fx.trade.CaptureChecks;
+import io.tallystick.fx.trade.TradeRow;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import quickfix.field.AllocQty;
+import quickfix.field.AllocSettlCurrency;
+import quickfix.field.LastForwardPoints;
+import quickfix.field.LastPx;
+import quickfix.field.LastQty;
+import quickfix.field.LastSpotRate;
+import quickfix.field.NoSides;
+import quickfix.field.SettlCurrAmt;
+import quickfix.field.SettlCurrency;
+import quickfix.field.Symbol;
+
+/** The currencies, amounts and rate of a report. They never pass through a double. Pure. */
+final class ReportAmounts {
+  static final int SIDE = quickfix.field.Side.FIELD;
+  static final int CURRENCY = quickfix.field.Currency.FIELD;
+
+  /** CalculatedCcyLastQty, of FIX 5.0: the amount of the currency that was not dealt. */
+  private static final int CALCULATED = 1056;
+
+  /** No market moves by this factor, but an inverse rate or a wrong unit often does. */
+  private static final BigDecimal RATE_FACTOR_MAX = BigDecimal.TEN;
+
+  private static final MathContext RATE_SHOWN = new MathContext(6);
+
+  /** Engines fill fields that do not apply with 0. */
+  private static final Pattern NOTHING = Pattern.compile("-?0*(\\.0*)?");
+
+  private final FixFields report;
+  private final FixFields side;
+  private final DeskRules rules;
+  private final CurrencyPair pair;
+  private final String dealt;
+  private final BigDecimal quantity;
+  private final BigDecimal rate;
+
+  /** Fails if one of them is missing or malformed. */
+  ReportAmounts(FixFields report, FixFields ownSide, DeskRules rules) {
+    this.report = report;
+    this.side = ownSide;
+    this.rules = rules;
+    this.pair = CurrencyPair.parse(report.required(Symbol.FIELD));
+    Admission.checkCurrency(rules.tables(), pair.base());
+    Admission.checkCurrency(rules.tables(), pair.quote());
+    this.dealt = stating(CURRENCY).required(CURRENCY);
+    if (!pair.has(dealt)) {
+      throw invalid(CURRENCY, dealt, "one of the currencies of " + pair);
+    }
+    this.quantity = report.decimal(LastQty.FIELD);
+    this.rate = report.decimal(LastPx.FIELD);
+    requireInPair(report, SettlCurrency.FIELD);
+  }
+
+  /** FIX 4.4 has these tags in the side, later versions before it. */
+  private FixFields stating(int tag) {
+    return side.text(tag).isEmpty() ? report.before(NoSides.FIELD) : side;
+  }
+
+  private void requireInPair(FixFields fields, int tag) {
+    for (String settled : fields.all(tag)) {
+      if (!settled.isEmpty() && !pair.has(settled)) {
+        throw refused(
+            ReportReader.PRODUCT_UNSUPPORTED,
+            tag,
+            settled,
+            "the desk delivers the two currencies of " + pair + " and no other");
+      }
+    }
+  }
+
+  private boolean isBaseDealt() {
+    return dealt.equals(pair.base());
+  }
+
+  /** The cells of a {@link TradeRow} from {@code side} to {@code rate}. */
+  Map<String, String> cells(FixSession.SideOf sideOf) {
+    BigDecimal other = otherAmount();
+    boolean isOfBase = isBaseDealt() || sideOf == FixSession.SideOf.BASE;
+    return Map.of(
+        "side", isBuy() == isOfBase ? "buy" : "sell",
+        "base", pair.base(),
+        "quote", pair.quote(),
+        "base_amount", (isBaseDealt() ? quantity : other).toPlainString(),
+        "quote_amount", (isBaseDealt() ? other : quantity).toPlainString(),
+        "rate", rate.toPlainString());
+  }
+
+  private BigDecimal otherAmount() {
+    FixFields stating = stating(SettlCurrAmt.FIELD);
+    if (stating.text(SettlCurrency.FIELD).equals(pair.other(dealt))
+        && !stating.text(SettlCurrAmt.FIELD).isEmpty()) {
+      return stating.decimal(SettlCurrAmt.FIELD);
+    }
+    int scale = rules.scales().of(pair.other(dealt));
+    return isBaseDealt()
+        ? quantity.multiply(rate).setScale(scale, RoundingMode.HALF_UP)
+        : quantity.divide(rate, scale, RoundingMode.HALF_UP);
+  }
+
+  private boolean isBuy() {
+    String text = side.required(SIDE);
+    if (!text.equals("1") && !text.equals("2")) {
+      throw invalid(SIDE, text, "1 (buy) or 2 (sell)");
+    }
+    return text.equals("1");
+  }
+
+  /** A sign, in other fields or in the desk's rates, that 32, 15 or 31 means something else. */
+  Optional<TallystickException> objection(Instant now) {
+    try {
+      requireOneCurrency();
+      requireInPair(side, AllocSettlCurrency.FIELD);
+      requireCalculatedAmount();
+      requireAllocatedAmount();
+      requireAllInRate();
+      requirePlausibleRate(now);
+      return Optional.empty();
+    } catch (TallystickException objection) {
+      return Optional.of(objection);
+    }
+  }
+
+  private void requireOneCurrency() {
+    String ofReport = report.before(NoSides.FIELD).text(CURRENCY);
+    if (!ofReport.isEmpty() && !ofReport.equals(dealt)) {
+      throw invalid(CURRENCY, ofReport, "one dealt currency, but the side has " + dealt);
+    }
+  }
+
+  private void requireCalculatedAmount() {
+    if (isAbsent(report, CALCULATED)) {
+      return;
+    }
+    BigDecimal own = rounded(quantity, dealt);
+    BigDecimal other = rounded(report.decimal(CALCULATED), pair.other(dealt));
+    if (!(isBaseDealt()
+        ? CaptureChecks.fitRate(own, other, rate)
+        : CaptureChecks.fitRate(other, own, rate))) {
+      throw refused(
+          CaptureChecks.RATE_AMOUNT_MISMATCH,
+          CALCULATED,
+          report.text(CALCULATED),
+          "32 and 31 give %s %s: state the full amount in 32, and the rate of %s in 31"
+              .formatted(pair.other(dealt), otherAmount().toPlainString(), pair));
+    }
+  }
+
+  private BigDecimal rounded(BigDecimal amount, String currency) {
+    return amount.setScale(rules.scales().of(currency), RoundingMode.HALF_UP);
+  }
+
+  /** An allocation that had its block's amount in 32 would settle the whole block. */
+  private void requireAllocatedAmount() {
+    BigDecimal allocated =
+        side.split(AllocQty.FIELD).stream()
+            .filter(part -> !isAbsent(part, AllocQty.FIELD))
+            .map(part -> part.decimal(AllocQty.FIELD))
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    if (allocated.signum() > 0 && allocated.compareTo(quantity) != 0) {
+      throw refused(
+          "quantity_unsupported",
+          AllocQty.FIELD,
+          allocated.toPlainString(),
+          "the allocations have to add up to 32, which is the amount that settles");
+    }
+  }
+
+  private void requireAllInRate() {
+    if (!isAbsent(report, LastForwardPoints.FIELD)
+        && !isAbsent(report, LastSpotRate.FIELD)
+        && report.decimal(LastSpotRate.FIELD).compareTo(rate) == 0) {
+      throw refused(
+          "price_unsupported",
+          LastForwardPoints.FIELD,
+          report.text(LastForwardPoints.FIELD),
+          "31 equals the spot rate in 194: state the rate with its forward points in 31");
+    }
+  }
+
+  private void requirePlausibleRate(Instant now) {
+    Optional<Rates.Rate> base = rules.tables().rates().find(pair.base(), now);
+    Optional<Rates.Rate> quote = rules.tables().rates().find(pair.quote(), now);
+    if (base.isEmpty() || quote.isEmpty()) {
+      return;
+    }
+    // Two prices of one unit of the base currency, in dollars.
+    BigDecimal stated = rate.multiply(quote.get().usdRate());
+    BigDecimal known = base.get().usdRate();
+    if (stated.max(known).compareTo(stated.min(known).multiply(RATE_FACTOR_MAX)) > 0) {
+      throw refused(
+          "rate_implausible",
+          LastPx.FIELD,
+          rate.toPlainString(),
+          "more than ten times away from %s, the desk's rate of %s: state the price of one %s in %s"
+              .formatted(
+                  known.divide(quote.get().usdRate(), RATE_SHOWN).toPlainString(),
+                  pair,
+                  pair.base(),
+                  pair.quote()));
+    }
+  }
+
+  private static boolean isAbsent(FixFields fields, int tag) {
+    return NOTHING.matcher(fields.text(tag)).matches();
+  }
+}
