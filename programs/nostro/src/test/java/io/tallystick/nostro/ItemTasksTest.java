@@ -56,7 +56,8 @@ final class ItemTasksTest {
   void aPossibleDuplicateOfAManualPayInIsUsuallyMatched() throws IOException {
     bank.money.type("NORTH", 50_00, "EUR", "in-1");
     bank.load(statement("0", 100, 150, "0 C50 NORTH B1"));
-    assertThat(buttons()).containsExactly("Match, Assign, Return to payer");
+    assertThat(buttons())
+        .containsExactly("Match, Credit a further payment, Assign, Return to payer");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.tallystick.nostro;
 
+import io.tallystick.client.UserData;
 import io.tallystick.nostro.ledger.BankBooks;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
@@ -13,6 +14,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.SharedAccounts;
+import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -80,7 +82,26 @@ final class PlainMoney implements MemberMoney {
   @Override
   public List<Posting> payIn(
       String member, long amount, Nostro nostro, String reference, String text) {
-    return List.of(in(member, amount, nostro.currency(), reference).with(text));
+    return List.of(in(member, amount, nostro.currency(), reference).with("bank: " + text));
+  }
+
+  @Override
+  public Id payInId(String member, String code, String reference) {
+    return in(member, 0, code, reference).id();
+  }
+
+  /** A manual pay-in that waits for approval, with the rows that its announcement returned. */
+  List<Posting> request(String member, long amount, String reference, List<Posting> linked) {
+    List<Posting> rows = new ArrayList<>(List.of(typed(member, amount, currency, reference)));
+    rows.addAll(linked);
+    rows.add(Posting.of(ids.of("control/" + member + '/' + reference), PAY_IN, approval()));
+    return Ops.chain(rows);
+  }
+
+  private Posting typed(String member, long amount, String code, String reference) {
+    return in(member, amount, code, reference)
+        .with(new UserData(Id.ZERO, TYPED, 0))
+        .with("pay-in " + reference + " by anna");
   }
 
   private Posting in(String member, long amount, String currency, String reference) {
@@ -96,14 +117,7 @@ final class PlainMoney implements MemberMoney {
 
   /** A pay-in entered by an operator. */
   void type(String member, long amount, String currency, String reference) {
-    Posting typed = in(member, amount, currency, reference);
-    ledger
-        .submit(
-            List.of(
-                typed
-                    .with(new io.tallystick.client.UserData(typed.id(), TYPED, 0))
-                    .with(member + ' ' + reference)))
-        .join();
+    ledger.submit(List.of(typed(member, amount, currency, reference))).join();
   }
 
   /** The transfers of a pay-out. */
@@ -149,9 +163,9 @@ final class PlainMoney implements MemberMoney {
                 new Typed(
                     Typed.PAY_IN,
                     one.id(),
-                    one.note().substring(0, one.note().indexOf(' ')),
+                    one.movement().credit().split(":", -1)[1],
                     one.movement().amount(),
-                    one.note().substring(one.note().indexOf(' ') + 1),
+                    one.note().replaceAll("^pay-in | by anna$", ""),
                     one.timestampNs()))
         .toList();
   }

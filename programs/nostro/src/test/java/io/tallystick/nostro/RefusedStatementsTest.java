@@ -59,10 +59,9 @@ final class RefusedStatementsTest {
   @Test
   void aCreditWaitsWhileAnEqualPayInIsBeingApproved() throws IOException {
     TestBank bank = new TestBank(folder);
-    new BankLedger(bank.ledger, bank.money, NOSTRO, bank.tables)
-        .announcePayIn("NORTH", 5_00, "in-1");
+    bank.requestPayIn("NORTH", 5_00, "in-1");
     bank.load(STATEMENT);
-    bank.money.type("NORTH", 5_00, "EUR", "in-1");
+    bank.ledger.approveAll();
 
     assertThat(bank.has("NORTH")).isEqualTo(5_00);
     bank.approve(bank.decisions().match(bank.item(5_00).name(), List.of("in-1")));

@@ -22,6 +22,7 @@ import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -215,6 +216,21 @@ final class TestBank {
 
   ItemDecisions decisions() {
     return new ItemDecisions(new OpenItems(ledger, money, tables, NOSTRO), "anna");
+  }
+
+  /** Announces a manual pay-in as its command does, and returns the chain to submit. */
+  List<Posting> announcePayIn(String member, long amount, String reference) {
+    return money.request(
+        member,
+        amount,
+        reference,
+        new PayingBank(this, folder)
+            .announcePayIn(ledger, member, "EUR", amount, reference, any -> true));
+  }
+
+  void requestPayIn(String member, long amount, String reference) {
+    assertThat(ledger.submit(announcePayIn(member, amount, reference)).join().get(0).isWaiting())
+        .isTrue();
   }
 
   /** The second person approves a decision. */

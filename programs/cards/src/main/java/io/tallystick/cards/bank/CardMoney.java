@@ -6,6 +6,7 @@ import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.Member;
+import io.tallystick.client.Attempts;
 import io.tallystick.nostro.ledger.BankBooks;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;
@@ -19,9 +20,11 @@ import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.protocol.Id;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** Transfers of members' settlement funds and collateral for settlement banks. */
@@ -91,6 +94,12 @@ final class CardMoney implements MemberMoney {
                 Code.PAY_IN,
                 in(member, amount, nostro))
             .with(("bank: " + text).strip()));
+  }
+
+  @Override
+  public Id payInId(String member, String currency, String reference) {
+    IntFunction<Id> id = attempt -> ids.payIn(member, currency, reference, attempt);
+    return id.apply(Attempts.firstUsable(attempt -> ledger.isRefused(id.apply(attempt))));
   }
 
   private Movement in(String member, long amount, Nostro nostro) {

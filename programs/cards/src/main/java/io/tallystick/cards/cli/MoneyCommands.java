@@ -20,8 +20,11 @@ import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,17 +83,17 @@ final class MoneyCommands {
       Purpose purpose = collateral ? Purpose.COLLATERAL : Purpose.SETTLEMENT;
       Use use = collateral ? Use.COLLATERAL : Use.SETTLEMENT;
       CardBank bank = new CardBank();
-      if (cardPayments.paidIn(payment).isEmpty()) {
-        bank.announcePayIn(
-            ledger,
-            payment.member(),
-            payment.currency(),
-            payment.amount(),
-            reference,
-            nostro -> nostro.use() == use);
-      }
-      return PaymentReport.of(
-          cardPayments.payIn(payment, purpose, who(), bank.repayment(ledger, payment, use)));
+      List<Posting> linked =
+          new ArrayList<>(
+              bank.announcePayIn(
+                  ledger,
+                  payment.member(),
+                  payment.currency(),
+                  payment.amount(),
+                  reference,
+                  nostro -> nostro.use() == use));
+      linked.addAll(bank.repayment(ledger, payment, use));
+      return PaymentReport.of(cardPayments.payIn(payment, purpose, who(), linked));
     }
   }
 

@@ -86,7 +86,7 @@ public final class CardPayments {
                 "pay-in",
                 payment.reference(),
                 who);
-    return treasury.payIn(booking(row), repayment, this::approved);
+    return treasury.manualPayIn(booking(row), repayment, this::approved);
   }
 
   private Id payInId(Payment payment, int attempt) {

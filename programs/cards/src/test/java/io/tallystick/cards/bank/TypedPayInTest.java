@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -98,5 +100,37 @@ class TypedPayInTest {
     assertThat(run(1, PAY_IN))
         .contains("reported_by_bank: the bank reported this amount on " + DAY);
     assertThat(ledger.net("set:A:EUR")).isEqualTo(50_00);
+  }
+
+  @Test
+  void theApproverIsWarnedOfAnEqualPayInAndARepeatAddsNoRequest() {
+    List<String> collateral =
+        List.of("pay-in", "A", "EUR", "50", "--reference", "in-2", "--collateral");
+    run(0, PAY_IN);
+    run(0, List.of("pay-in", "A", "EUR", "50", "--reference", "in-3"));
+    run(0, PAY_IN);
+    assertThat(ledger.waiting()).hasSize(2);
+    assertThat(evidence())
+        .singleElement()
+        .asString()
+        .contains("Possible duplicate", "in-1 by anna");
+    ledger.approve(ledger.waiting().get(0));
+    ledger.declineAll();
+
+    run(0, collateral);
+
+    assertThat(evidence())
+        .singleElement()
+        .asString()
+        .contains("Possible duplicate", "in-1 by anna");
+    ledger.approveAll();
+    assertThat(run(0, collateral)).contains("before");
+  }
+
+  private List<String> evidence() {
+    return ledger.awaitingApproval().stream()
+        .filter(row -> row.code() == Codes.EVIDENCE)
+        .map(WaitingRow::note)
+        .toList();
   }
 }

@@ -1,11 +1,11 @@
 package io.tallystick.program.console;
 
 import io.tallystick.program.console.action.Precedent;
+import io.tallystick.program.ledger.EqualPayIns;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.WaitingRow;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +17,6 @@ import java.util.stream.Stream;
  * once it is used, so it cannot stop a repeat: these are shown to requester and approver instead.
  */
 public final class EarlierCredits {
-  /** Spans a weekend. */
-  private static final Duration RECENT = Duration.ofDays(4);
-
   private static final int ROWS_MAX = 5_000;
 
   private final List<WaitingRow> waiting;
@@ -43,7 +40,7 @@ public final class EarlierCredits {
    */
   public EarlierCredits(Ledger ledger, List<WaitingRow> waiting, int code, PageClock clock) {
     this.waiting = waiting.stream().filter(row -> row.code() == code).toList();
-    long fromNs = Math.max(0, ledger.newestNs() - RECENT.toNanos());
+    long fromNs = Math.max(0, ledger.newestNs() - EqualPayIns.RECENT.toNanos());
     this.booked = ledger.latest(Query.of(code).between(fromNs, Long.MAX_VALUE), ROWS_MAX);
     this.clock = clock;
   }

@@ -72,7 +72,11 @@ public final class PayInTasks {
             words)
         // With a nostro account the pay-in is announced first, so that the bank's report is
         // matched.
-        .books(Term.routine(Codes.BANK_REFERENCE));
+        .books(
+            Term.routine(Codes.BANK_REFERENCE),
+            Term.routine(Codes.BANK_TURN),
+            Term.routine(Codes.BANK_SUPERSEDED),
+            Term.routine(Codes.EVIDENCE));
   }
 
   /**

@@ -75,6 +75,17 @@ public final class Treasury {
   }
 
   /**
+   * Books money that an operator says has arrived. Another reference makes another payment, so the
+   * approver is warned of equal ones that wait, or were booked in the last days.
+   *
+   * @param linked further rows, such as those that repay the member's debt from it
+   */
+  public PaymentOutcome manualPayIn(Booking booking, List<Posting> linked, PayInChain chain) {
+    return payIn(
+        booking, linked, (row, rows) -> EqualPayIns.of(ledger, row).on(chain.of(row, rows)));
+  }
+
+  /**
    * Books a payment that may wait for approval.
    *
    * @param repayment the rows that repay the member's debt from it

@@ -20,6 +20,7 @@ import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -85,6 +86,11 @@ final class DeskMoney implements MemberMoney {
     List<Posting> chain = new ArrayList<>(rows.in(payment));
     chain.set(0, chain.get(0).with(UserData.NONE).with(("bank: " + text).strip()));
     return chain;
+  }
+
+  @Override
+  public Id payInId(String member, String currency, String reference) {
+    return rows.inId(member, currency, reference);
   }
 
   @Override

@@ -22,7 +22,10 @@ import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -93,11 +96,12 @@ final class PaymentCommands {
     @Override
     PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) {
       DeskBank program = new DeskBank(open);
-      if (!open.desk().isPaidIn(payment)) {
-        program.announcePayIn(
-            ledger, bank, payment.currency(), payment.amount(), reference, nostro -> true);
-      }
-      PaymentResult result = open.desk().payIn(payment, program.repayment(ledger, payment));
+      List<Posting> linked =
+          new ArrayList<>(
+              program.announcePayIn(
+                  ledger, bank, payment.currency(), payment.amount(), reference, nostro -> true));
+      linked.addAll(program.repayment(ledger, payment));
+      PaymentResult result = open.desk().payIn(payment, linked);
       open.desk().defaults().advance();
       return withTransfer(PaymentReport.of(result.outcome()), ledger, result);
     }

@@ -70,6 +70,7 @@ final class OpenItemCommands {
   @Command(
       description = {
         "Book an open credit or debit to a member, or to NETWORK (charges, interest).",
+        "A credit replaces the member's equal manual pay-in if that still waits.",
         APPROVAL
       },
       footer = {
@@ -91,15 +92,22 @@ final class OpenItemCommands {
         description = "Book only this part, without a sign; the rest stays open.")
     String part;
 
+    @Option(
+        names = "--further",
+        description =
+            "It is a further payment: credit it besides the member's equal manual pay-in.")
+    boolean isFurther;
+
     Assign(ProgramContext context, BankProgram program) {
       super(context, program);
     }
 
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
+      ItemDecisions chosen = isFurther ? decisions.further() : decisions;
       return part == null
-          ? decisions.assign(entry, member)
-          : decisions.assign(entry, member, amount(part, currency));
+          ? chosen.assign(entry, member)
+          : chosen.assign(entry, member, amount(part, currency));
     }
 
     @Override

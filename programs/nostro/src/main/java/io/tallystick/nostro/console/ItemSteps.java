@@ -1,5 +1,6 @@
 package io.tallystick.nostro.console;
 
+import io.tallystick.nostro.ledger.ManualPayIn;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.table.Nostro;
@@ -7,6 +8,8 @@ import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Field;
 import io.tallystick.program.console.action.Precedent;
+import io.tallystick.program.console.action.Term;
+import io.tallystick.program.ledger.Codes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,7 +22,7 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
     return switch (item.kind()) {
       case UNIDENTIFIED -> unidentified(task);
       case HELD_LINE ->
-          task.step("If it is booked already", match())
+          task.step("If it is booked already", match(""))
               .or("If it is a payment of its own", accept())
               .or("If it belongs to another member", assign())
               .or("If the member was credited manually", dismiss().then(List.of("--corrected")));
@@ -27,7 +30,7 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
           task.step("If it repeats another report", dismiss())
               .or("If it is a payment of its own", accept());
       case UNCONFIRMED ->
-          task.step("If the statement has it under another reference", match())
+          task.step("If the statement has it under another reference", match(""))
               .or(
                   "If the bank did not book it",
                   dismiss()
@@ -51,18 +54,40 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   }
 
   private Task unidentified(Task task) {
-    if (item.amount() > 0 && !item.member().isEmpty()) {
-      // Assigning a possible duplicate would credit the member twice, so it is not the usual step.
-      return task.step("If it is the manual pay-in of " + item.member(), match())
-          .or("If it is a further payment of " + item.member(), assign())
-          .or("If no member owns it", giveBack());
+    List<ManualPayIn> payIns =
+        item.amount() > 0 ? accounts.manualPayIns(nostro, item.amount()) : List.of();
+    if (!payIns.isEmpty()) {
+      return possibleDuplicate(task, payIns);
     }
     String when =
         !item.member().isEmpty()
             ? "If it belongs to " + item.member()
             : item.amount() < 0 ? "If it is a bank charge" : "Once its owner is known";
-    task.step(when, assign()).or("If it is booked already", match());
+    task.step(when, assign()).or("If it is booked already", match(""));
     return item.amount() > 0 ? task.or("If no member owns it", giveBack()) : task;
+  }
+
+  /** Assigning a possible duplicate would credit the member twice, so it is not the usual step. */
+  private Task possibleDuplicate(Task task, List<ManualPayIn> payIns) {
+    for (ManualPayIn payIn : payIns) {
+      task.step(
+          "If it is the manual pay-in " + payIn.reference() + " of " + payIn.member(),
+          match(payIn.name()));
+    }
+    payIns.stream()
+        .map(ManualPayIn::member)
+        .distinct()
+        .forEach(member -> task.or("If it is a further payment of " + member, further(member)));
+    return task.or("If it belongs to another member", assign())
+        .or("If no member owns it", giveBack());
+  }
+
+  private Action further(String member) {
+    return decision(
+            "Credit a further payment",
+            "Books " + subject() + " to " + member + ", in addition to its manual pay-in.",
+            "assign")
+        .then(List.of(member, "--further"));
   }
 
   private String subject() {
@@ -78,6 +103,8 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   private Action decision(String button, String effect, String verb) {
     return new Action(button, effect, accounts.command("item", verb, item.name()))
         .concerns(item.name())
+        // A credit is announced before it is requested.
+        .books(Term.routine(Codes.BANK_REFERENCE))
         .previewed();
   }
 
@@ -113,14 +140,14 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
                 .optional());
   }
 
-  private Action match() {
+  private Action match(String suggestion) {
     return decision(
             "Match",
             "States that "
                 + subject()
                 + " is the same money as other items, a manual pay-in, a draw or an order.",
             "match")
-        .asks(Field.list("others", "Their names or references, separated by commas"));
+        .asks(Field.list("others", "Their names or references, separated by commas", suggestion));
   }
 
   private Action accept() {

@@ -5,6 +5,7 @@ import io.tallystick.nostro.desk.OrderLine;
 import io.tallystick.nostro.ledger.Backlog;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.ledger.ManualPayIn;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.ledger.OrderBook;
@@ -123,6 +124,11 @@ public final class NostroAccounts {
   private OpenItems openItems(Nostro nostro) {
     return items.computeIfAbsent(
         nostro, one -> new OpenItems(ledger, money, tables, one, registers));
+  }
+
+  /** The manual pay-ins that a credit of this amount may repeat. */
+  List<ManualPayIn> manualPayIns(Nostro nostro, long amount) {
+    return openItems(nostro).bank().manualPayIns(amount);
   }
 
   List<Item> items(Nostro nostro) {

@@ -8,8 +8,12 @@ import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.UndecidedView;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The program that uses the settlement banks: card clearing or the currency desk. */
@@ -27,26 +31,33 @@ public interface BankProgram {
   int scale(Ledger ledger, String currency);
 
   /**
-   * Records that an operator enters a pay-in: an equal credit from the bank then waits for a
-   * decision, even before the pay-in is approved. Refuses one that the bank has already reported,
-   * since it would count twice.
+   * Runs {@link BankLedger#announcePayIn} for each account that may receive a manual pay-in, unless
+   * that pay-in is booked.
    *
    * @param mayReceive selects among the nostro accounts of the currency
+   * @return rows to link with the pay-in
    */
-  default void announcePayIn(
+  default List<Posting> announcePayIn(
       Ledger ledger,
       String member,
       String currency,
       long amount,
       String reference,
       Predicate<Nostro> mayReceive) {
-    BankTables tables = tables(ledger);
-    for (Nostro nostro : tables.nostros()) {
-      if (nostro.currency().equals(currency) && mayReceive.test(nostro)) {
-        new BankLedger(ledger, money(ledger), nostro, tables)
-            .announcePayIn(member, amount, reference);
-      }
+    MemberMoney money = money(ledger);
+    Optional<Settled> booked = ledger.find(money.payInId(member, currency, reference));
+    if (booked.filter(row -> row.code() == Codes.BANK_SUPERSEDED).isPresent()) {
+      throw BankLedger.reportedByBank(
+          "the bank reported this payment, and its report has replaced the pay-in "
+              + reference
+              + ": see bank reconcile");
     }
+    BankTables tables = tables(ledger);
+    return tables.nostros().stream()
+        .filter(one -> booked.isEmpty() && one.currency().equals(currency) && mayReceive.test(one))
+        .map(one -> new BankLedger(ledger, money, one, tables))
+        .flatMap(bank -> bank.announcePayIn(member, amount, reference).stream())
+        .toList();
   }
 
   /** Repays members' debts from what a settlement has just credited them. */

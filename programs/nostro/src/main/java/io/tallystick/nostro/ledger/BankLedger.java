@@ -18,7 +18,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
-import java.time.Duration;
+import io.tallystick.protocol.Id;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -186,28 +186,44 @@ public final class BankLedger {
     return orders.inFlight(nostro, atNs);
   }
 
+  DuplicateCredits duplicates() {
+    return new DuplicateCredits(
+        ledger, money, nostro, one -> one.timestampNs() >= firstNs() && isUnmatched(one));
+  }
+
+  /** The manual pay-ins that a credit of this amount may repeat, booked ones first. */
+  public List<ManualPayIn> manualPayIns(long amount) {
+    return duplicates().manualPayIns(any -> true, amount, LocalDate.EPOCH);
+  }
+
   /**
-   * Records that an operator enters a pay-in: an equal credit from the bank then waits for a
-   * decision, even before the pay-in is approved. Refuses one that the bank has already reported,
-   * since it would count twice.
+   * Announces a manual pay-in, so that an equal credit from the bank waits for a decision even
+   * before the pay-in is approved.
+   *
+   * @return rows to link with the pay-in; see {@link DuplicateCredits}
+   * @throws TallystickException {@code reported_by_bank} if it would count twice
    */
-  public void announcePayIn(String member, long amount, String reference) {
-    long nowNs = register.catchUp().readToNs();
+  public List<Posting> announcePayIn(String member, long amount, String reference) {
+    CreditRequest request = CreditRequest.ofPayIn(member, amount, reference);
+    DuplicateCredits duplicates = duplicates();
+    duplicates.announce(request);
+    // A load that has missed the announcement takes this turn first, or loses it and reads again.
+    Posting turn = new EntryRows(money.program(), nostro).turn(register.catchUp().turns() + 1);
+    ledger.submit(List.of(turn)).join();
+    if (duplicates.isAwaitingDecision(request)) {
+      throw reportedByBank(
+          "the bank reported this amount, and a request to credit it to %s awaits approval. Approve or decline that request"
+              .formatted(member));
+    }
+    Id id = money.payInId(member, nostro.currency(), reference);
+    List<Posting> rows = duplicates.supersede(member, amount, one -> !one.isPayIn(), id);
+    long sinceNs = register.catchUp().readToNs() - DuplicateCredits.LAG.toNanos();
     register.books().payments().stream()
         .filter(one -> one.place().isOfMember() && one.placement().subject().equals(member))
-        .filter(one -> one.amount() == amount && isRecent(one, nowNs - ManualPayIns.LAG_NS))
+        .filter(one -> one.amount() == amount && isRecent(one, sinceNs))
         .findFirst()
         .ifPresent(this::refuse);
-    ledger.open(accounts.of(nostro));
-    Posting request =
-        new PayInRequest(member, amount, reference)
-            .row(
-                new BankIds(money.program()),
-                accounts,
-                nostro,
-                nowNs / Duration.ofDays(1).toNanos());
-    Checks.that(
-        ledger.submit(List.of(request)).join().get(0).isSettled(), "a request is recorded once");
+    return rows;
   }
 
   /** A forward-dated credit is recent until some days after its value date. */
@@ -218,9 +234,7 @@ public final class BankLedger {
   }
 
   private void refuse(BankPayment reported) {
-    throw TallystickException.of(
-        ErrorKind.CONFLICT,
-        "reported_by_bank",
+    throw reportedByBank(
         "the bank reported this amount on "
             + reported.reported()
             + " (entry "
@@ -234,6 +248,11 @@ public final class BankLedger {
             + ". If more has come, load the bank's next statement");
   }
 
+  /** The refusal of a manual pay-in that would count twice. */
+  public static TallystickException reportedByBank(String message) {
+    return TallystickException.of(ErrorKind.CONFLICT, "reported_by_bank", message);
+  }
+
   /** Manual pay-ins from the first day of the pool until a time, that no entry is matched with. */
   public List<Typed> typedPayIns(long atNs) {
     List<Typed> typed = money.typedPayIns(nostro, firstNs(), atNs);
@@ -244,9 +263,11 @@ public final class BankLedger {
   }
 
   private List<Typed> unmatched(List<Typed> typed) {
-    return typed.stream()
-        .filter(one -> pool.stream().noneMatch(account -> register(account).isMatched(one)))
-        .toList();
+    return typed.stream().filter(this::isUnmatched).toList();
+  }
+
+  private boolean isUnmatched(Typed typed) {
+    return pool.stream().noneMatch(account -> register(account).isMatched(typed));
   }
 
   private long membersMoney(long atNs) {

@@ -75,16 +75,23 @@ final class EntryBook {
     this.suspended = suspended;
     this.records = new EntryRows(money.program(), nostro);
     Debts debts = new Debts(ledger, money);
-    ManualPayIns typed = new ManualPayIns(ledger, money, nostro, register);
-    this.moneyRows = new MoneyRows(money, debts, nostro);
+    DuplicateCredits duplicates =
+        new DuplicateCredits(ledger, money, nostro, one -> !register.isMatched(one));
+    this.moneyRows =
+        new MoneyRows(
+            money,
+            debts,
+            nostro,
+            (member, amount, row) ->
+                duplicates.supersede(member, amount, CreditRequest::isPayIn, row));
     this.reversals = new ReversalRule(register.books());
-    this.classifier = new EntryClassifier(money, nostro, orders, typed, reversals);
+    this.classifier = new EntryClassifier(money, nostro, orders, duplicates, reversals);
     this.forgotten = new ForgottenEntries(money, tables, nostro, orders);
     this.moves = new PaymentMoves(register, batch, records, moneyRows);
     this.valueDates = new ValueDates(register.books(), batch, moves, classifier, suspended, today);
     batch.afterFlush(forgotten::readAgain);
     batch.afterFlush(debts::readAgain);
-    batch.afterFlush(typed::readAgain);
+    batch.afterFlush(duplicates::readAgain);
   }
 
   ValueDates valueDates() {
@@ -299,7 +306,7 @@ final class EntryBook {
         EntryClassifier.Decision decision =
             classifier
                 .payIn(
-                    suspended.containsKey(number) ? "" : line.placement().subject(), line.amount())
+                    suspended.containsKey(number) ? "" : line.placement().subject(), line.first())
                 .from(line.forwardTo(today));
         moves.move(line, line.placement(), decision.placement(), "", number);
         batch.count(decision.purpose());

@@ -21,7 +21,7 @@ final class EntryClassifier {
   private final MemberMoney money;
   private final Nostro nostro;
   private final OrderBook orders;
-  private final ManualPayIns typed;
+  private final DuplicateCredits duplicates;
   private final ReversalRule reversals;
 
   /**
@@ -67,12 +67,12 @@ final class EntryClassifier {
       MemberMoney money,
       Nostro nostro,
       OrderBook orders,
-      ManualPayIns typed,
+      DuplicateCredits duplicates,
       ReversalRule reversals) {
     this.money = money;
     this.nostro = nostro;
     this.orders = orders;
-    this.typed = typed;
+    this.duplicates = duplicates;
     this.reversals = reversals;
   }
 
@@ -109,7 +109,7 @@ final class EntryClassifier {
     }
     return entry.isReturn()
         ? Decision.open("return of an unknown payment", false)
-        : payIn(report.payer().member(), report.amount());
+        : payIn(report.payer().member(), report);
   }
 
   /** The member whose pay-in an entry is if it is a payment of its own; empty for none. */
@@ -123,16 +123,17 @@ final class EntryClassifier {
   }
 
   /** A credit of a member, or an unidentified one if the member is empty. */
-  Decision payIn(String member, long amount) {
+  Decision payIn(String member, Report report) {
     if (member.isEmpty()) {
       return Decision.open("", false);
     }
     if (!money.has(member, nostro.currency())) {
       return Decision.open("credit for " + member + ", which has no " + nostro.currency(), false);
     }
-    return typed.has(member, amount)
-        ? Decision.of(Purpose.PERHAPS_TYPED, Placement.of(Place.SUSPENSE, member))
-        : Decision.of(Purpose.PAY_IN, Placement.of(Place.PAID_IN, member));
+    LocalDate day = LocalDate.ofEpochDay(report.earliestDay());
+    return duplicates.manualPayIns(member::equals, report.amount(), day).isEmpty()
+        ? Decision.of(Purpose.PAY_IN, Placement.of(Place.PAID_IN, member))
+        : Decision.of(Purpose.PERHAPS_TYPED, Placement.of(Place.SUSPENSE, member));
   }
 
   /** Where a forward-dated credit goes once it is available. */
@@ -150,7 +151,7 @@ final class EntryClassifier {
       }
     }
     if (to.place().isOfMember() && !money.has(to.subject(), nostro.currency())) {
-      return payIn(to.subject(), credit.amount());
+      return payIn(to.subject(), credit.first());
     }
     return Decision.of(Purpose.PAY_IN, to);
   }
@@ -191,7 +192,7 @@ final class EntryClassifier {
   /** The member that has a payment's money; empty for none. */
   static Optional<String> member(BankPayment payment) {
     if (payment.place() == Place.TYPED) {
-      return Optional.of(ManualPayIns.member(payment.placement())).filter(name -> !name.isEmpty());
+      return Optional.of(ManualPayIn.member(payment.placement())).filter(name -> !name.isEmpty());
     }
     return payment.place().isOfMember()
         ? Optional.of(payment.placement().subject())

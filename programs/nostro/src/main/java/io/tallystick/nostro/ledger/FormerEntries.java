@@ -227,7 +227,7 @@ final class FormerEntries {
       return Optional.empty();
     }
     String typed = KeyedIds.hex(row.data().data128());
-    item.get().move(ManualPayIns.placement(typed, item.get().placement().subject()), 1);
+    item.get().move(ManualPayIn.placement(typed, item.get().placement().subject()), 1);
     return Optional.of(typed);
   }
 

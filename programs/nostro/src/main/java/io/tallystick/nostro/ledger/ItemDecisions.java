@@ -2,9 +2,6 @@ package io.tallystick.nostro.ledger;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.Attempts;
-import io.tallystick.client.ChainResult;
-import io.tallystick.client.RowResult;
 import io.tallystick.nostro.ledger.MemberMoney.Typed;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Dispute;
@@ -14,49 +11,53 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
-import io.tallystick.program.ledger.ChainAttempts;
-import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.protocol.Id;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Ends open items, each time with the approval of a second person. A decision is checked before the
- * ledger sees it, and its ids follow from its content, so a mistyped command uses nothing up.
- */
+/** Ends open items, each time with the approval of a second person. */
 public final class ItemDecisions {
-  private static final String NETWORK = "NETWORK";
+  /** Where the originals of a decision's evidence come from. */
+  static final String ENTRY = "the bank's entry";
 
-  /** A chain that waits for approval has at most 256 rows. */
-  private static final int ROWS_MAX = 254;
+  private static final String NETWORK = "NETWORK";
 
   private final OpenItems items;
   private final Ledger ledger;
   private final MemberMoney money;
   private final Nostro nostro;
-  private final BankIds ids;
-  private final String who;
+  private final ItemRequests requests;
+  private final boolean isFurther;
 
   /** Decisions of the operator {@code who}. */
   public ItemDecisions(OpenItems items, String who) {
+    this(items, new ItemRequests(items, who), /* isFurther= */ false);
+  }
+
+  private ItemDecisions(OpenItems items, ItemRequests requests, boolean isFurther) {
     this.items = items;
     this.ledger = items.ledger();
     this.money = items.money();
     this.nostro = items.nostro();
-    this.ids = new BankIds(money.program());
-    this.who = who;
+    this.requests = requests;
+    this.isFurther = isFurther;
+  }
+
+  /** Returns a copy that assigns a credit in addition to the member's equal manual pay-ins. */
+  public ItemDecisions further() {
+    return new ItemDecisions(items, requests, /* isFurther= */ true);
   }
 
   /** Books a credit or a debit to a member, or to {@code NETWORK}. */
@@ -71,9 +72,17 @@ public final class ItemDecisions {
             ItemKind.GAP,
             ItemKind.DIFFERENCE);
     Placement to = owner(member.toUpperCase(Locale.ROOT));
-    return submit(
+    // An item that is listed as a possible duplicate has warned the operator of a booked pay-in.
+    boolean isWarned =
+        finding
+            .payment()
+            .map(one -> one.placement().atOnce())
+            .equals(Optional.of(Placement.of(Place.SUSPENSE, to.subject())));
+    return requests.submit(
         finding.item().name() + " assigned to " + member.toUpperCase(Locale.ROOT),
+        assignment(finding, member),
         rows -> {
+          rows.sameAs(payIn -> !isFurther && (payIn.isWaiting() || !isWarned));
           if (finding.item().kind() == ItemKind.DIFFERENCE) {
             rows.useDifference();
             rows.money(finding.item().amount(), Placement.of(Place.HELD, ""), to);
@@ -105,9 +114,11 @@ public final class ItemDecisions {
     }
     Placement to = owner(member.toUpperCase(Locale.ROOT));
     long signed = item.amount() < 0 ? -part : part;
-    return submit(
+    return requests.submit(
         "part of " + item.name() + " assigned to " + member.toUpperCase(Locale.ROOT),
+        assignment(finding, member).typed("Amount", text(part), ENTRY, text(item.amount())),
         rows -> {
+          rows.sameAs(payIn -> !isFurther);
           rows.move(rows.payment(finding), new Placement(Place.CLOSED, "", "split", false));
           Placement rest = new Placement(Place.SUSPENSE, "", "rest of " + item.name(), false);
           String key = items.nostro().name() + "/split/" + item.name();
@@ -115,6 +126,34 @@ public final class ItemDecisions {
           rows.internal(key + "/part", signed, to.from(valueDate), item.day());
           rows.internal(key + "/rest", item.amount() - signed, rest.from(valueDate), item.day());
         });
+  }
+
+  private Evidence assignment(Finding finding, String member) {
+    OpenItem item = items.worded(finding);
+    return original(item).typed("Member", member.toUpperCase(Locale.ROOT), ENTRY, item.member());
+  }
+
+  /** What the bank has reported, since the rows of a decision name an item only by its key. */
+  private Evidence original(OpenItem item) {
+    Counterparty party = item.party();
+    String details =
+        Stream.of(party.name(), party.bic(), party.account(), item.text())
+            .filter(one -> !one.isEmpty())
+            .map(one -> ", \"" + one + '"')
+            .collect(Collectors.joining());
+    return Evidence.NONE.and(
+        "Item %s: a %s of %s on %s%s."
+            .formatted(
+                item.name(),
+                item.amount() < 0 ? "debit" : "credit",
+                text(item.amount()),
+                item.day(),
+                details));
+  }
+
+  private String text(long amount) {
+    int scale = ledger.scales(Set.of(nostro.currency())).get(nostro.currency());
+    return MinorUnits.format(Math.abs(amount), scale) + ' ' + nostro.currency();
   }
 
   private Placement owner(String member) {
@@ -154,7 +193,10 @@ public final class ItemDecisions {
             ItemKind.GAP);
     Consumer<ItemRows> decision =
         new ItemMatch(items, standing, item, () -> owner(NETWORK)).with(others);
-    return submit(item.item().name() + " matched with " + String.join(" ", others), decision);
+    return requests.submit(
+        item.item().name() + " matched with " + String.join(" ", others),
+        original(items.worded(item)),
+        decision);
   }
 
   /**
@@ -176,8 +218,15 @@ public final class ItemDecisions {
             ItemKind.INCOMPLETE);
     String why = finding.item().name() + " dismissed" + (isCorrected ? " as corrected" : "");
     if (finding.payment().isEmpty()) {
-      return submit(why, rows -> rows.end(finding.key(), Dispute.End.DISMISSED));
+      return requests.submit(
+          why, Evidence.NONE, rows -> rows.end(finding.key(), Dispute.End.DISMISSED));
     }
+    Evidence shown = original(items.worded(finding));
+    Evidence evidence =
+        isCorrected
+            ? shown.and(
+                "The requester states that the member's account was corrected manually, so it stays as it is.")
+            : shown;
     BankPayment payment = finding.payment().get();
     if (finding.item().kind() == ItemKind.HELD_LINE) {
       if (!isCorrected) {
@@ -187,11 +236,13 @@ public final class ItemDecisions {
                 + name
                 + ", so the bank has booked it: match, accept or assign it. If the member was credited manually, add --corrected");
       }
-      return submit(
+      return requests.submit(
           why,
+          evidence,
           rows -> rows.move(payment, new Placement(Place.CLOSED, "", "corrected manually", false)));
     }
-    return submit(why, rows -> dismiss(rows, payment, isCorrected, standing.today()));
+    return requests.submit(
+        why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
   }
 
   private static void dismiss(
@@ -221,12 +272,24 @@ public final class ItemDecisions {
         item(standing, name, ItemKind.HELD_LINE, ItemKind.HELD_NOTICE, ItemKind.CONFLICT);
     String why = finding.item().name() + " accepted";
     if (finding.payment().isEmpty()) {
-      return submit(why, rows -> rows.end(finding.key(), Dispute.End.ACCEPTED));
+      return requests.submit(
+          why, Evidence.NONE, rows -> rows.end(finding.key(), Dispute.End.ACCEPTED));
     }
-    String member = finding.item().member();
-    boolean isPayIn = !member.isEmpty() && money.has(member, nostro.currency());
-    Placement to = isPayIn ? Placement.of(Place.PAID_IN, member) : Placement.SUSPENSE;
-    return submit(why, rows -> rows.move(finding.payment().get(), to));
+    Placement to = accepted(finding.item());
+    return requests.submit(
+        why, original(items.worded(finding)), rows -> rows.move(finding.payment().get(), to));
+  }
+
+  /** Being no repeat of another report, it may still be a manual pay-in. */
+  private Placement accepted(OpenItem item) {
+    String member = item.member();
+    if (member.isEmpty() || !money.has(member, nostro.currency())) {
+      return Placement.SUSPENSE;
+    }
+    boolean isTyped =
+        items.bank().manualPayIns(item.amount()).stream()
+            .anyMatch(one -> one.member().equals(member));
+    return Placement.of(isTyped ? Place.SUSPENSE : Place.PAID_IN, member);
   }
 
   private PaymentOutcome advance(BankPayment credit) {
@@ -237,8 +300,10 @@ public final class ItemDecisions {
           name + " returns an order: take it back, accept it, then match it with the order");
     }
     LocalDate valueDate = credit.placement().valueDate().orElseThrow();
-    return submit(
-        name + " made available before its value date " + valueDate, rows -> rows.advance(credit));
+    return requests.submit(
+        name + " made available before its value date " + valueDate,
+        Evidence.NONE.typed("Value date", "at once", ENTRY, valueDate.toString()),
+        rows -> rows.advance(credit));
   }
 
   /**
@@ -255,8 +320,9 @@ public final class ItemDecisions {
       throw refused(
           "entry_not_attributed", name + " cannot be taken back: " + Findings.describe(payment));
     }
-    return submit(
+    return requests.submit(
         items.bank().name(payment) + " taken back",
+        Evidence.NONE,
         rows -> {
           rows.move(
               payment,
@@ -283,8 +349,9 @@ public final class ItemDecisions {
   }
 
   private PaymentOutcome takeBack(Typed typed) {
-    return submit(
+    return requests.submit(
         "pay-in " + typed.member() + '/' + typed.reference() + " taken back",
+        Evidence.NONE,
         rows -> {
           rows.use(typed);
           rows.money(
@@ -307,66 +374,5 @@ public final class ItemDecisions {
 
   static TallystickException refused(String code, String message) {
     return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
-  }
-
-  private PaymentOutcome submit(String what, Consumer<ItemRows> decision) {
-    ledger.open(new BankAccounts(money.program()).of(nostro));
-    String why = what + " by " + who;
-    // A repeated command builds an equal chain, so it adds no second request for approval.
-    String content =
-        rows("draft", why, decision).stream()
-            .map(row -> row.id() + " " + row.movement())
-            .collect(Collectors.joining(" ", what, ""));
-    String digest = KeyedIds.hex(ids.digest(content));
-    List<Posting> chain =
-        Attempts.first(
-            attempt -> usable(nostro.name() + '/' + digest + '/' + attempt, what, why, decision));
-    return outcome(what, ledger.submit(Ops.chain(chain)).join());
-  }
-
-  /** The chain of one attempt; empty if a refusal has used up an id that the next one changes. */
-  private Optional<List<Posting>> usable(
-      String key, String what, String why, Consumer<ItemRows> decision) {
-    List<Posting> chain = new ArrayList<>();
-    chain.add(
-        Posting.of(ids.of("control/" + key), Codes.BANK_ASSIGNED, money.approval())
-            .with(EntryNote.line(why, 200)));
-    chain.addAll(rows(key, why, decision));
-    Optional<Id> usedUp = new ChainAttempts(ledger).firstUsedUp(chain);
-    if (usedUp.isEmpty()) {
-      return Optional.of(chain);
-    }
-    if (rows("draft", why, decision).stream().anyMatch(row -> row.id().equals(usedUp.get()))) {
-      throw refused(RowResult.ID_ALREADY_FAILED, "the ledger refused this before: " + what);
-    }
-    return Optional.empty();
-  }
-
-  private List<Posting> rows(String key, String why, Consumer<ItemRows> decision) {
-    ItemRows rows = new ItemRows(items, key, why);
-    decision.accept(rows);
-    if (rows.all().size() > ROWS_MAX) {
-      throw refused(
-          "too_many_items",
-          "one approval covers at most " + ROWS_MAX + " transfers: name fewer items");
-    }
-    return rows.all();
-  }
-
-  private static PaymentOutcome outcome(String what, List<RowResult> results) {
-    if (results.get(0).isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (results.get(0).isSettled()) {
-      return results.get(0).isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
-    }
-    String result = ChainResult.of(results).code();
-    throw refused(
-        result,
-        result.equals("authorisation_required")
-            ? Ops.POLICY_MISSING
-            : "the ledger refused this ("
-                + what
-                + "): check bank item list, then repeat the command");
   }
 }

@@ -9,6 +9,7 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -111,9 +112,18 @@ final class ItemMatch {
               .orElse(typed.get(0));
       String member = chosen.kind().equals(Typed.PAY_IN) ? chosen.member() : "";
       return rows -> {
-        rows.move(rows.payment(item), ManualPayIns.placement(chosen.id().toString(), member));
+        rows.move(rows.payment(item), ManualPayIn.placement(chosen.id().toString(), member));
         rows.use(chosen);
+        rows.show(
+            shown -> shown.typed("Member", member, ItemDecisions.ENTRY, item.item().member()));
       };
+    }
+    Optional<ManualPayIn> waiting =
+        items.bank().manualPayIns(amount).stream()
+            .filter(one -> one.reference().equals(reference) || one.name().equals(reference))
+            .max(Comparator.comparing(one -> one.member().equals(item.item().member())));
+    if (waiting.isPresent()) {
+      return withWaiting(waiting.get());
     }
     OrderBook orders = items.bank().orders();
     OrderBook.Placed order =
@@ -127,6 +137,17 @@ final class ItemMatch {
                         reference
                             + " names no item, no order, and no unmatched pay-in or draw of this amount"));
     return withOrder(orders.match(order, amount, item.key()));
+  }
+
+  /** The entry credits the member in its place, so the pay-in's own fate no longer matters. */
+  private Consumer<ItemRows> withWaiting(ManualPayIn payIn) {
+    return rows -> {
+      rows.move(rows.payment(item), Placement.of(Place.PAID_IN, payIn.member()));
+      rows.sameAs(one -> one.name().equals(payIn.name()));
+      rows.show(
+          shown ->
+              shown.typed("Member", payIn.member(), ItemDecisions.ENTRY, item.item().member()));
+    };
   }
 
   private Consumer<ItemRows> withOrder(OrderBook.OrderEntry entry) {

@@ -12,11 +12,15 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Collects the rows of one decision of operators. They fail if what they concern has changed. */
 final class ItemRows {
@@ -27,6 +31,9 @@ final class ItemRows {
   private final String key;
   private final String why;
   private final List<Posting> rows = new ArrayList<>();
+  private final List<CreditRequest> credits = new ArrayList<>();
+  private Predicate<ManualPayIn> isSame = any -> true;
+  private Evidence evidence = Evidence.NONE;
 
   /**
    * An empty decision.
@@ -39,13 +46,42 @@ final class ItemRows {
     this.register = items.bank().register();
     this.records = new EntryRows(items.money().program(), items.nostro());
     this.moneyRows =
-        new MoneyRows(items.money(), new Debts(items.ledger(), items.money()), items.nostro());
+        new MoneyRows(
+            items.money(), new Debts(items.ledger(), items.money()), items.nostro(), this::credit);
     this.key = key;
     this.why = EntryNote.line(why, 140);
   }
 
   List<Posting> all() {
     return rows;
+  }
+
+  private List<Posting> credit(String member, long amount, Id row) {
+    credits.add(CreditRequest.ofDecision(member, amount, row));
+    return List.of();
+  }
+
+  /** The payments that it credits to members. */
+  List<CreditRequest> credits() {
+    return credits;
+  }
+
+  /** Narrows the equal manual pay-ins that are the same money as its credit; by default all are. */
+  void sameAs(Predicate<ManualPayIn> payIns) {
+    isSame = payIns;
+  }
+
+  boolean isSameAs(ManualPayIn payIn) {
+    return isSame.test(payIn);
+  }
+
+  /** Adds to what the approver reads. */
+  void show(UnaryOperator<Evidence> more) {
+    evidence = more.apply(evidence);
+  }
+
+  Evidence evidence() {
+    return evidence;
   }
 
   /** The payment of an item. For a gap it is recorded first, as held. */

@@ -4,6 +4,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
+import io.tallystick.protocol.Id;
 import java.util.Collection;
 import java.util.List;
 
@@ -44,6 +45,11 @@ public interface MemberMoney {
    * @param text for the note
    */
   List<Posting> payIn(String member, long amount, Nostro nostro, String reference, String text);
+
+  /**
+   * The id of the transfer that credits a manual pay-in: the one that has settled, or still can.
+   */
+  Id payInId(String member, String currency, String reference);
 
   /** Transfers that debit a member, whose balance must suffice. */
   List<Posting> takeBack(String member, long amount, Nostro nostro, String reference, String text);

@@ -22,8 +22,20 @@ final class MoneyRows {
   private final Debts debts;
   private final BankIds ids;
   private final BankAccounts accounts;
+  private final Guard guard;
 
-  MoneyRows(MemberMoney money, Debts debts, Nostro nostro) {
+  /** Sees every payment that reaches a member, now or on its value date. */
+  interface Guard {
+    /**
+     * Returns rows to link with the credit.
+     *
+     * @param row the id of one of the credit's rows
+     */
+    List<Posting> credit(String member, long amount, Id row);
+  }
+
+  MoneyRows(MemberMoney money, Debts debts, Nostro nostro, Guard guard) {
+    this.guard = guard;
     this.money = money;
     this.nostro = nostro;
     this.debts = debts;
@@ -55,6 +67,9 @@ final class MoneyRows {
         moveAvailable(
             amount, from.isForward() ? NOWHERE : from, to.isForward() ? NOWHERE : to, key, text));
     to.valueDate().ifPresent(date -> rows.add(forward("forward-in/" + key, in, date, text)));
+    if (amount > 0 && to.place().isOfMember() && !from.place().isOfMember()) {
+      rows.addAll(guard.credit(to.subject(), amount, rows.get(0).id()));
+    }
     return rows;
   }
 

@@ -139,7 +139,11 @@ public final class OpenItems {
   }
 
   public Optional<OpenItem> find(String name) {
-    return finding(bank.standing(), name).map(one -> worded(List.of(one)).get(0));
+    return finding(bank.standing(), name).map(this::worded);
+  }
+
+  OpenItem worded(Finding finding) {
+    return worded(List.of(finding)).get(0);
   }
 
   static Optional<Finding> finding(Standing standing, String name) {

@@ -256,7 +256,7 @@ final class RegisterState implements Projection.State {
     Placement to = Notes.placement(note);
     // A reversal takes the money back from the member, so its manual pay-in stays explained.
     if (payment.place() == Place.TYPED && to.place() != Place.TYPED && to.place() != Place.OFFSET) {
-      matchedTyped.remove(ManualPayIns.id(payment.placement()));
+      matchedTyped.remove(ManualPayIn.id(payment.placement()));
     }
     payment.move(to, note.path("move").asInt());
     addMember(to);

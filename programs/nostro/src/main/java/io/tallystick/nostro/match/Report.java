@@ -54,7 +54,7 @@ public record Report(
   }
 
   /** The first day on which it may have been booked: a value day can lie after the report. */
-  int earliestDay() {
+  public int earliestDay() {
     return bookingDay == UNDATED ? Math.min(valueDay, reportedDay) : bookingDay;
   }
 

@@ -63,7 +63,7 @@ public final class QueueFunding {
         Posting.of(ids.money("in", money.name(), money.currency(), 0), QueueCode.PAY_IN, movement)
             .with("pay-in " + money.name() + " by " + who);
     List<Posting> repayment = debt(money) > 0 ? List.of(repayment(money)) : List.of();
-    return treasury.payIn(booking(money, attempt -> posting), repayment, this::approved);
+    return treasury.manualPayIn(booking(money, attempt -> posting), repayment, this::approved);
   }
 
   private List<Posting> approved(Posting payIn, List<Posting> repayment) {

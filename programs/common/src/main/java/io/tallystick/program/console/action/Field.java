@@ -49,8 +49,8 @@ public record Field(
     return new Field("rate", label, Kind.RATE, "", value.toPlainString(), true, List.of(), 0);
   }
 
-  public static Field list(String name, String label) {
-    return new Field(name, label, Kind.LIST, "", "", true, List.of(), 0);
+  public static Field list(String name, String label, String value) {
+    return new Field(name, label, Kind.LIST, "", value, true, List.of(), 0);
   }
 
   /**

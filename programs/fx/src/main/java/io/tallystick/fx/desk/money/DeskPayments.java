@@ -62,7 +62,7 @@ public final class DeskPayments {
     check(payment);
     Posting row = rows.credit(payment);
     PaymentOutcome outcome =
-        treasury.payIn(
+        treasury.manualPayIn(
             booking(payment, row, "pay-in"),
             repayment,
             (first, repaying) -> rows.in(payment, first, repaying));
