@@ -37,18 +37,16 @@ public final class CardBank implements BankProgram {
       Set.of(TableName.MEMBERS, TableName.NOSTROS, TableName.SETTLEMENT_INSTRUCTIONS);
 
   private final BankBooks books = new BankBooks();
-
-  /** Null until an order needs a date. Card clearing has no table of holidays. */
-  private Calendars calendars;
+  private final Catalogue.Parsed parsed = new Catalogue.Parsed();
 
   @Override
   public MemberMoney money(Ledger ledger) {
-    return new CardMoney(ledger, books, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE));
+    return new CardMoney(ledger, books, new Catalogue(ledger, parsed).membersAsOf(Long.MAX_VALUE));
   }
 
   @Override
   public BankTables tables(Ledger ledger) {
-    Catalogue catalogue = new Catalogue(ledger);
+    Catalogue catalogue = new Catalogue(ledger, parsed);
     if (catalogue.inForce(TableName.MEMBERS, Long.MAX_VALUE).isEmpty()) {
       // A server may start before its tables are loaded.
       return new BankTables(List.of(), List.of(), List.of());
@@ -57,12 +55,10 @@ public final class CardBank implements BankProgram {
     return new BankTables(tables.nostros(), tables.instructions(), tables.members().keySet());
   }
 
+  /** Card clearing has no table of holidays. */
   @Override
-  public synchronized Calendars calendars(Ledger ledger) {
-    if (calendars == null) {
-      calendars = ShippedCalendars.read();
-    }
-    return calendars;
+  public Calendars calendars(Ledger ledger) {
+    return ShippedCalendars.read();
   }
 
   @Override
@@ -78,7 +74,7 @@ public final class CardBank implements BankProgram {
   public Optional<List<TableName>> load(
       Ledger ledger, Map<TableName, List<Row>> files, String who) {
     int version =
-        new Catalogue(ledger)
+        new Catalogue(ledger, parsed)
             .inForce(TableName.NOSTROS, Long.MAX_VALUE)
             .map(change -> change.data().data32())
             .orElse(0);

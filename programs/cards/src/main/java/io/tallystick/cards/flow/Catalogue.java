@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads the tables in force at a given time from the ledger. Not thread-safe. */
 public final class Catalogue {
@@ -33,16 +34,25 @@ public final class Catalogue {
   private final Ids ids = new Ids();
   private final Map<TableName, NumberedTransfers> changes = new EnumMap<>(TableName.class);
 
-  /** The latest rows of each table, and the change that put them in force. */
-  private final Map<TableName, Version> read = new EnumMap<>(TableName.class);
+  private final Parsed parsed;
 
   private Map<TableName, Id> latestVersions = Map.of();
   private Tables latest;
 
   private record Version(Id version, List<Row> rows) {}
 
+  /** The rows of each table that were read last. Catalogues on several threads may share them. */
+  public static final class Parsed {
+    private final Map<TableName, Version> byTable = new ConcurrentHashMap<>();
+  }
+
   public Catalogue(Ledger ledger) {
+    this(ledger, new Parsed());
+  }
+
+  public Catalogue(Ledger ledger, Parsed parsed) {
     this.ledger = ledger;
+    this.parsed = parsed;
     for (TableName table : TableName.values()) {
       changes.put(
           table, new NumberedTransfers(ledger, number -> TableStore.change(table, number, ids)));
@@ -141,10 +151,10 @@ public final class Catalogue {
   }
 
   private List<Row> rows(TableName table, Settled change) {
-    Version known = read.get(table);
+    Version known = parsed.byTable.get(table);
     if (known == null || !known.version().equals(version(change))) {
       known = new Version(version(change), parse(table, text(change)));
-      read.put(table, known);
+      parsed.byTable.put(table, known);
     }
     return known.rows();
   }

@@ -19,9 +19,15 @@ public final class ShippedCalendars {
 
   private ShippedCalendars() {}
 
+  /** Parsed on first use, since servers ask for them in every round. */
+  private static final class All {
+    static final Calendars CALENDARS =
+        new Calendars(CURRENCIES.stream().map(ShippedCalendars::read).toList());
+  }
+
   /** Reads them all. */
   public static Calendars read() {
-    return new Calendars(CURRENCIES.stream().map(ShippedCalendars::read).toList());
+    return All.CALENDARS;
   }
 
   /**

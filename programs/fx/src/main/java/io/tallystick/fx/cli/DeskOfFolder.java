@@ -3,22 +3,41 @@ package io.tallystick.fx.cli;
 import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.tables.SharedTables;
+import io.tallystick.fx.desk.tables.TableVersions;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * Opens a desk for each payment by a settlement bank, since a desk is used by one thread and works
  * by one version of its tables.
  */
-record DeskOfFolder(DeskFolder place, InstantSource clock) implements DeskBank.Opening {
+final class DeskOfFolder implements DeskBank.Opening {
+  private final DeskFolder place;
+  private final InstantSource clock;
+
+  /** Kept while their tables are in force, since a server asks for them in every round. */
+  private volatile Optional<DeskRules> latest = Optional.empty();
+
+  DeskOfFolder(DeskFolder place, InstantSource clock) {
+    this.place = place;
+    this.clock = clock;
+  }
+
   @Override
   public DeskRules rules(Ledger ledger) throws IOException {
-    return place.rules(ledger);
+    TableVersions inForce = new SharedTables(ledger).inForce();
+    Optional<DeskRules> known =
+        latest.filter(rules -> !inForce.isEmpty() && rules.versions().equals(inForce));
+    DeskRules rules = known.isPresent() ? known.get() : place.rules(ledger);
+    latest = Optional.of(rules);
+    return rules;
   }
 
   @Override
   public Desk desk(Ledger ledger) throws IOException {
-    return Desk.open(ledger, place.rules(ledger), place.snapshot(), clock);
+    return Desk.open(ledger, rules(ledger), place.snapshot(), clock);
   }
 }
