@@ -102,6 +102,8 @@ public final class Codes {
   public static final int FX_COVER = 834;
   public static final int FX_LOSS_SHARE = 835;
   public static final int FX_RECOVERY = 836;
+  public static final int FX_SHARES_SHOWN = 837;
+  public static final int FX_NOSTRO = 838;
   public static final int FX_ADVANCE = 845;
   public static final int FX_TRADE = 850;
   public static final int FX_MATCH = 851;

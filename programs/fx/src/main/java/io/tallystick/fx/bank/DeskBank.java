@@ -2,7 +2,9 @@ package io.tallystick.fx.bank;
 
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.desk.money.DeskMoney;
 import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.desk.money.RecordedFunds;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
@@ -68,8 +70,32 @@ public final class DeskBank implements BankProgram {
   }
 
   @Override
+  public void requirePayable(Ledger ledger, String member) {
+    BankProgram.super.requirePayable(ledger, member);
+    desk(ledger).defaults().payOuts().requirePayable(member);
+  }
+
+  @Override
+  public long recordedExcess(Ledger ledger, String currency) {
+    return new RecordedFunds(ledger).excess(currency, tables(ledger).members());
+  }
+
+  @Override
+  public void correctRecord(Ledger ledger, String currency, String who) {
+    new RecordedFunds(ledger).correct(currency, tables(ledger).members(), who);
+  }
+
+  @Override
   public List<UndecidedView.Line> undecidedInQueue(Ledger ledger) {
     return QueueReconcileCommand.lines(new QueueFunding(ledger));
+  }
+
+  private Desk desk(Ledger ledger) {
+    try {
+      return opening.desk(ledger);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private DeskRules rules(Ledger ledger) {
@@ -93,12 +119,7 @@ public final class DeskBank implements BankProgram {
 
   @Override
   public MemberPayment payment(Ledger ledger, PayOut payOut, String who) {
-    Desk desk;
-    try {
-      desk = opening.desk(ledger);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Desk desk = desk(ledger);
     Payment payment =
         new Payment(
             payOut.member(),

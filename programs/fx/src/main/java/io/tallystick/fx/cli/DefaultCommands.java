@@ -12,6 +12,7 @@ import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.defaults.DefaultProcedure;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.desk.defaults.Offer;
 import io.tallystick.fx.desk.defaults.Payable;
 import io.tallystick.fx.desk.defaults.Shortfall;
 import io.tallystick.fx.desk.money.DeskPayments;
@@ -25,6 +26,7 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -70,6 +72,7 @@ final class DefaultCommands {
       List<Defaulter> banks = defaults.status().defaulters();
       List<Claim> claims = defaults.book().claims();
       List<Payable> payable = defaults.payOuts().payable();
+      SortedMap<String, Long> missing = defaults.payOuts().missing();
       if (connection.isJson()) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ArrayNode all = answer.putArray("defaulters");
@@ -82,6 +85,8 @@ final class DefaultCommands {
         }
         claims.stream().map(DefaultsView::json).forEach(answer.putArray("shares")::add);
         payable.stream().map(DefaultsView::json).forEach(answer.putArray("balances")::add);
+        ObjectNode lacking = answer.putObject("missing");
+        missing.forEach((currency, amount) -> lacking.put(currency, Long.toString(amount)));
         print(answer);
         return DONE;
       }
@@ -93,6 +98,12 @@ final class DefaultCommands {
           .filter(date -> defaults.shortfalls(date).stream().noneMatch(Shortfall::keepsOpen))
           .forEach(date -> print("ready to close: ./tallystick fx value-date close " + date));
       Amounts amounts = new Amounts(rules.scales());
+      missing.forEach(
+          (currency, amount) ->
+              print(
+                  "the nostro account lacks "
+                      + amounts.named(amount, currency)
+                      + ", which the network has to pay in"));
       if (!claims.isEmpty()) {
         DefaultsView.claims(claims, amounts).print(context.out());
       }
@@ -242,16 +253,19 @@ final class DefaultCommands {
     @Parameters(index = "1", paramLabel = "CURRENCY", description = "The currency of the loss.")
     String currency;
 
+    @Option(
+        names = "--leave-balances",
+        description = "Let the bank keep the long balances that no cover has sold.")
+    boolean leavesBalances;
+
     WriteOff(ProgramContext context) {
       super(context);
     }
 
     @Override
     PaymentOutcome request(DefaultProcedure defaults, DeskRules rules) {
-      PaymentOutcome outcome =
-          defaults.writeOff(bank, currency.toUpperCase(Locale.ROOT), checkedReference());
-      warnOfBalances(defaults, rules);
-      return outcome;
+      return defaults.writeOff(
+          bank, currency.toUpperCase(Locale.ROOT), leavesBalances, checkedReference());
     }
   }
 
@@ -321,7 +335,7 @@ final class DefaultCommands {
       CurrencyPair currencies = typed(() -> CurrencyPair.parse(pair.toUpperCase(Locale.ROOT)));
       return defaults.cover(
           bank,
-          new DefaultProcedure.Offer(
+          new Offer(
               provider,
               code,
               minor(amount, code, rules.scales()),

@@ -2,9 +2,10 @@ package io.tallystick.fx.console;
 
 import static io.tallystick.fx.console.DeskActions.fx;
 
-import io.tallystick.fx.desk.defaults.DefaultProcedure.Offer;
+import io.tallystick.fx.defaults.Order;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Debt;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.desk.defaults.Offer;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.Member;
@@ -17,6 +18,7 @@ import io.tallystick.program.console.action.Field;
 import io.tallystick.program.console.action.Term;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The buttons of the next steps after a bank's default. */
 record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
@@ -35,7 +37,7 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
         yield task;
       }
       case SHARE_LOSS -> task.or(label, shareLoss(step.debt().orElseThrow()));
-      case WRITE_OFF -> task.or(label, writeOff(step.debt().orElseThrow()));
+      case WRITE_OFF -> task.or(label, writeOff(step));
       case FUND_PROVIDER -> {
         actions.addProviderPayIn(task, providers(), step.debt().orElseThrow().currency());
         yield task;
@@ -98,22 +100,35 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
                     + " Whatever it pays in later returns to them.",
                 fx("default", "share-loss", bank(), debt.currency())),
             "share-loss " + bank() + ' ' + debt.currency() + ' ' + loss.number().toPlainString())
+        .books(Term.marker(Code.SHARES_SHOWN, "shares in " + debt.currency() + ": ", ""))
         .drastic();
   }
 
-  private Action writeOff(Debt debt) {
-    Cell loss = day.money(debt.unrecovered(), debt.currency());
+  private Action writeOff(Step step) {
+    Debt debt = step.debt().orElseThrow();
+    String currency = debt.currency();
+    Cell loss = day.money(debt.unrecovered(), currency);
+    String left =
+        defaulter.unsold().entrySet().stream()
+            .map(
+                one ->
+                    " %s keeps %s %s."
+                        .formatted(bank(), one.getKey(), one.getValue().toPlainString()))
+            .collect(Collectors.joining());
+    Order order =
+        new Order.WriteOff(
+            bank(), currency, loss.number(), defaulter.unsold(), new Order.Serial(0, ""));
     return order(
             new Action(
-                "Write off " + debt.currency(),
-                "Ends the claims of "
-                    + loss.phrase()
-                    + " against "
-                    + bank()
-                    + ", for good: "
-                    + new OrderEffects(day).losses(bank(), debt.currency()),
-                fx("default", "write-off", bank(), debt.currency())),
-            "write-off " + bank() + ' ' + debt.currency() + ' ' + loss.number().toPlainString())
+                "Write off " + currency,
+                "Ends the claims of %s against %s, for good: %s%s"
+                    .formatted(
+                        loss.phrase(),
+                        bank(),
+                        new OrderEffects(day).losses(bank(), currency),
+                        left),
+                step.words()),
+            order.note().substring(0, order.note().indexOf(" as order ")))
         .drastic();
   }
 

@@ -2,6 +2,7 @@ package io.tallystick.fx.console;
 
 import io.tallystick.fx.day.ScheduledDay;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.desk.money.RecordedFunds;
 import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.load.Member;
 import io.tallystick.fx.trade.NearMiss;
@@ -11,7 +12,9 @@ import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.nostro.console.BankTasks;
+import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PageClock;
@@ -44,6 +47,7 @@ record DeskTasks(DeskDay day, DeskActions actions) {
   List<Task> all() {
     List<Task> tasks = new ArrayList<>(funding(day.banks().stream().map(Member::id).toList()));
     tasks.addAll(closes());
+    tasks.addAll(cash());
     tasks.addAll(new ManualDay(day, actions).tasks());
     tasks.addAll(unmatched());
     tasks.addAll(new BankTasks(day.nostros()).all(Links.BANKS, this::addDebt));
@@ -173,6 +177,40 @@ record DeskTasks(DeskDay day, DeskActions actions) {
     return waiting.isEmpty()
         ? ""
         : " It holds up " + Cell.counted(waiting.size(), "trade") + " (" + tests + ").";
+  }
+
+  /** What the network has to do about the cash at the bank, and about the desk's record of it. */
+  private List<Task> cash() {
+    List<Task> tasks = new ArrayList<>();
+    day.desk()
+        .defaults()
+        .payOuts()
+        .missing()
+        .forEach(
+            (currency, amount) ->
+                tasks.add(
+                    new Task(
+                            Tone.BAD,
+                            "The network has to pay in " + day.money(amount, currency).phrase(),
+                            "The nostro account holds that much less than the members' money, so"
+                                + " pay-outs are shared. Assign the credit to the network when the"
+                                + " bank reports it; the rest is then paid.")
+                        .see("Defaults", Links.DEFAULTS)));
+    BankTables banks = day.rules().banks();
+    for (String currency : banks.nostros().stream().map(Nostro::currency).distinct().toList()) {
+      long excess = new RecordedFunds(day.ledger()).excess(currency, banks.members());
+      if (excess != 0) {
+        tasks.add(
+            new Task(
+                    Tone.WARN,
+                    "The recorded funds are off by " + day.money(excess, currency).phrase(),
+                    "They should equal the members' money. Pay-outs use the bank's balance.")
+                .command(
+                    "Correct them with",
+                    DeskActions.fx("bank", "reconcile", currency, "--correct")));
+      }
+    }
+    return tasks;
   }
 
   private List<Task> closes() {

@@ -5,22 +5,15 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bank.DeskPayOuts;
 import io.tallystick.fx.day.DayRecords.Round;
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.desk.defaults.Payable;
+import io.tallystick.fx.desk.defaults.Shortfall;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.money.PaymentResult;
-import io.tallystick.fx.desk.position.AmountBound;
-import io.tallystick.fx.report.LongBalance;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.load.BankFolder;
-import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.forgotten.Due;
-import io.tallystick.program.forgotten.ForgottenPayOuts;
-import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Settled;
@@ -35,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -49,11 +41,14 @@ final class DayPayOuts {
   /** After this time without a file, the server that booked a pay-out is taken to have ended. */
   private static final Duration TO_WRITE = Duration.ofMinutes(1);
 
+  private static final Duration BETWEEN_FOLLOW_UPS = Duration.ofSeconds(5);
+
   private static final String FUNDS_NEEDED = "funds_needed";
 
   private final DayContext day;
   private final Desk desk;
   private final DayRecords records;
+  private final PayOutRounds rounds;
   private final DeskPayOuts payOuts;
   private final Retries<Payment> retries;
   private final Map<Payment, Instant> requested = new HashMap<>();
@@ -62,10 +57,19 @@ final class DayPayOuts {
   private boolean isClosed;
   private List<Payment> unfinished = List.of();
 
+  /** How many pay-outs of the round and its follow-ups have been added to {@link #unfinished}. */
+  private int known;
+
+  /** Whether the round has withheld anything. */
+  private boolean owes;
+
+  private Instant nextFollowUp = Instant.MIN;
+
   DayPayOuts(DayContext day, DayRecords records) {
     this.day = day;
     this.desk = day.open().desk();
     this.records = records;
+    this.rounds = new PayOutRounds(day, records);
     this.payOuts =
         new DeskPayOuts(
             day.ledger(),
@@ -86,6 +90,7 @@ final class DayPayOuts {
       begin(isClosedNow ? records.lastRound(valueDate) : new Round(valueDate, false));
       isClosed = isClosedNow;
     }
+    followUp();
     for (Payment payment : List.copyOf(unfinished)) {
       if (isDue(payment)) {
         attempt(payment);
@@ -98,12 +103,14 @@ final class DayPayOuts {
       if (!desk.isClosed(next.valueDate())) {
         records.expectSecondRound(next.valueDate());
       }
-      fix(next);
+      rounds.fix(next);
     }
-    List<Payment> payments = new ArrayList<>(payments(next));
+    List<Payment> payments = new ArrayList<>(rounds.payments(next));
+    known = payments.size();
+    owes = !records.owed(next).isEmpty();
     if (next.isSecond()) {
       // Money may have left in the first round without its order being written.
-      payments(new Round(next.valueDate(), false)).stream()
+      rounds.payments(new Round(next.valueDate(), false)).stream()
           .filter(desk::isPaidOut)
           .forEach(payments::add);
     }
@@ -112,74 +119,20 @@ final class DayPayOuts {
     round = next;
   }
 
-  private List<Payment> payments(Round of) {
-    return records.fixed(of).orElse(List.of()).stream()
-        .map(
-            one ->
-                new Payment(
-                    one.bank(),
-                    one.currency(),
-                    one.amount(),
-                    of.reference(one.bank()),
-                    /* byHand= */ true,
-                    day.who()))
-        .toList();
-  }
-
-  private void fix(Round next) {
-    // Read before the balances, so that an order paid in between is not overlooked.
-    MemberMoney money = day.program().money(day.ledger());
-    List<PaymentOrder> ordered =
-        new OrderRequests(day.ledger(), money, money.orders())
-            .unpaid().stream()
-                .filter(one -> one.isDue() || one.stage() == OrderRequests.Stage.AWAITING_APPROVAL)
-                .map(OrderRequests.Unpaid::order)
-                .filter(order -> !order.isToPayer())
-                .toList();
-    ForgottenPayOuts forgotten = money.orders().forgotten().payOuts();
-    forgotten.update();
-    desk.defaults().payOuts().allot();
-    List<Payable> payable = desk.defaults().payOuts().payable();
-    List<LongBalance> balances = new ArrayList<>();
-    for (Payable one : payable) {
-      long waiting =
-          ordered.stream()
-              .filter(
-                  order ->
-                      order.payee().member().equals(one.bank())
-                          && order.payee().currency().equals(one.currency()))
-              .mapToLong(PaymentOrder::amount)
-              .sum();
-      long reserved =
-          forgotten.reservedBeside(
-              new PayOutTerms(
-                  one.bank(), one.currency(), next.reference(one.bank()), one.amount(), List.of()));
-      long free = Math.min(one.amount() - waiting - reserved, AmountBound.AMOUNT_MAX);
-      if (free > 0) {
-        balances.add(new LongBalance(one.bank(), one.currency(), free));
-      }
+  /** Also takes over the follow-ups that another server has fixed. */
+  private void followUp() {
+    if (!owes || day.clock().instant().isBefore(nextFollowUp)) {
+      return;
     }
-    records.fix(next, balances);
-    report(next.valueDate(), payable);
-  }
-
-  private void report(LocalDate valueDate, List<Payable> payable) {
-    Map<String, Long> unfunded = new TreeMap<>();
-    for (Payable one : payable) {
-      if (one.keptBack() > 0) {
-        day.events().keptBack(valueDate, one);
-      }
-      if (one.unfunded() > 0) {
-        unfunded.merge(one.currency(), one.unfunded(), Long::sum);
-      }
+    nextFollowUp = day.clock().instant().plus(BETWEEN_FOLLOW_UPS);
+    // A date that no bank keeps open is about to close, and its second round pays the rest.
+    if (isClosed
+        || desk.defaults().shortfalls(round.valueDate()).stream().anyMatch(Shortfall::keepsOpen)) {
+      rounds.followUp(round);
     }
-    unfunded.forEach(
-        (currency, amount) ->
-            day.events()
-                .alarm(
-                    "currency_short",
-                    "pay-outs of value date %s are shared in proportion: %s stays on the banks' balances"
-                        .formatted(valueDate, day.balances().text(currency, amount))));
+    List<Payment> all = rounds.payments(round);
+    unfinished.addAll(all.subList(known, all.size()));
+    known = all.size();
   }
 
   private boolean isDue(Payment payment) {
@@ -247,9 +200,8 @@ final class DayPayOuts {
 
   /** A late attempt must not take the funding of trades that were matched since the close. */
   private void requireFree(Payment payment) {
-    if (desk.defaults().payOuts().payable().stream()
-        .filter(
-            one -> one.bank().equals(payment.bank()) && one.currency().equals(payment.currency()))
+    if (desk.defaults().payOuts().payable(List.of(payment.currency())).stream()
+        .filter(one -> one.bank().equals(payment.bank()))
         .noneMatch(one -> one.balance() - one.keptBack() >= payment.amount())) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,

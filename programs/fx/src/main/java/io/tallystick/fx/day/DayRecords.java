@@ -37,15 +37,29 @@ final class DayRecords {
 
   /**
    * The pay-outs after a close. If a short bank kept the value date open, a second round pays the
-   * rest once it has closed.
+   * rest once it has closed. Either round has follow-ups, which pay what it had to withhold.
+   *
+   * @param number 1 for the round itself, then its follow-ups
    */
-  record Round(LocalDate valueDate, boolean isSecond) {
+  record Round(LocalDate valueDate, boolean isSecond, int number) {
+    Round(LocalDate valueDate, boolean isSecond) {
+      this(valueDate, isSecond, 1);
+    }
+
+    Round next() {
+      return new Round(valueDate, isSecond, number + 1);
+    }
+
     private String key() {
-      return valueDate + (isSecond ? "/rest" : "/due");
+      return valueDate + (isSecond ? "/rest" : "/due") + suffix();
     }
 
     String reference(String bank) {
-      return (isSecond ? "rest-" : "day-") + valueDate + '-' + bank;
+      return (isSecond ? "rest" : "day") + suffix() + '-' + valueDate + '-' + bank;
+    }
+
+    private String suffix() {
+      return number == 1 ? "" : Integer.toString(number);
     }
   }
 
@@ -77,6 +91,15 @@ final class DayRecords {
   /** Fixes the amounts, since a reference stands for one amount and balances change. */
   void fix(Round round, List<LongBalance> balances) {
     write(round.key(), FIRST_WORD, balances);
+  }
+
+  /** Records the whole amounts that a round owes to the banks that it cannot pay in full. */
+  void owe(Round round, List<LongBalance> amounts) {
+    write(round.key() + "/owed", "owed", amounts);
+  }
+
+  List<LongBalance> owed(Round round) {
+    return read(round.key() + "/owed").orElse(List.of());
   }
 
   void keepBack(LocalDate valueDate, List<LongBalance> amounts) {

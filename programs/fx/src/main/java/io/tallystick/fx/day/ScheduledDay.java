@@ -184,10 +184,14 @@ public final class ScheduledDay {
     boolean hasTimes =
         day.rules().tables().instalments().values().stream()
             .anyMatch(one -> !one.times().isEmpty());
-    if (now().isBefore(nextWatch) || (!hasTimes && day.rules().hours().isEmpty())) {
+    if (now().isBefore(nextWatch)) {
       return;
     }
     nextWatch = now().plus(PAUSE);
+    desk.defaults().recordArrears();
+    if (!hasTimes && day.rules().hours().isEmpty()) {
+      return;
+    }
     Schedule schedule = desk.schedule();
     for (LateInstalment late : schedule.late(now())) {
       if (alarms.add(List.of(late.position(), late.number()))) {

@@ -34,6 +34,14 @@ public final class DefaultBook {
   /** By currency and bank. */
   private final Map<String, Map<String, Long>> allotments = new TreeMap<>();
 
+  /** By currency and bank. */
+  private final Map<String, Map<String, Long>> own = new TreeMap<>();
+
+  /** By currency. */
+  private final Map<String, Long> countedNs = new TreeMap<>();
+
+  private final SortedSet<String> overdue = new TreeSet<>();
+
   /** Applies one of the {@link DefaultNotes}, or the note of an approved order. */
   public void take(String note) {
     String[] words = note.split(" ");
@@ -43,10 +51,15 @@ public final class DefaultBook {
           shortDays
               .computeIfAbsent(words[1], bank -> new TreeSet<>())
               .add(LocalDate.parse(words[2]));
-      case DefaultNotes.CLEARED -> shortDays.remove(words[1]);
+      case DefaultNotes.OVERDUE -> overdue.add(words[1]);
+      case DefaultNotes.CLEARED -> {
+        shortDays.remove(words[1]);
+        overdue.remove(words[1]);
+      }
       case DefaultNotes.SUSPENDED -> suspended.add(words[1]);
       case DefaultNotes.REINSTATED -> {
         suspended.remove(words[1]);
+        overdue.remove(words[1]);
         shortDays.remove(words[1]);
         claims.values().removeIf(claim -> claim.defaulter().equals(words[1]));
       }
@@ -63,10 +76,9 @@ public final class DefaultBook {
                   Long.parseLong(words[6])));
       case DefaultNotes.DUE ->
           set(dues, new Position(words[1], words[2], LocalDate.parse(words[3])), words[4]);
-      case DefaultNotes.ALLOTTED -> {
-        set(allotments.computeIfAbsent(words[2], currency -> new TreeMap<>()), words[1], words[3]);
-        allotments.values().removeIf(Map::isEmpty);
-      }
+      case DefaultNotes.ALLOTTED -> setOfBank(allotments, words);
+      case DefaultNotes.OWN -> setOfBank(own, words);
+      case DefaultNotes.COUNTED -> set(countedNs, words[1], words[2]);
       case DefaultNotes.DONE -> approved.remove(Order.read(note.split(" ", 2)[1]));
       case DefaultNotes.LAPSED -> approved.remove(Order.read(note.split(" ", 3)[2]));
       default -> approved.add(Order.read(note));
@@ -76,6 +88,11 @@ public final class DefaultBook {
   private static <K> void set(Map<K, Long> amounts, K key, String amount) {
     amounts.put(key, Long.parseLong(amount));
     amounts.remove(key, 0L);
+  }
+
+  private static void setOfBank(Map<String, Map<String, Long>> byCurrency, String[] words) {
+    set(byCurrency.computeIfAbsent(words[2], currency -> new TreeMap<>()), words[1], words[3]);
+    byCurrency.values().removeIf(Map::isEmpty);
   }
 
   private static String key(String defaulter, String currency, String member) {
@@ -101,6 +118,11 @@ public final class DefaultBook {
         (currency, byBank) ->
             byBank.forEach(
                 (bank, amount) -> notes.add(DefaultNotes.allotted(bank, currency, amount))));
+    own.forEach(
+        (currency, byBank) ->
+            byBank.forEach((bank, amount) -> notes.add(DefaultNotes.own(bank, currency, amount))));
+    countedNs.forEach((currency, atNs) -> notes.add(DefaultNotes.counted(currency, atNs)));
+    overdue.forEach(bank -> notes.add(DefaultNotes.overdue(bank)));
     return notes;
   }
 
@@ -187,7 +209,25 @@ public final class DefaultBook {
     return Collections.unmodifiableMap(allotments.getOrDefault(currency, Map.of()));
   }
 
+  /** See {@link DefaultNotes#own}; by bank. */
+  public Map<String, Long> own(String currency) {
+    return Collections.unmodifiableMap(own.getOrDefault(currency, Map.of()));
+  }
+
+  /** See {@link DefaultNotes#counted}. */
+  public long countedNs(String currency) {
+    return countedNs.getOrDefault(currency, 0L);
+  }
+
+  /** The currencies whose shortage is on record. */
   public Set<String> allottedCurrencies() {
-    return Collections.unmodifiableSet(allotments.keySet());
+    Set<String> currencies = new TreeSet<>(allotments.keySet());
+    currencies.addAll(countedNs.keySet());
+    return currencies;
+  }
+
+  /** See {@link DefaultNotes#overdue}. */
+  public SortedSet<String> overdue() {
+    return Collections.unmodifiableSortedSet(overdue);
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.fx.defaults;
 
 import io.tallystick.fx.net.Net.Position;
 import java.time.LocalDate;
+import java.util.Optional;
 
 /**
  * The notes that change a {@link DefaultBook}. Each states a value, never a difference, so applying
@@ -17,6 +18,9 @@ public final class DefaultNotes {
   static final String CLAIM = "claim";
   static final String DUE = "due";
   static final String ALLOTTED = "allotted";
+  static final String OWN = "own";
+  static final String COUNTED = "counted";
+  static final String OVERDUE = "overdue";
   static final String DONE = "done";
   static final String LAPSED = "lapsed";
 
@@ -27,8 +31,19 @@ public final class DefaultNotes {
     return HELD + ' ' + valueDate;
   }
 
+  /** The value date of a {@link #held} note; empty for any other note. */
+  public static Optional<LocalDate> heldDate(String note) {
+    String[] words = note.split(" ");
+    return words[0].equals(HELD) ? Optional.of(LocalDate.parse(words[1])) : Optional.empty();
+  }
+
   public static String shortOn(String bank, LocalDate valueDate) {
     return SHORT + ' ' + bank + ' ' + valueDate;
+  }
+
+  /** The bank's pay-in is overdue before any close. The payment queue reads it. */
+  public static String overdue(String bank) {
+    return OVERDUE + ' ' + bank;
   }
 
   /** The bank is no longer short. */
@@ -75,6 +90,20 @@ public final class DefaultNotes {
   /** Funds of a short currency that are reserved for a bank's pay-outs. */
   public static String allotted(String bank, String currency, long amount) {
     return ALLOTTED + ' ' + bank + ' ' + currency + ' ' + amount;
+  }
+
+  /** What a bank had paid in during a shortage and not used, when it was last {@link #counted}. */
+  public static String own(String bank, String currency, long amount) {
+    return OWN + ' ' + bank + ' ' + currency + ' ' + amount;
+  }
+
+  /**
+   * The time of a currency's {@link #own} amounts.
+   *
+   * @param atNs nanoseconds since 1970; 0 once the shortage has ended
+   */
+  public static String counted(String currency, long atNs) {
+    return COUNTED + ' ' + currency + ' ' + atNs;
   }
 
   public static String done(Order order) {

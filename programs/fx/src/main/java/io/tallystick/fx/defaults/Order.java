@@ -2,6 +2,8 @@ package io.tallystick.fx.defaults;
 
 import io.tallystick.fx.currency.CurrencyPair;
 import java.math.BigDecimal;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An operator's step in a default. A second person approves its {@link #note}, so that states all
@@ -61,11 +63,33 @@ public sealed interface Order {
 
   /**
    * @param amount the unrecovered loss at the time of the request; a larger one is not written off
+   * @param left by currency, the unsold long balances that the bank may keep
    */
-  record WriteOff(String bank, String currency, BigDecimal amount, Serial serial) implements Order {
+  record WriteOff(
+      String bank,
+      String currency,
+      BigDecimal amount,
+      SortedMap<String, BigDecimal> left,
+      Serial serial)
+      implements Order {
+    private static final String LEAVING = "leaving";
+
     @Override
     public String note() {
-      return "write-off " + bank + ' ' + currency + ' ' + amount.toPlainString() + " as " + serial;
+      StringBuilder note =
+          new StringBuilder("write-off " + bank + ' ' + currency + ' ' + amount.toPlainString());
+      left.forEach(
+          (sold, units) ->
+              note.append(" %s %s %s".formatted(LEAVING, sold, units.toPlainString())));
+      return note + (left.isEmpty() ? "" : " to " + bank) + " as " + serial;
+    }
+
+    private static WriteOff read(String[] words, Serial serial) {
+      SortedMap<String, BigDecimal> left = new TreeMap<>();
+      for (int at = 4; words[at].equals(LEAVING); at += 3) {
+        left.put(words[at + 1], new BigDecimal(words[at + 2]));
+      }
+      return new WriteOff(words[1], words[2], new BigDecimal(words[3]), left, serial);
     }
   }
 
@@ -132,7 +156,7 @@ public sealed interface Order {
       case "suspend" -> new Suspend(words[1], serial);
       case "reinstate" -> new Reinstate(words[1], serial);
       case "share-loss" -> new ShareLoss(words[1], words[2], new BigDecimal(words[3]), serial);
-      case "write-off" -> new WriteOff(words[1], words[2], new BigDecimal(words[3]), serial);
+      case "write-off" -> WriteOff.read(words, serial);
       default -> throw new IllegalArgumentException("not the note of an order: " + note);
     };
   }

@@ -20,45 +20,58 @@ public final class ProRata {
    *
    * @param balance its long balance, 0 or more
    * @param keptBack the part of it that the next settlement day needs
-   * @param allotted funds that were reserved for it earlier, and that it has not taken
+   * @param own the part of it that the bank has paid in during the shortage, and not used
+   * @param allotted further funds that were reserved for it earlier, and that it has not taken
    */
-  public record Stake(String bank, long balance, long keptBack, long allotted) {
+  public record Stake(String bank, long balance, long keptBack, long own, long allotted) {
     long free() {
       return balance - keptBack;
     }
 
+    /** Its trades use its own part first. */
+    public long ownFree() {
+      return Math.max(0, Math.min(own, balance) - keptBack);
+    }
+
     long secured() {
-      return Math.min(allotted, free());
+      return Math.min(allotted, free() - ownFree());
     }
   }
 
   /**
-   * What each bank can be paid. Earlier allotments stand, so a bank loses nothing by asking last;
-   * the other funds are divided in proportion to the rest of the balances.
+   * What each bank can be paid; together never more than the cash. The banks' own parts come first.
+   * Earlier allotments come next, so a bank loses nothing by asking last. What then remains beyond
+   * the amounts kept back is divided in proportion to the rest of the balances.
    *
-   * @param nostro minor units available
+   * @param cash minor units available; may be negative
    */
-  public static SortedMap<String, Long> payOuts(long nostro, Collection<Stake> stakes) {
+  public static SortedMap<String, Long> payOuts(long cash, Collection<Stake> stakes) {
     SortedMap<String, Long> payable = new TreeMap<>();
-    if (covers(nostro, stakes)) {
-      stakes.forEach(stake -> payable.put(stake.bank(), stake.free()));
-      return payable;
-    }
-    Map<String, BigDecimal> rest = new TreeMap<>();
-    for (Stake stake : stakes) {
-      payable.put(stake.bank(), stake.secured());
-      rest.put(stake.bank(), BigDecimal.valueOf(stake.free() - stake.secured()));
-    }
-    long funds = nostro - sum(stakes, Stake::keptBack) - sum(stakes, Stake::secured);
-    if (funds > 0) {
-      split(funds, rest).forEach((bank, part) -> payable.merge(bank, part, Long::sum));
-    }
+    stakes.forEach(stake -> payable.put(stake.bank(), 0L));
+    long left = serve(cash, stakes, Stake::ownFree, payable);
+    left = serve(left, stakes, Stake::secured, payable) - sum(stakes, Stake::keptBack);
+    serve(left, stakes, stake -> stake.free() - stake.ownFree() - stake.secured(), payable);
     return payable;
   }
 
+  /** Adds one rank of claims, in proportion if the funds do not suffice. Returns what is left. */
+  private static long serve(
+      long funds,
+      Collection<Stake> stakes,
+      ToLongFunction<Stake> claim,
+      Map<String, Long> payable) {
+    long served = Math.min(Math.max(0, funds), sum(stakes, claim));
+    if (served > 0) {
+      Map<String, BigDecimal> claims = new TreeMap<>();
+      stakes.forEach(one -> claims.put(one.bank(), BigDecimal.valueOf(claim.applyAsLong(one))));
+      split(served, claims).forEach((bank, part) -> payable.merge(bank, part, Long::sum));
+    }
+    return funds - served;
+  }
+
   /** Whether the funds suffice for all long balances. */
-  public static boolean covers(long nostro, Collection<Stake> stakes) {
-    return nostro >= sum(stakes, Stake::balance);
+  public static boolean covers(long cash, Collection<Stake> stakes) {
+    return cash >= sum(stakes, Stake::balance);
   }
 
   private static long sum(Collection<Stake> stakes, ToLongFunction<Stake> amount) {

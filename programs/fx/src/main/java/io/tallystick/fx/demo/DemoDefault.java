@@ -6,6 +6,7 @@ import io.tallystick.fx.defaults.Quote;
 import io.tallystick.fx.desk.DayClose;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.defaults.DefaultProcedure;
+import io.tallystick.fx.desk.defaults.Offer;
 import io.tallystick.fx.desk.defaults.Payable;
 import io.tallystick.fx.desk.position.PositionReader;
 import io.tallystick.fx.report.Amounts;
@@ -179,8 +180,7 @@ public final class DemoDefault {
     banks.report();
     defaults.cover(
         DEFAULTER,
-        new DefaultProcedure.Offer(
-            PROVIDER, USD, amount, FALLEN, reference(), /* isRateChecked= */ true));
+        new Offer(PROVIDER, USD, amount, FALLEN, reference(), /* isRateChecked= */ true));
     new DeskBank(opened).collectDebts(opened.ledger());
     tell(
         "the euro has fallen to %s: %s buys the euros of %s for %s",

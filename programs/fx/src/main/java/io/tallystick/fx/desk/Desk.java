@@ -9,6 +9,7 @@ import io.tallystick.fx.desk.history.PastDays.Stretch;
 import io.tallystick.fx.desk.history.PastTrades;
 import io.tallystick.fx.desk.history.SharedTail;
 import io.tallystick.fx.desk.history.Snapshot;
+import io.tallystick.fx.desk.money.DeskCash;
 import io.tallystick.fx.desk.money.DeskPayments;
 import io.tallystick.fx.desk.money.LimitResult;
 import io.tallystick.fx.desk.money.Payment;
@@ -107,7 +108,8 @@ public final class Desk {
             rules.scales(),
             rules.calendars(),
             this::today,
-            () -> schedule().lateMembers(now()));
+            () -> schedule().lateMembers(now()),
+            new DeskCash(ledger, rules.tables(), rules.banks()));
     this.defaults = new DefaultProcedure(context, steps, past, () -> schedule(List.of())::needed);
     this.payments = new DeskPayments(ledger, history, steps, balances, defaults.payOuts());
     this.shared = new SharedTables(ledger);

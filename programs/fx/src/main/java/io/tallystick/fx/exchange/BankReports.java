@@ -1,5 +1,6 @@
 package io.tallystick.fx.exchange;
 
+import io.tallystick.fx.defaults.DefaultBook;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Schedule;
@@ -47,6 +48,7 @@ public final class BankReports {
   private List<Due> writtenDues;
   private Map<TradeState, Long> writtenStates;
   private long writtenRevision;
+  private List<Object> writtenDefaults;
 
   /**
    * The reports of a desk.
@@ -73,12 +75,19 @@ public final class BankReports {
             .trades()
             .collect(Collectors.groupingBy(TradeView::state, Collectors.counting()));
     long revision = desk.book().amendments().revision();
-    if (revision != writtenRevision || !dues.equals(writtenDues) || !states.equals(writtenStates)) {
+    DefaultBook book = desk.defaults().book();
+    List<Object> defaults =
+        List.of(book.defaulters().stream().filter(book::isSuspended).toList(), book.sharesDue());
+    if (revision != writtenRevision
+        || !defaults.equals(writtenDefaults)
+        || !dues.equals(writtenDues)
+        || !states.equals(writtenStates)) {
       try {
         write(schedule);
         writtenDues = dues;
         writtenStates = states;
         writtenRevision = revision;
+        writtenDefaults = defaults;
       } finally {
         Instant ended = clock.instant();
         pauseUntil = ended.plus(Duration.between(began, ended).multipliedBy(PAUSE));
@@ -111,7 +120,7 @@ public final class BankReports {
     List<String> titles = new ArrayList<>(TradeRow.COLUMNS);
     titles.addAll(List.of("state", "match"));
     titles.addAll(TradeCells.ORIGIN_COLUMNS);
-    titles.addAll(List.of("pending", "receives"));
+    titles.addAll(List.of("pending", "receives", "counterparty_suspended"));
     table.row(titles.toArray(String[]::new));
     TradeCells cells = new TradeCells(rules.scales());
     for (TradeView view : views) {
@@ -121,6 +130,7 @@ public final class BankReports {
       row.addAll(TradeCells.origin(view.trade()).values());
       row.add(TradeCells.pending(view));
       row.add(cells.receives(view));
+      row.add(desk.defaults().book().isSuspended(view.trade().counterparty()) ? "yes" : "no");
       table.row(row.toArray(String[]::new));
     }
   }
@@ -159,7 +169,7 @@ public final class BankReports {
 
   private void dues(String bank, Schedule schedule, TableWriter table) throws IOException {
     Amounts amounts = new Amounts(rules.scales());
-    table.row("currency", "value_date", "net", "due", "instalments", "due_at");
+    table.row("currency", "value_date", "net", "due", "instalments", "due_at", "loss_share");
     for (Due due : schedule.dues()) {
       String currency = due.position().currency();
       if (due.position().member().equals(bank)) {
@@ -173,7 +183,8 @@ public final class BankReports {
                 .collect(Collectors.joining(" + ")),
             schedule.dueTimes(due).stream()
                 .map(Instant::toString)
-                .collect(Collectors.joining(" / ")));
+                .collect(Collectors.joining(" / ")),
+            amounts.plain(desk.defaults().book().shareDue(due.position()), currency));
       }
     }
   }

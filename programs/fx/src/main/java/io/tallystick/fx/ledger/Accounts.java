@@ -68,6 +68,15 @@ public final class Accounts {
         lossShare(member, currency), currency, AccountKind.DESK_BANKS.code(), Set.of(HISTORY));
   }
 
+  /** The accounts whose total is what a member has brought to the nostro account. */
+  public static List<String> money(String member, String currency) {
+    return List.of(
+        balance(member, currency),
+        line(member, currency),
+        debt(member, currency),
+        lossShare(member, currency));
+  }
+
   /** A member's external account, debited by pay-ins. */
   public static String bank(String member, String currency) {
     return SharedAccounts.outside(member, currency).name();
@@ -76,6 +85,11 @@ public final class Accounts {
   /** Funds received on the nostro account. */
   public static String nostro(String currency) {
     return "nostro:" + currency;
+  }
+
+  /** Negative by what has left beyond {@link #nostro}, which cannot fall below 0. */
+  public static AccountDraft overdraft(String currency) {
+    return new AccountDraft("overdraft:" + currency, currency, Code.PAY_IN, Set.of());
   }
 
   /** Counterpart of {@link #nostro}. */

@@ -76,6 +76,12 @@ public final class Code {
 
   public static final int RECOVERY = Codes.FX_RECOVERY;
 
+  /** The members' shares of a loss, as the second person approves them. */
+  public static final int SHARES_SHOWN = Codes.FX_SHARES_SHOWN;
+
+  /** An overdraft or a correction of the recorded funds. Moves no member's money. */
+  public static final int NOSTRO = Codes.FX_NOSTRO;
+
   private static final Set<Integer> ALL =
       Set.of(
           LEG,
@@ -102,6 +108,9 @@ public final class Code {
           COVER,
           LOSS_SHARE,
           RECOVERY,
+          SHARES_SHOWN,
+          NOSTRO,
+          Codes.QUARANTINE_DEBT,
           TURN);
 
   private Code() {}

@@ -1,9 +1,9 @@
 package io.tallystick.fx.report;
 
 import io.tallystick.fx.defaults.Order;
-import io.tallystick.fx.desk.defaults.DefaultProcedure.Offer;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Debt;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.desk.defaults.Offer;
 import io.tallystick.program.ledger.Ops;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,10 +87,11 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
               "reinstate",
               bank.bank()));
     }
-    return bank.debts().stream().flatMap(debt -> of(bank.bank(), debt).stream()).toList();
+    return bank.debts().stream().flatMap(debt -> of(bank, debt).stream()).toList();
   }
 
-  private List<Step> of(String bank, Debt debt) {
+  private List<Step> of(Defaulter defaulter, Debt debt) {
+    String bank = defaulter.bank();
     String currency = debt.currency();
     Optional<Debt> about = Optional.of(debt);
     List<Step> steps = new ArrayList<>();
@@ -104,25 +105,37 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
               "default",
               "list"));
     }
-    steps.add(
-        debt.unshared() > 0
-            ? step(
-                Kind.SHARE_LOSS,
-                about,
-                "Once nothing more can be covered, share the loss in " + currency + " with",
-                "default",
-                "share-loss",
-                bank,
-                currency)
-            : step(
-                Kind.WRITE_OFF,
-                about,
-                "Once no more " + currency + " can be recovered, end the claims with",
-                "default",
-                "write-off",
-                bank,
-                currency));
+    if (debt.unshared() == 0) {
+      steps.add(writeOff(defaulter, debt));
+    } else if (defaulter.canShare()) {
+      steps.add(
+          step(
+              Kind.SHARE_LOSS,
+              about,
+              "Once nothing more can be covered, share the loss in " + currency + " with",
+              "default",
+              "share-loss",
+              bank,
+              currency));
+    }
     return steps;
+  }
+
+  private Step writeOff(Defaulter bank, Debt debt) {
+    List<String> words =
+        new ArrayList<>(List.of("default", "write-off", bank.bank(), debt.currency()));
+    String label = "Once no more " + debt.currency() + " can be recovered";
+    if (!bank.unsold().isEmpty()) {
+      words.add("--leave-balances");
+      label +=
+          ", and if %s is to keep its unsold %s"
+              .formatted(bank.bank(), String.join(" and ", bank.unsold().keySet()));
+    }
+    return step(
+        Kind.WRITE_OFF,
+        Optional.of(debt),
+        label + ", end the claims with",
+        words.toArray(String[]::new));
   }
 
   private static String quoted(List<Order> orders) {

@@ -15,7 +15,7 @@ class ProRataTest {
       delimiter = '|',
       textBlock =
           """
-          # case                               | nostro | bank balance kept allotted | payable
+          # case                               | nostro | bank balance kept allotted [own] | payable
           covered                              | 900    | A 600 0 0, B 300 0 0       | {A=600, B=300}
           covered, less what is kept back      | 900    | A 600 100 0, B 300 0 0     | {A=500, B=300}
           short                                | 450    | A 600 0 0, B 300 0 0       | {A=300, B=150}
@@ -26,6 +26,11 @@ class ProRataTest {
           A has taken its share                | 150    | A 300 0 0, B 300 0 150     | {A=0, B=150}
           new funds go to the rest of both     | 240    | A 300 0 0, B 300 0 150     | {A=60, B=180}
           a spent balance frees its allotment  | 150    | A 550 0 0, B 50 0 150      | {A=100, B=50}
+          an own pay-in is not shared          | 560    | A 600 0 0, P 500 0 0 500   | {A=60, P=500}
+          trades use the own part first        | 560    | A 600 0 0, P 500 200 0 500 | {A=60, P=300}
+          own parts rank before allotments     | 530    | A 600 0 60, P 500 0 0 500  | {A=30, P=500}
+          allotments shrink with the cash      | 45     | A 600 0 60, B 300 0 30     | {A=30, B=15}
+          an overdrawn account pays nothing    | -10    | A 600 0 60, P 500 0 0 500  | {A=0, P=0}
           """)
   void scarceFundsAreSharedInProportion(String name, long nostro, String stakes, String payable) {
     List<Stake> parsed =
@@ -37,6 +42,7 @@ class ProRataTest {
                         words[0],
                         Long.parseLong(words[1]),
                         Long.parseLong(words[2]),
+                        words.length > 4 ? Long.parseLong(words[4]) : 0,
                         Long.parseLong(words[3])))
             .toList();
     assertThat(ProRata.payOuts(nostro, parsed)).hasToString(payable);

@@ -6,7 +6,7 @@ import io.tallystick.base.SeedSource;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.defaults.Quote;
-import io.tallystick.fx.desk.defaults.DefaultProcedure.Offer;
+import io.tallystick.fx.desk.defaults.Offer;
 import io.tallystick.fx.desk.defaults.Payable;
 import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.position.PositionReader;

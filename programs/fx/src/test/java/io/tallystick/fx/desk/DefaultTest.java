@@ -10,7 +10,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.defaults.Quote;
 import io.tallystick.fx.desk.DayClose.ShortBank;
-import io.tallystick.fx.desk.defaults.DefaultProcedure.Offer;
+import io.tallystick.fx.desk.defaults.Offer;
 import io.tallystick.fx.desk.position.PositionReader;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Ids;
@@ -371,7 +371,7 @@ class DefaultTest extends DeskCase {
   @Test
   void aWriteOffEndsTheClaimsAndMovesNoMoney() {
     suspend();
-    assertRefused("nothing_owed", () -> desk.defaults().writeOff("D", "USD", ""));
+    assertRefused("nothing_owed", () -> desk.defaults().writeOff("D", "USD", true, ""));
     approved(() -> cover("A", 8_000, "0.80", true));
     shareLoss();
     payIn("D", "USD", 500);
@@ -379,7 +379,7 @@ class DefaultTest extends DeskCase {
     assertThat(nextSteps()).containsExactly("default write-off D USD");
     long before = position("A", "USD");
 
-    approved(() -> desk.defaults().writeOff("D", "USD", ""));
+    approved(() -> desk.defaults().writeOff("D", "USD", true, ""));
     payIn("D", "USD", 100);
     desk.save();
     openWith("D: USD 20000, all 90000");

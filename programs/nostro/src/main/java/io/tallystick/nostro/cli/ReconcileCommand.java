@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code bank reconcile}. */
@@ -51,6 +52,11 @@ final class ReconcileCommand extends LedgerCommand {
       arity = "0..1",
       description = "Such as 2026-12-22 (default: the day of the latest statement).")
   LocalDate day;
+
+  @Option(
+      names = "--correct",
+      description = "First correct the program's own record of its funds. Moves no member's money.")
+  boolean corrects;
 
   @Mixin final AfterRecovery recovery;
 
@@ -89,6 +95,9 @@ final class ReconcileCommand extends LedgerCommand {
     Optional<TallystickException> missing = Optional.empty();
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     for (Nostro nostro : nostros) {
+      if (corrects) {
+        program.correctRecord(ledger, nostro.currency(), who());
+      }
       Reconciler reconciler =
           new Reconciler(new BankLedger(ledger, program.money(ledger), nostro, tables));
       Reconciliation result;
@@ -102,11 +111,16 @@ final class ReconcileCommand extends LedgerCommand {
         missing = Optional.of(e);
         continue;
       }
-      isEven &= result.isEven();
+      long excess = program.recordedExcess(ledger, nostro.currency());
+      isEven &= result.isEven() && excess == 0;
       if (connection.isJson()) {
-        all.add(json(result));
+        all.add(
+            excess == 0
+                ? json(result)
+                : json(result).put("matches", false).put("recorded_excess", Long.toString(excess)));
       } else {
-        show(result, undecided.isEmpty());
+        show(result, undecided.isEmpty() && excess == 0);
+        showExcess(excess, nostro.currency());
       }
     }
     if (connection.isJson()) {
@@ -153,6 +167,14 @@ final class ReconcileCommand extends LedgerCommand {
       print("Open items: bank item list lists them, bank order list lists orders.");
     } else if (isAllDecided) {
       print("Everything matches.");
+    }
+  }
+
+  private void showExcess(long excess, String currency) {
+    if (excess != 0) {
+      print(
+          "The recorded funds differ from members' money by %s %s: bank reconcile --correct books the difference away."
+              .formatted(currency, Money.format(excess, currency)));
     }
   }
 

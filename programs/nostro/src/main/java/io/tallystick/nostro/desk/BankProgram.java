@@ -75,6 +75,17 @@ public interface BankProgram {
     new Debts(ledger, money(ledger)).requireNone(member);
   }
 
+  /**
+   * Minor units by which the program's own record of its funds in a currency exceeds its members'
+   * money. Only a program that keeps such a record can have a difference.
+   */
+  default long recordedExcess(Ledger ledger, String currency) {
+    return 0;
+  }
+
+  /** Books the {@link #recordedExcess} away, without moving any member's money. */
+  default void correctRecord(Ledger ledger, String currency, String who) {}
+
   /** The pay-outs of the program's queue that wait for a person after a recovery. */
   default List<UndecidedView.Line> undecidedInQueue(Ledger ledger) {
     return List.of();

@@ -134,9 +134,13 @@ public final class OrderFolder {
     return file;
   }
 
+  boolean writesAgain(Placed placed) {
+    return writesRepeats && placed.progress().mayBeUnsent();
+  }
+
   /** Writes an order as a possible duplicate, unless the bank is known to have it. */
   Optional<Path> writeAgain(Placed placed) throws IOException {
-    return writesRepeats && placed.progress().mayBeUnsent()
+    return writesAgain(placed)
         ? Optional.of(write(placed, /* isRepeated= */ true))
         : Optional.empty();
   }

@@ -265,6 +265,16 @@ public final class PayOuts {
     }
   }
 
+  /** The bank may lack the first file, so a copy could pay a member that has defaulted since. */
+  private void requireStillPayable(String member) {
+    try {
+      program.requirePayable(ledger, member);
+    } catch (TallystickException e) {
+      throw e.withMessage(
+          "this pay-out is booked, but its order is not written again, because " + e.getMessage());
+    }
+  }
+
   /** The result of a pay-out that was ordered before; empty if it was not. */
   Optional<Paid> repeat(PayOut payOut) throws IOException {
     ledger.requirePayOutsAllowed();
@@ -284,6 +294,9 @@ public final class PayOuts {
           ErrorKind.CONFLICT,
           Treasury.REFERENCE_USED,
           "another amount was paid out under this reference: use a new one");
+    }
+    if (folder.writesAgain(placed.get()) && !placed.get().order().isToPayer()) {
+      requireStillPayable(payOut.member());
     }
     return Optional.of(
         new Paid(

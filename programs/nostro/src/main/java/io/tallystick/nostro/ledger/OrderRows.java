@@ -165,6 +165,7 @@ final class OrderRows {
     rows.add(
         Posting.of(ids.back(key), Codes.BANK_BACK, in(order, amount).back())
             .with("pay-out " + order.reference() + " was paid after all"));
+    rows.addAll(money.beside(false, amount, nostro, "paid " + key));
     return rows;
   }
 

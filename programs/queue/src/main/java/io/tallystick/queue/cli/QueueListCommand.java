@@ -6,10 +6,13 @@ import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
+import io.tallystick.queue.settle.QueueGate;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -59,6 +62,19 @@ final class QueueListCommand extends LedgerCommand {
       print("no payment waits");
     } else {
       EntryView.table(entries).print(context.out());
+      Set<String> payers =
+          entries.stream()
+              .filter(entry -> !entry.state().isLast())
+              .map(entry -> entry.payment().name().payer())
+              .collect(Collectors.toSet());
+      new QueueGate(ledger)
+          .stopped()
+          .forEach(
+              (payer, reason) -> {
+                if (payers.contains(payer)) {
+                  print(payer + ' ' + reason.text() + ", so its payments wait");
+                }
+              });
     }
     return DONE;
   }

@@ -19,10 +19,12 @@ final class EntrySettlement {
   private final Choice pair = new Choice(queue -> Bilateral.settle(queue, Order.FREE));
   private final QueueReads reads;
   private final Settler settler;
+  private final QueueGate gate;
 
   EntrySettlement(Ledger ledger) {
     this.reads = new QueueReads(ledger);
     this.settler = new Settler(ledger);
+    this.gate = new QueueGate(ledger);
   }
 
   /** Settles what can settle. The rest waits for a run. */
@@ -39,7 +41,7 @@ final class EntrySettlement {
     String payer = payment.name().payer();
     String payee = payment.payee();
     String currency = payment.currency();
-    List<Entry> due = reads.book().due(currency, now);
+    List<Entry> due = gate.passing(reads.book().due(currency, now));
     List<Entry> itself =
         due.stream().filter(one -> one.payment().name().equals(payment.name())).toList();
     if (itself.isEmpty()) {

@@ -107,7 +107,13 @@ public final class QueueFunding {
       forgotten.requireUnreserved(
           terms, amount -> requireFunds(new Money(money.name(), money.currency(), amount)));
     }
-    return treasury.payOut(booking, List.of(), () -> requireFunds(money));
+    return treasury.payOut(
+        booking,
+        List.of(),
+        () -> {
+          new QueueGate(ledger).requirePayable(money.name().payer());
+          requireFunds(money);
+        });
   }
 
   private Booking payOutBooking(Money money, String who) {

@@ -50,6 +50,7 @@ public final class QueueRuns {
   private final InstantSource clock;
   private final QueueReads reads;
   private final Settler settler;
+  private final QueueGate gate;
   private final QueueIds ids = new QueueIds();
 
   public QueueRuns(Ledger ledger, Choice choice, InstantSource clock) {
@@ -59,6 +60,7 @@ public final class QueueRuns {
     this.clock = clock;
     this.reads = new QueueReads(ledger);
     this.settler = new Settler(ledger);
+    this.gate = new QueueGate(ledger);
   }
 
   /** Currencies with waiting payments. */
@@ -96,7 +98,8 @@ public final class QueueRuns {
     Book first = reads.book();
     List<Entry> due = due(first, currency);
     int looks = 1;
-    while (settle(payable(due, closed), currency, settled, closed) && looks++ < LOOKS_MAX) {
+    while (settle(gate.passing(payable(due, closed)), currency, settled, closed)
+        && looks++ < LOOKS_MAX) {
       due = due(reads.book(), currency);
     }
     List<Entry> waiting = without(due, settled);

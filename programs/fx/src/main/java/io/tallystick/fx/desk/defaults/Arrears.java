@@ -1,5 +1,6 @@
 package io.tallystick.fx.desk.defaults;
 
+import io.tallystick.fx.defaults.DefaultNotes;
 import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.program.ledger.Ledger;
@@ -27,6 +28,19 @@ record Arrears(DefaultContext desk) {
             bank ->
                 late.contains(bank) || (isOver && isShortUntimed(bank, positions)) || owes(bank))
         .toList();
+  }
+
+  /** The notes of the overdue banks that the book does not know as such. */
+  Entries unrecorded() {
+    List<String> unknown =
+        desk.members().stream()
+            .filter(bank -> !desk.defaulters().contains(bank))
+            .filter(bank -> !desk.book().overdue().contains(bank))
+            .toList();
+    Entries entries = new Entries();
+    among(unknown, desk.balances().posted())
+        .forEach(bank -> entries.note(DefaultNotes.overdue(bank)));
+    return entries;
   }
 
   private boolean hasTimes(String currency) {

@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * The parts of a desk that the default procedure reads.
  *
  * @param today in the desk's zone
  * @param late the members with an instalment that is not paid at its time
+ * @param cash minor units of a currency that pay-outs can draw on
  */
 public record DefaultContext(
     Ledger ledger,
@@ -35,7 +37,8 @@ public record DefaultContext(
     Scales scales,
     Calendars calendars,
     Supplier<LocalDate> today,
-    Supplier<Set<String>> late) {
+    Supplier<Set<String>> late,
+    ToLongFunction<String> cash) {
 
   DefaultBook book() {
     return history.turns().defaults();

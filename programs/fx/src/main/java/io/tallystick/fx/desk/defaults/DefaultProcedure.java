@@ -7,13 +7,10 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
-import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.defaults.DefaultBook;
 import io.tallystick.fx.defaults.DefaultNotes;
 import io.tallystick.fx.defaults.Order;
-import io.tallystick.fx.defaults.Quote;
 import io.tallystick.fx.desk.history.PastTrades;
-import io.tallystick.fx.desk.position.AmountBound;
 import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.desk.trades.Admission;
 import io.tallystick.fx.desk.turn.Steps;
@@ -21,18 +18,19 @@ import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.Treasury;
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,6 +46,7 @@ public final class DefaultProcedure {
   private final DefaultContext desk;
   private final DefaultBook book;
   private final DefaultSteps steps;
+  private final LossShares shares;
   private final OrderRules orders;
   private final CloseRules closes;
   private final PayOutRules payOuts;
@@ -74,7 +73,8 @@ public final class DefaultProcedure {
     this.desk = desk;
     this.book = desk.book();
     this.steps = new DefaultSteps(desk, steps);
-    this.orders = new OrderRules(desk, past);
+    this.shares = new LossShares(desk, past);
+    this.orders = new OrderRules(desk, shares);
     this.closes = new CloseRules(desk);
     this.payOuts = new PayOutRules(desk, this.steps, needs);
   }
@@ -94,7 +94,7 @@ public final class DefaultProcedure {
   }
 
   public DefaultStatus status() {
-    return new DefaultStatus(desk, payOuts);
+    return new DefaultStatus(desk, payOuts, orders);
   }
 
   /** The money that an order would move now; throws its refusal. Books nothing. */
@@ -104,7 +104,7 @@ public final class DefaultProcedure {
 
   /** The minor units of a bank's loss that each member would bear now. */
   public SortedMap<String, Long> shares(String bank, long loss) {
-    return orders.shares(bank, loss);
+    return shares.of(bank, loss);
   }
 
   private void warnOfLapse(Ended ended) {
@@ -148,8 +148,13 @@ public final class DefaultProcedure {
                 bank, currency, desk.units(debt, currency), serial(bank, reference)));
   }
 
-  /** Ends the claims to a shared loss in a currency. The reference is as in {@link #suspend}. */
-  public PaymentOutcome writeOff(String bank, String currency, String reference) {
+  /**
+   * Ends the claims to a shared loss in a currency. The reference is as in {@link #suspend}.
+   *
+   * @param leavesBalances whether the bank may keep its unsold long balances
+   */
+  public PaymentOutcome writeOff(
+      String bank, String currency, boolean leavesBalances, String reference) {
     Admission.checkCurrency(desk.tables(), currency);
     List<Ended> ended = begin(bank);
     long open = book.unrecovered(bank, currency);
@@ -157,79 +162,25 @@ public final class DefaultProcedure {
         ? repeated(ended, order -> order instanceof Order.WriteOff && order.bank().equals(bank))
         : request(
             new Order.WriteOff(
-                bank, currency, desk.units(open, currency), serial(bank, reference)));
+                bank,
+                currency,
+                desk.units(open, currency),
+                leavesBalances ? orders.unsold(bank) : new TreeMap<>(),
+                serial(bank, reference)));
   }
-
-  /**
-   * A liquidity provider's offer.
-   *
-   * @param currency the missing one
-   * @param amount minor units of it that the provider pays
-   * @param reference makes a repeat harmless
-   * @param isRateChecked whether a rate beyond the haircuts is meant
-   */
-  public record Offer(
-      String provider,
-      String currency,
-      long amount,
-      Quote quote,
-      String reference,
-      boolean isRateChecked) {}
 
   /** Sells a suspended bank's long balance for the currency that it owes. */
   public PaymentOutcome cover(String bank, Offer offer) {
-    Order.Cover cover = coverOf(bank, offer);
+    Order.Cover cover = offer.order(desk, bank);
     List<Ended> ended = begin(bank);
     Optional<Settled> end = desk.ledger().find(Entries.endId(ids, cover.key()));
     if (end.isEmpty()) {
-      requireUsualRate(offer);
-      return request(cover);
+      return request(cover, offer.checkRate(desk));
     }
     if (!end.get().note().equals(DefaultNotes.done(cover))) {
       throw referenceUsed(end.get().note());
     }
     return repeated(ended, cover::equals);
-  }
-
-  private Order.Cover coverOf(String bank, Offer offer) {
-    CurrencyPair pair = offer.quote().pair();
-    String currency = offer.currency();
-    Admission.checkCurrency(desk.tables(), pair.base());
-    Admission.checkCurrency(desk.tables(), pair.quote());
-    if (!pair.has(currency)) {
-      throw refused(
-          "currency_not_in_pair",
-          "%s is not in %s: name the pair of the missing currency and the one that is sold"
-              .formatted(currency, pair));
-    }
-    AmountBound.check(offer.amount(), "amount");
-    BigDecimal amount = desk.units(offer.amount(), currency);
-    BigDecimal bought =
-        offer.quote().worth(currency, amount, desk.scales().of(pair.other(currency)));
-    if (bought.signum() == 0) {
-      throw refused(
-          "cover_too_small",
-          "%s buys no %s at this rate: cover more"
-              .formatted(desk.text(currency, offer.amount()), pair.other(currency)));
-    }
-    return new Order.Cover(
-        bank, currency, amount, offer.provider(), bought, offer.quote(), offer.reference());
-  }
-
-  private void requireUsualRate(Offer offer) {
-    CurrencyPair pair = offer.quote().pair();
-    if (!offer.isRateChecked()
-        && !offer.quote().isWithinHaircuts(desk.rate(pair.base()), desk.rate(pair.quote()))) {
-      throw refused(
-          "rate_unusual",
-          "%s %s differs from the table's %s by more than the haircuts: load current rates, or confirm it with --rates-checked"
-              .formatted(
-                  pair,
-                  offer.quote().rate().toPlainString(),
-                  Quote.of(desk.rate(pair.base()), desk.rate(pair.quote()))
-                      .rate()
-                      .toPlainString()));
-    }
   }
 
   private List<Ended> begin(String bank) {
@@ -251,19 +202,29 @@ public final class DefaultProcedure {
   }
 
   private PaymentOutcome request(Order order) {
+    return request(order, Evidence.NONE);
+  }
+
+  private PaymentOutcome request(Order order, Evidence evidence) {
     // Refused before a second person is asked.
     orders.entries(order);
     List<Posting> rows =
-        List.of(
-            Posting.of(ids.of("default/order/" + order.key()), Code.DEFAULT_ORDER, Accounts.none())
-                .with(new UserData(ids.digest(order.note()), 0, 0))
-                .with(order.note()),
-            Posting.of(
-                ids.of("control/default/" + order.key()),
-                Code.DEFAULT_APPROVAL,
-                Ops.approval(Accounts.TURNED)));
-    RowResult result = ChainResult.of(desk.history().submit(Ops.chain(rows))).result();
-    if (result.isWaiting()) {
+        new ArrayList<>(
+            List.of(
+                Posting.of(
+                        ids.of("default/order/" + order.key()), Code.DEFAULT_ORDER, Accounts.none())
+                    .with(new UserData(ids.digest(order.note()), 0, 0))
+                    .with(order.note()),
+                Posting.of(
+                    ids.of("control/default/" + order.key()),
+                    Code.DEFAULT_APPROVAL,
+                    Ops.approval(Accounts.TURNED))));
+    if (order instanceof Order.ShareLoss loss) {
+      rows.addAll(shares.shown(loss));
+    }
+    RowResult result = ChainResult.of(desk.history().submit(evidence.on(Ops.chain(rows)))).result();
+    // Such a request has the same note, and waits with the shares that it showed at the time.
+    if (result.isWaiting() || (result.isTakenOtherwise() && order instanceof Order.ShareLoss)) {
       return PaymentOutcome.WAITING;
     }
     if (result.isTakenOtherwise()) {
@@ -334,7 +295,9 @@ public final class DefaultProcedure {
   }
 
   private void followBalances() {
-    if (book.defaulters().isEmpty() && book.allottedCurrencies().isEmpty()) {
+    if (book.defaulters().isEmpty()
+        && book.overdue().isEmpty()
+        && book.allottedCurrencies().isEmpty()) {
       return;
     }
     try {
@@ -355,10 +318,18 @@ public final class DefaultProcedure {
   private Entries recoveries() {
     Positions positions = desk.balances().available();
     Entries entries = orders.recoveries(positions);
-    desk.defaulters().stream()
+    desk.members().stream()
+        .filter(bank -> book.defaulters().contains(bank) || book.overdue().contains(bank))
         .filter(bank -> !book.isSuspended(bank) && !desk.isShort(positions, bank))
         .forEach(bank -> entries.note(DefaultNotes.cleared(bank)));
-    return payOuts.release(entries, positions);
+    return payOuts.release(entries);
+  }
+
+  /**
+   * Records the banks whose pay-in has become overdue, so that the payment queue stops them too.
+   */
+  public void recordArrears() {
+    steps.take("arrears", () -> new Arrears(desk).unrecorded());
   }
 
   /**

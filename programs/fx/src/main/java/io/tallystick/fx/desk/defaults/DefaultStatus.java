@@ -3,7 +3,6 @@ package io.tallystick.fx.desk.defaults;
 import io.tallystick.fx.defaults.DefaultBook;
 import io.tallystick.fx.defaults.Order;
 import io.tallystick.fx.defaults.Quote;
-import io.tallystick.fx.desk.defaults.DefaultProcedure.Offer;
 import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -13,6 +12,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -22,6 +22,7 @@ public final class DefaultStatus {
   private final DefaultContext desk;
   private final DefaultBook book;
   private final PayOutRules payOuts;
+  private final OrderRules orders;
 
   /**
    * A bank that is suspended, short after a close, or short with an overdue pay-in.
@@ -30,6 +31,8 @@ public final class DefaultStatus {
    * @param keptOpen those of them that wait for it
    * @param waiting orders that await approval
    * @param approved orders that no desk has carried out yet
+   * @param unsold its long balances, in whole units by currency
+   * @param canShare whether any member is left to take a share of its loss
    */
   public record Defaulter(
       String bank,
@@ -38,7 +41,9 @@ public final class DefaultStatus {
       List<LocalDate> keptOpen,
       List<Debt> debts,
       List<Order> waiting,
-      List<Order> approved) {}
+      List<Order> approved,
+      SortedMap<String, BigDecimal> unsold,
+      boolean canShare) {}
 
   /**
    * What a defaulter owes in one currency, in minor units.
@@ -62,7 +67,8 @@ public final class DefaultStatus {
     }
   }
 
-  DefaultStatus(DefaultContext desk, PayOutRules payOuts) {
+  DefaultStatus(DefaultContext desk, PayOutRules payOuts, OrderRules orders) {
+    this.orders = orders;
     this.payOuts = payOuts;
     this.desk = desk;
     this.book = desk.book();
@@ -98,7 +104,9 @@ public final class DefaultStatus {
                         .map(currency -> debt(bank, currency, posted, balances))
                         .toList(),
                     on(bank, waiting),
-                    on(bank, book.approved())))
+                    on(bank, book.approved()),
+                    orders.unsold(bank),
+                    !desk.members().stream().allMatch(book::isSuspended)))
         .toList();
   }
 
@@ -123,6 +131,7 @@ public final class DefaultStatus {
             funds ->
                 collateral.stream()
                     .flatMap(sold -> offer(sold, funds, owed))
+                    .filter(offer -> orders.allows(() -> offer.order(desk, bank)))
                     .max(Comparator.comparingLong(Offer::amount)));
     return new Debt(
         currency,

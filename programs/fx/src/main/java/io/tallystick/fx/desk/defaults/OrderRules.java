@@ -2,43 +2,41 @@ package io.tallystick.fx.desk.defaults;
 
 import static io.tallystick.fx.desk.defaults.DefaultContext.refused;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.fx.defaults.DefaultBook;
 import io.tallystick.fx.defaults.DefaultNotes;
 import io.tallystick.fx.defaults.Order;
 import io.tallystick.fx.defaults.ProRata;
-import io.tallystick.fx.desk.history.PastTrades;
 import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.risk.Exposure;
-import io.tallystick.fx.trade.Trade;
-import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Treasury;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Checks an order against the present balances, and derives its transfers. Books nothing. */
 final class OrderRules {
-  private static final String DOLLAR = "USD";
 
   private final DefaultContext desk;
   private final DefaultBook book;
-  private final PastTrades past;
+  private final LossShares shares;
 
-  OrderRules(DefaultContext desk, PastTrades past) {
+  OrderRules(DefaultContext desk, LossShares shares) {
     this.desk = desk;
     this.book = desk.book();
-    this.past = past;
+    this.shares = shares;
   }
 
   /** The transfers that carry out an order; throws its refusal. */
@@ -186,7 +184,8 @@ final class OrderRules {
     long amount = Math.min(debt, desk.minor(loss.amount(), currency));
     LocalDate dueOn = desk.nextSettlementDay(currency, desk.latestDay());
     Entries entries = new Entries();
-    shares(bank, amount)
+    shares
+        .approved(loss, amount)
         .forEach(
             (member, share) -> {
               AccountDraft account = Accounts.lossShareDraft(member, currency);
@@ -220,40 +219,49 @@ final class OrderRules {
           "loss_changed",
           "the shared loss has grown to %s: ask again".formatted(desk.text(currency, open)));
     }
+    unsold(bank)
+        .forEach(
+            (sold, amount) -> {
+              if (amount.compareTo(order.left().getOrDefault(sold, BigDecimal.ZERO)) > 0) {
+                throw refused(
+                    "balances_unsold",
+                    "%s still has %s, which it could take home: sell that with fx default cover, or confirm with --leave-balances that it keeps it"
+                        .formatted(bank, desk.text(sold, desk.minor(amount, sold))));
+              }
+            });
     Entries entries = new Entries();
     book.claims(bank, currency)
         .forEach(claim -> entries.note(DefaultNotes.claim(claim.writeOff())));
     return entries;
   }
 
-  /** Suspended banks take no share: theirs would come back as another loss, without end. */
-  SortedMap<String, Long> shares(String bank, long amount) {
-    List<String> members = desk.members().stream().filter(one -> !book.isSuspended(one)).toList();
-    if (members.isEmpty()) {
-      throw refused("members_missing", "all members are suspended: reinstate one first");
+  /** A bank's long balances that it does not owe in their own currency, in whole units. */
+  SortedMap<String, BigDecimal> unsold(String bank) {
+    Positions positions = desk.balances().posted();
+    SortedMap<String, BigDecimal> unsold = new TreeMap<>();
+    for (String currency : desk.currencies()) {
+      long amount =
+          positions.of(bank).balance(currency)
+              - book.unrecovered(bank, currency)
+              - book.shareDue(bank, currency);
+      if (amount > 0) {
+        unsold.put(currency, desk.units(amount, currency));
+      }
     }
-    Map<String, BigDecimal> weights = new TreeMap<>();
-    for (LocalDate day : book.shortDays(bank)) {
-      past.bookOf(day)
-          .matched(EnumSet.of(TradeState.SETTLED))
-          .flatMap(trade -> trade.sides().stream())
-          .filter(side -> side.party().equals(bank) && side.terms().valueDate().equals(day))
-          .forEach(side -> weights.merge(side.counterparty(), dollars(side), BigDecimal::add));
-    }
-    weights.keySet().retainAll(members);
-    if (weights.isEmpty()) {
-      members.forEach(member -> weights.put(member, BigDecimal.ONE));
-    }
-    return ProRata.split(amount, weights);
+    return unsold;
   }
 
-  /** The dollar leg; without one, what the bank sold, at the present rate without a haircut. */
-  private BigDecimal dollars(Trade side) {
-    if (side.receivedCurrency().equals(DOLLAR)) {
-      return desk.units(side.receivedAmount(), DOLLAR);
+  /** Whether an order could be carried out now. */
+  boolean allows(Supplier<Order> order) {
+    try {
+      entries(order.get());
+      return true;
+    } catch (TallystickException e) {
+      if (e.kind() != ErrorKind.UNPROCESSABLE) {
+        throw e;
+      }
+      return false;
     }
-    String sold = side.paidCurrency();
-    return desk.units(side.paidAmount(), sold).multiply(desk.rate(sold).usdRate());
   }
 
   /** Returns a defaulter's long balances to those who shared its loss in that currency. */

@@ -42,11 +42,13 @@ public final class DeskPayments {
   private final Steps steps;
   private final PositionReader balances;
   private final PayOutRules rules;
+  private final RecordedFunds funds;
   private final PaymentRows rows = new PaymentRows();
 
   public DeskPayments(
       Ledger ledger, History history, Steps steps, PositionReader balances, PayOutRules rules) {
     this.rules = rules;
+    this.funds = new RecordedFunds(ledger);
     this.ledger = ledger;
     this.treasury = new Treasury(ledger, history::submit);
     this.steps = steps;
@@ -105,6 +107,13 @@ public final class DeskPayments {
       TurnNote note =
           new TurnNote(TurnNote.Kind.PAY_OUT, payment.bank() + " " + payment.reference());
       List<Posting> chain = new ArrayList<>(rows.out(payment, retries.attempt()));
+      // After the reservation, which has to stay the first row.
+      chain.addAll(
+          1,
+          funds.drawing(
+              payment.currency(),
+              payment.amount(),
+              retries.attempt() + "/" + PaymentRows.key(payment)));
       chain.addAll(order);
       chain.addAll(allotments);
       StepResult result = steps.take(note, chain);
@@ -126,7 +135,7 @@ public final class DeskPayments {
   private List<Posting> requireFunds(Payment payment, int attempt) {
     String currency = payment.currency();
     Positions positions = balances.available();
-    rules.requireGoodStanding(payment.bank(), positions);
+    rules.requirePayable(payment.bank(), positions);
     Exposure exposure = positions.of(payment.bank()).copy();
     if (exposure.balance(currency) < payment.amount()) {
       throw missing(
@@ -147,18 +156,7 @@ public final class DeskPayments {
               : room.currency() + ' ' + MinorUnits.format(room.missing(), CENTS_PLACES);
       throw missing(payment, room.test().code(), "after it " + lacking + " would be missing");
     }
-    rules.requireNoArrears(payment.bank(), positions);
-    List<Posting> allotments =
-        rules.requireShare(payment.bank(), currency, payment.amount(), positions, attempt);
-    Balances nostro = balance(Accounts.nostro(currency));
-    if (nostro.available() < payment.amount()) {
-      throw missing(
-          payment,
-          PayOutRules.NOSTRO_SHORT,
-          "the nostro account holds only %s%s"
-              .formatted(balances.text(currency, nostro.available()), onHold(currency, nostro)));
-    }
-    return allotments;
+    return rules.requireShare(payment.bank(), currency, payment.amount(), attempt);
   }
 
   private Balances balance(String account) {

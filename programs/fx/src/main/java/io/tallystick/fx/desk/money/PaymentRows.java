@@ -106,7 +106,7 @@ public final class PaymentRows {
                 currency)));
   }
 
-  private static String key(Payment payment) {
+  static String key(Payment payment) {
     return payment.bank() + '/' + payment.currency() + '/' + payment.reference();
   }
 }

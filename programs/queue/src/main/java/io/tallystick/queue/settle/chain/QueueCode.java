@@ -2,6 +2,7 @@ package io.tallystick.queue.settle.chain;
 
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Settled;
+import java.util.List;
 
 /** Codes of the queue's transfers. */
 public final class QueueCode {
@@ -35,6 +36,11 @@ public final class QueueCode {
   /** The debit of {@code control}, which may require approval. */
   public static final int CONTROL = Codes.QUEUE_CONTROL;
 
+  /** Transfers of other programs that show which banks are in default. */
+  public static final List<Integer> OF_STANDING =
+      List.of(
+          Codes.FX_DEFAULT_ORDER, Codes.FX_DEFAULT_RECORD, Codes.BANK_DEBT, Codes.QUARANTINE_DEBT);
+
   private QueueCode() {}
 
   /**
@@ -45,6 +51,6 @@ public final class QueueCode {
     boolean isShared = code == ENTERED || code == STEP || code == Codes.FORGOTTEN_PAY_OUT;
     return isShared
         ? settled.movement().debit().equals(QueueAccounts.QUEUE)
-        : code >= ENTERED && code <= CONTROL;
+        : (code >= ENTERED && code <= CONTROL) || OF_STANDING.contains(code);
   }
 }

@@ -1,9 +1,8 @@
-package io.tallystick.fx.bank;
+package io.tallystick.fx.desk.money;
 
 import io.tallystick.client.Balances;
 import io.tallystick.client.UserData;
-import io.tallystick.fx.desk.money.Payment;
-import io.tallystick.fx.desk.money.PaymentRows;
+import io.tallystick.fx.desk.defaults.ReversedPayIns;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -30,17 +29,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Transfers of members' balances for settlement banks, and of the desk's nostro positions. */
-final class DeskMoney implements MemberMoney {
+public final class DeskMoney implements MemberMoney {
   private static final String TYPED = Typed.PAY_IN + ' ';
 
   private final Ledger ledger;
   private final BankBooks books;
   private final KeptTransfers typedPayIns;
   private final DeskTables tables;
+  private final RecordedFunds funds;
   private final Ids ids = new Ids();
   private final PaymentRows rows = new PaymentRows();
 
-  DeskMoney(Ledger ledger, BankBooks books, DeskTables tables) {
+  public DeskMoney(Ledger ledger, BankBooks books, DeskTables tables) {
+    this.funds = new RecordedFunds(ledger);
     this.tables = tables;
     this.ledger = ledger;
     this.books = books;
@@ -85,6 +86,8 @@ final class DeskMoney implements MemberMoney {
         new Payment(member, nostro.currency(), amount, reference, /* byHand= */ false, "the bank");
     List<Posting> chain = new ArrayList<>(rows.in(payment));
     chain.set(0, chain.get(0).with(UserData.NONE).with(("bank: " + text).strip()));
+    chain.addAll(
+        funds.repaying(nostro.currency(), amount, member + '/' + nostro.name() + '/' + reference));
     return chain;
   }
 
@@ -107,7 +110,7 @@ final class DeskMoney implements MemberMoney {
                     Accounts.bank(member, currency),
                     amount,
                     currency))
-            .with(("taken back by the bank: " + text).strip()));
+            .with((ReversedPayIns.TAKEN_BACK + ' ' + text).strip()));
     chain.addAll(beside(false, amount, nostro, "taken-back " + reference));
     return chain;
   }
@@ -117,19 +120,16 @@ final class DeskMoney implements MemberMoney {
     String currency = nostro.currency();
     Movement in =
         new Movement(Accounts.outside(currency), Accounts.nostro(currency), amount, currency);
-    return List.of(
-        Posting.of(
-            ids.of("nostro/bank/" + nostro.name() + '/' + reference),
-            isIncoming ? Code.PAY_IN : Code.PAY_OUT,
-            isIncoming ? in : atMostThere(in.back())));
-  }
-
-  /** Limits a payment to the funds received; the rest overdraws the account at the bank. */
-  private Movement atMostThere(Movement out) {
-    Balances there =
-        ledger.balances(List.of(out.debit()), Ledger.NOW).getOrDefault(out.debit(), Balances.ZERO);
-    long amount = Math.min(out.amount(), Math.max(0, there.available()));
-    return new Movement(out.debit(), out.credit(), amount, out.ledger());
+    String key = nostro.name() + '/' + reference;
+    List<Posting> chain = new ArrayList<>();
+    if (isIncoming) {
+      chain.add(Posting.of(ids.of("nostro/bank/" + key), Code.PAY_IN, in));
+      chain.addAll(funds.repaying(currency, amount, key));
+    } else {
+      chain.addAll(funds.drawing(currency, amount, key));
+      chain.add(Posting.of(ids.of("nostro/bank/" + key), Code.PAY_OUT, in.back()));
+    }
+    return chain;
   }
 
   /** A short limit is credited to the member's balance, but is not the member's money. */

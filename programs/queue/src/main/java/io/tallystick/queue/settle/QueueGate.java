@@ -1,0 +1,156 @@
+package io.tallystick.queue.settle;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.queue.settle.chain.QueueAccounts;
+import io.tallystick.queue.settle.chain.QueueCode;
+import io.tallystick.queue.settle.payment.Entry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The banks whose money does not leave the queue, neither by a pay-out nor by their payments: those
+ * that the currency desk has suspended or found overdue, and those with a debt at the desk or in
+ * the queue. A desk of another participant has no effect, since the ledger does not return its
+ * transfers.
+ */
+public final class QueueGate {
+  /** The first words of the desk's notes that change a bank's standing, before the bank's name. */
+  private static final Pattern STANDING =
+      Pattern.compile(
+          "(short|overdue|cleared|suspended|reinstated|(?:done |lapsed \\S+ )?suspend) (\\S+).*");
+
+  private static final Pattern DEBT = Pattern.compile("(fx|queue)-owes:(.+):[^:]+");
+
+  private final Ledger ledger;
+  private final KeptTransfers records;
+
+  /** Why a bank is stopped, with the code of its refusals. */
+  public enum Reason {
+    SUSPENDED("bank_suspended", "is suspended at the currency desk"),
+    OVERDUE("bank_short", "is short at the currency desk, and its pay-in is overdue"),
+    OWES("member_owes", "has a debt at the currency desk or in the queue");
+
+    private final String code;
+    private final String text;
+
+    Reason(String code, String text) {
+      this.code = code;
+      this.text = text;
+    }
+
+    /** Follows the bank's name in a sentence. */
+    public String text() {
+      return text;
+    }
+  }
+
+  public QueueGate(Ledger ledger) {
+    this.ledger = ledger;
+    this.records =
+        new KeptTransfers(
+            ledger,
+            "queue-gate-1",
+            Feed.ofCodes(QueueCode.OF_STANDING.stream().mapToInt(code -> code).toArray())
+                .where(row -> isDebt(row) || STANDING.matcher(row.note()).matches()));
+  }
+
+  /** By bank. */
+  public Map<String, Reason> stopped() {
+    List<Settled> rows = records.between(0, ledger.newestNs());
+    Set<String> overdue = new HashSet<>();
+    Set<String> suspended = new HashSet<>();
+    // An approved suspension counts before the desk has carried it out.
+    Set<String> approved = new HashSet<>();
+    for (Settled row : rows) {
+      Matcher note = STANDING.matcher(row.note());
+      if (note.matches()) {
+        String bank = note.group(2);
+        switch (note.group(1)) {
+          case "short", "overdue" -> overdue.add(bank);
+          case "cleared" -> overdue.remove(bank);
+          case "suspend" -> approved.add(bank);
+          case "suspended" -> suspended.add(bank);
+          case "reinstated" -> {
+            suspended.remove(bank);
+            overdue.remove(bank);
+          }
+          default -> approved.remove(bank);
+        }
+      }
+    }
+    Map<String, Reason> stopped = new TreeMap<>();
+    debtors(ledger, rows.stream()).forEach(bank -> stopped.put(bank, Reason.OWES));
+    overdue.forEach(bank -> stopped.put(bank, Reason.OVERDUE));
+    suspended.addAll(approved);
+    suspended.forEach(bank -> stopped.put(bank, Reason.SUSPENDED));
+    return stopped;
+  }
+
+  /** Refuses a pay-out to a bank that is {@link #stopped}. */
+  void requirePayable(String bank) {
+    Reason reason = stopped().get(bank);
+    if (reason != null) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          reason.code,
+          bank + ' ' + reason.text + ": it is paid nothing; see ./tallystick fx default list");
+    }
+  }
+
+  /** The payments whose payers are not {@link #stopped}. Payments to such banks settle. */
+  List<Entry> passing(List<Entry> due) {
+    Set<String> stopped = due.isEmpty() ? Set.of() : stopped().keySet();
+    return due.stream().filter(one -> !stopped.contains(one.payment().name().payer())).toList();
+  }
+
+  /** The banks with a debt in the queue, for the gate of the desk. */
+  public static Set<String> debtorsOfQueue(Ledger ledger) {
+    return debtors(
+        ledger,
+        ledger.find(Query.of(Codes.QUARANTINE_DEBT)).stream()
+            .filter(row -> row.movement().debit().startsWith("queue-")));
+  }
+
+  /** A debt in the queue is set off against the balance in its currency. */
+  private static Set<String> debtors(Ledger ledger, Stream<Settled> rows) {
+    Map<List<String>, String> banks = new HashMap<>();
+    for (Movement debt : rows.map(Settled::movement).toList()) {
+      Matcher name = DEBT.matcher(debt.debit());
+      if (name.matches()) {
+        banks.put(
+            name.group(1).equals("fx")
+                ? List.of(debt.debit())
+                : List.of(debt.debit(), QueueAccounts.paying(name.group(2), debt.ledger())),
+            name.group(2));
+      }
+    }
+    if (!banks.isEmpty()) {
+      Map<String, Balances> all =
+          ledger.balances(banks.keySet().stream().flatMap(List::stream).toList(), Ledger.NOW);
+      banks
+          .keySet()
+          .removeIf(one -> one.stream().map(all::get).mapToLong(Balances::net).sum() >= 0);
+    }
+    return Set.copyOf(banks.values());
+  }
+
+  private static boolean isDebt(Settled row) {
+    return DEBT.matcher(row.movement().debit()).matches();
+  }
+}
