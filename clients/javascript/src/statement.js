@@ -120,6 +120,7 @@ function policy(bytes) {
   /** @type {<T>(read: () => T) => T[]} */
   const list = (read) => Array.from({ length: u16() }, read);
   const id = () => { at += 16; return idAt(bytes, at - 16); };
+  const text = () => { const from = at + 1; at = from + bytes[at]; return new TextDecoder().decode(bytes.slice(from, at)); };
   return {
     version: row.getBigUint64(0, true),
     distinctParticipants: bytes[8] === 2,
@@ -132,5 +133,6 @@ function policy(bytes) {
     approvalsAbove: i64(),
     approvalSeconds: i64(),
     changeApprovals: u16(),
+    ...(at < bytes.length && { keyNames: Object.fromEntries(list(() => [id(), text()])) }),
   };
 }

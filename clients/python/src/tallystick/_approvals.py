@@ -194,7 +194,18 @@ def _policy(subject: bytes) -> dict[str, Any]:
         "counterparties": [_id(account) for (account,) in counterparties],
         "approvers": [_id(key).removeprefix("0x") for (key,) in approvers],
         **dict(zip(("approvals", "approvals_above", "approval_seconds", "change_approvals"), terms, strict=True)),
+        **_key_names(rest[struct.calcsize("<HqqH") :]),
     }
+
+
+def _key_names(data: bytes) -> dict[str, Any]:
+    """The last part of a policy, which is missing if it names no keys."""
+    names, at = {}, 2
+    while at < len(data):
+        end = at + 17 + data[at + 16]
+        names[_id(data[at : at + 16]).removeprefix("0x")] = data[at + 17 : end].decode()
+        at = end
+    return {"key_names": names} if names else {}
 
 
 def _counted(layout: str, data: bytes) -> tuple[list[tuple[Any, ...]], bytes]:

@@ -10,6 +10,7 @@ import io.tallystick.cli.command.account.AccountListCommand;
 import io.tallystick.cli.command.account.AccountRestrictCommand;
 import io.tallystick.cli.command.account.AccountShowCommand;
 import io.tallystick.cli.command.account.AccountUnblockCommand;
+import io.tallystick.cli.command.approval.ApprovalHistoryCommand;
 import io.tallystick.cli.command.approval.ApprovalListCommand;
 import io.tallystick.cli.command.approval.ApproveCommand;
 import io.tallystick.cli.command.approval.DeclineCommand;
@@ -310,6 +311,7 @@ public final class CommandTree {
         verb("list", () -> new ApprovalListCommand(console))
             .alias("account approvals")
             .optionAlias("--for", "--approver-key"),
+        verb("history", () -> new ApprovalHistoryCommand(console)),
         withApprover(verb("approve", () -> new ApproveCommand(console))).alias("account approve"),
         withApprover(verb("decline", () -> new DeclineCommand(console))).alias("account decline"),
         withApprover(verb("screen", () -> new ScreenCommand(console))).alias("screen"));

@@ -2,6 +2,7 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.account.chain.Chain;
+import io.tallystick.base.TerminalText;
 import io.tallystick.client.AccountNames;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ApprovalStatement;
@@ -61,6 +62,30 @@ public final class ApprovalView {
     }
   }
 
+  /** Prints past requests, each with its outcome and those who decided it. */
+  public void history(JsonNode ended, PrintWriter out) {
+    for (JsonNode one : ended) {
+      String result = Json.text(one, "state").equals("refused") ? Json.text(one, "result") : "";
+      out.println((Json.text(one, "id") + ": " + Json.text(one, "state") + ' ' + result).strip());
+      request(one, out);
+      out.println("requested at: " + Json.text(one, "opened_at"));
+      for (JsonNode vote : one.path("approved")) {
+        out.println("approved by: " + person(vote, "key", "key_name") + ", at " + Json.text(vote, "at"));
+      }
+      if (one.has("declined_by")) {
+        out.println("declined by: " + person(one, "declined_by", "declined_by_name") + ", at " + Json.text(one, "declined_at"));
+        out.println("reason: " + TerminalText.of(Json.text(one, "reason").isEmpty() ? "none given" : Json.text(one, "reason")));
+      }
+      out.println();
+    }
+  }
+
+  /** A name is only a label, so the key stays beside it. */
+  private static String person(JsonNode node, String keyField, String nameField) {
+    String name = node.has(nameField) ? Json.text(node, nameField) + ", " : "";
+    return name + "key " + Json.text(node, keyField);
+  }
+
   /**
    * Prints what an approval covers, followed by names and notes. These are not signed, unless the
    * transfer's {@code user_data_128} is the digest of its note.
@@ -76,8 +101,8 @@ public final class ApprovalView {
       out.println(
           "requested by: "
               + Json.text(waiting, "requester")
-              + ", key "
-              + Json.text(waiting, "requester_key"));
+              + ", "
+              + person(waiting, "requester_key", "requester_name"));
     }
     printAnnotations(waiting, rows, 0, out);
     int at = 0;

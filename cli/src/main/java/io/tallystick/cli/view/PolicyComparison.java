@@ -53,6 +53,9 @@ final class PolicyComparison {
     change.list("windows", "none", next.windows(), old.windows(), change::window);
     change.list("counterparties", "any", next.counterparties(), old.counterparties(), names::of);
     change.list("approvers", "none", next.approvers(), old.approvers(), KeyIds::text);
+    if (!next.keyNames().isEmpty() || !old.keyNames().isEmpty()) {
+      change.list("names", "none", names(next), names(old), Function.identity());
+    }
     change.row("approvals", change.approvals(next), change.approvals(old));
     if (next.distinctParticipants() || old.distinctParticipants()) {
       change.row("counted once per", voter(next), voter(old));
@@ -63,6 +66,10 @@ final class PolicyComparison {
         PolicyView.approvals(next.changeApprovals()),
         PolicyView.approvals(old.changeApprovals()));
     return table;
+  }
+
+  private static List<String> names(Policy policy) {
+    return policy.keyNames().entrySet().stream().map(one -> one.getValue() + '=' + KeyIds.text(one.getKey())).toList();
   }
 
   private static String voter(Policy policy) {

@@ -10,6 +10,7 @@ import io.tallystick.tables.TextTable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Shows policies of guarded accounts and waiting requests. */
 public final class PolicyView {
@@ -58,6 +59,7 @@ public final class PolicyView {
     return table
         .fact("counterparties", texts(policy.path("counterparties")))
         .fact("approvers", texts(policy.path("approvers")))
+        .fact("names", policy.has("key_names") ? names(policy.path("key_names")) : null)
         .fact(
             "approvals",
             policy.path("approvals").asInt() == 0
@@ -78,6 +80,10 @@ public final class PolicyView {
 
   private static String amount(JsonNode node, String field, LedgerInfo ledger) {
     return node.has(field) ? ledger.amountWithCode(node.get(field).asText()) : "any";
+  }
+
+  private static String names(JsonNode byKey) {
+    return byKey.properties().stream().map(one -> one.getValue().asText() + '=' + one.getKey()).sorted().collect(Collectors.joining(", "));
   }
 
   private static String texts(JsonNode list) {

@@ -29,7 +29,7 @@ public interface AccountCommand {
 
   /** Commands with a response. */
   sealed interface Request extends Sent
-      permits Submit, SetPolicy, Show, ShowWaiting, Approve, Decline, GrantRows, LetWait, Inquire {
+      permits Submit, SetPolicy, Show, ShowWaiting, ShowPast, Approve, Decline, GrantRows, LetWait, Inquire {
     AccountReply reply();
   }
 
@@ -64,6 +64,9 @@ public interface AccountCommand {
   record ShowWaiting(WaitingCursor after, int limit, Id approver, AccountReply reply)
       implements Request {}
 
+  /** Returns a page of the requests that have ended and were opened before a position, newest first. */
+  record ShowPast(WaitingCursor before, int limit, AccountReply reply) implements Request {}
+
   /**
    * Returns the {@link RequestState} of a single transfer or chain, and ends its request if the
    * ledger has used up its id.
@@ -85,8 +88,9 @@ public interface AccountCommand {
    * Ends a waiting request for good.
    *
    * @param signature of {@link io.tallystick.protocol.policy.Approval#decline}
+   * @param reason for the requester; empty for none
    */
-  record Decline(Id what, Id key, byte[] signature, AccountReply reply) implements Request {}
+  record Decline(Id what, Id key, byte[] signature, String reason, AccountReply reply) implements Request {}
 
   /**
    * Requests a grant for the rows of a chain that debit the account. The granted amounts count as

@@ -17,6 +17,9 @@ public record WaitingCursor(long openedAt, Id what) implements Comparable<Waitin
       Pattern.compile("([0-9]{1,18}|[0-8][0-9]{18})-([0-9a-f]{32})");
   private static final int HALF = 16;
 
+  /** After every request. */
+  public static final WaitingCursor END = new WaitingCursor(Long.MAX_VALUE, Id.ZERO);
+
   /** The text used in responses and in the parameter {@code cursor}. */
   public String text() {
     return openedAt + "-" + what.toHex().substring(2);

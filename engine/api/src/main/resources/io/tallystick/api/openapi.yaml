@@ -664,6 +664,10 @@ paths:
       description: |
         Each contains the `statement` that approvers sign. A page may contain fewer than `limit`.
       parameters:
+        - name: state
+          in: query
+          description: With `ended`, the page lists the account's latest past requests in `ended`, newest first.
+          schema: {type: string, enum: [waiting, ended], default: waiting}
         - $ref: '#/components/parameters/AccountId'
         - $ref: '#/components/parameters/IdInQuery'
         - $ref: '#/components/parameters/Approver'
@@ -757,7 +761,8 @@ paths:
       summary: Ends a waiting transfer, chain or policy change for good.
       description: |
         One of the policy's approvers signs `tallystick decline`, a line feed, and the request's `statement`. Sending
-        the request again then gets 422 `request_declined`.
+        the request again then gets 422 `request_declined`. The body may give a `reason` of up to 200 characters, which
+        the list of past requests shows.
       parameters:
         - $ref: '#/components/parameters/AccountId'
         - $ref: '#/components/parameters/IdInQuery'
@@ -2803,6 +2808,10 @@ components:
         approval_seconds: {type: integer, format: int64}
         change_approvals: {type: integer}
         distinct_participants: {type: boolean, description: Whether approvals count once per participant; missing if not.}
+        key_names:
+          type: object
+          description: Labels of those who request and approve, by the id of their key; missing if there are none.
+          additionalProperties: {type: string}
     GuardedAccount:
       type: object
       additionalProperties: true
@@ -2857,6 +2866,7 @@ components:
         condition: {type: string}
         requester: {type: string, description: Code of the participant that made the request; missing if it was not signed.}
         requester_key: {type: string, pattern: '^[0-9a-f]{32}$'}
+        requester_name: {type: string, description: From the policy's `key_names`.}
         names:
           type: object
           description: Names of the accounts in the transfers, by internal id.
@@ -2904,9 +2914,31 @@ components:
             required: [key, at, public_key, signature]
             properties:
               key: {type: string, pattern: '^[0-9a-f]{32}$'}
+              key_name: {type: string}
               at: {type: string}
               public_key: {type: string}
               signature: {type: string}
+    PastRequest:
+      type: object
+      additionalProperties: true
+      description: A request that has ended. It also has the fields of `Waiting`, except `approvals_counted`.
+      required: [id, kind, state, opened_at, expires_at, statement, approved]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {type: string, enum: [transfer, chain, policy]}
+        state:
+          type: string
+          enum: [settled, declined, expired, refused, not_needed]
+          description: It is `not_needed` if it was sent again under a policy that requires no approvals for it.
+        result: {type: string, description: The ledger's result; missing if the ledger did not decide.}
+        opened_at: {type: string}
+        expires_at: {type: string}
+        statement: {type: string}
+        approved: {type: array, items: {type: object, additionalProperties: true}}
+        declined_by: {type: string, pattern: '^[0-9a-f]{32}$'}
+        declined_by_name: {type: string}
+        declined_at: {type: string}
+        reason: {type: string, description: Of a decline; empty if none was given.}
     WaitingPage:
       type: object
       additionalProperties: true
@@ -2916,6 +2948,10 @@ components:
         waiting:
           type: array
           items: {$ref: '#/components/schemas/Waiting'}
+        ended:
+          type: array
+          description: Only with `state=ended`; `waiting` is then empty.
+          items: {$ref: '#/components/schemas/PastRequest'}
         cursor: {type: [string, 'null']}
     WaitingAccounts:
       type: object

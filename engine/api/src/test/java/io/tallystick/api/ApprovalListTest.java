@@ -130,7 +130,7 @@ class ApprovalListTest {
     }
 
     @Override
-    public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature) {
+    public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason) {
       throw new UnsupportedOperationException();
     }
   }

@@ -69,6 +69,11 @@ public class ApproveCommand extends ClientCommand {
     return statement;
   }
 
+  /** The body of the vote, before its key and signature. */
+  ObjectNode body() {
+    return JsonNodeFactory.instance.objectNode();
+  }
+
   /** An approver may name the participant whose request it is. */
   @Override
   protected final boolean participantOwnsKey() {
@@ -152,7 +157,7 @@ public class ApproveCommand extends ClientCommand {
   }
 
   private JsonNode send(ApiClient api, String account, Id id, SigningKey key, byte[] signature) {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = body();
     body.put("key", KeyIds.text(key.id()));
     body.put("signature", Base64.getEncoder().encodeToString(signature));
     return api.post(account + "/" + path() + "/" + id.toHex(), body);

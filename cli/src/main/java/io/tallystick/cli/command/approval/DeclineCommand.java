@@ -1,8 +1,10 @@
 package io.tallystick.cli.command.approval;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.options.Console;
 import io.tallystick.protocol.policy.Approval;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code approval decline}. */
 @Command(
@@ -13,6 +15,12 @@ import picocli.CommandLine.Command;
     },
     footer = {"", "Example:", "  ./tallystick approval decline treasury:main 7001 --key alice.pem"})
 public final class DeclineCommand extends ApproveCommand {
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Why, in up to 200 characters. The requester sees it in approval history.")
+  String reason = "";
+
   public DeclineCommand(Console console) {
     super(console);
   }
@@ -20,6 +28,11 @@ public final class DeclineCommand extends ApproveCommand {
   @Override
   protected String path() {
     return "declines";
+  }
+
+  @Override
+  ObjectNode body() {
+    return reason.isEmpty() ? super.body() : super.body().put("reason", reason);
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,12 +27,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Set a guarded account's policy.",
-      "Policies are JSON; docs/reference/policies.md describes the fields. --no-approvals requires no file."
+      "Policies are JSON; docs/reference/policies.md describes the fields. --approvers, --names"
+ + " and --no-approvals change the current policy, and require no file."
     },
     footer = {
       "",
       "Examples:",
       "  ./tallystick policy set treasury:main --file policy.json",
+      "  ./tallystick policy set control --approvers Anna=anna.pub,Ben=ben.pub",
       "  ./tallystick policy set control --no-approvals"
     })
 public final class PolicySetCommand extends ClientCommand {
@@ -52,6 +55,8 @@ public final class PolicySetCommand extends ClientCommand {
               + " Whether this change needs approvals depends on the current policy.")
   boolean noApprovals;
 
+  @Mixin final PeopleOption people = new PeopleOption();
+
   @Mixin final WaitingOption waiting = new WaitingOption();
 
   public PolicySetCommand(Console console) {
@@ -60,14 +65,17 @@ public final class PolicySetCommand extends ClientCommand {
 
   @Override
   protected int run(LedgerClient client) throws IOException {
-    if (noApprovals == (file != null)) {
-      throw usage("give either --file or --no-approvals");
+    if (Stream.of(file != null, people.isGiven(), noApprovals).filter(given -> given).count() != 1) {
+      throw usage("give either --file, --no-approvals, or --approvers and --names");
     }
     ApiClient api = client.api();
     String path = "/v1/accounts/" + ApiClient.encode(id("account", name)) + "/policy";
     JsonNode answer = file == null ? api.get(path) : api.post(path, policy());
     if (noApprovals && requiresApprovals(answer)) {
       answer = api.post(path, withoutApprovals(answer));
+    } else if (people.isGiven()) {
+      ObjectNode changed = people.addTo(current(answer));
+      answer = changed.equals(current(answer)) ? answer : api.post(path, changed);
     }
     if (output.json) {
       output.print(console(), answer);
@@ -91,14 +99,19 @@ public final class PolicySetCommand extends ClientCommand {
         || policy.path("change_approvals").asInt() > 0;
   }
 
-  /** The current policy's limits, without approvals. */
-  private static JsonNode withoutApprovals(JsonNode document) {
+  /** A copy of the current policy, as the body that replaces it. */
+  private static ObjectNode current(JsonNode document) {
     ObjectNode policy = JsonNodeFactory.instance.objectNode();
     policy.set("version", document.path("version"));
     if (document.path("policy") instanceof ObjectNode present) {
-      policy.setAll(present);
+      policy.setAll(present.deepCopy());
     }
-    return policy.remove(
+    return policy;
+  }
+
+  /** The current policy's limits, without approvals. */
+  private static JsonNode withoutApprovals(JsonNode document) {
+    return current(document).remove(
         List.of(
             "approvers",
             "approvals",

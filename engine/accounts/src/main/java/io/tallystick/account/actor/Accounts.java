@@ -57,6 +57,11 @@ public interface Accounts {
   /** Shows a page of what waits for approvals; see {@link AccountCommand.ShowWaiting}. */
   CompletionStage<AccountAnswer> waiting(Id account, WaitingCursor after, int limit, Id approver);
 
+  /** Shows a page of past requests; see {@link AccountCommand.ShowPast}. */
+  default CompletionStage<AccountAnswer> past(Id account, WaitingCursor before, int limit) {
+    return unavailable();
+  }
+
   /**
    * All guarded accounts that may have requests waiting for approvals, ordered by id. May include
    * accounts without any.
@@ -67,7 +72,7 @@ public interface Accounts {
   CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature);
 
   /** Declines a waiting request; see {@link AccountCommand.Decline}. */
-  CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature);
+  CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason);
 
   /**
    * An implementation without actors: bodies go directly to the engine, and policies are
@@ -108,18 +113,15 @@ public interface Accounts {
       }
 
       @Override
-      public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature) {
+      public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason) {
         return unavailable();
       }
-
-      private <T> CompletionStage<T> unavailable() {
-        return CompletableFuture.failedFuture(
-            TallystickException.retry(
-                ErrorKind.UNAVAILABLE,
-                "policy_unavailable",
-                "this node does not store policies",
-                1_000));
-      }
     };
+  }
+
+  private static <T> CompletionStage<T> unavailable() {
+    return CompletableFuture.failedFuture(
+        TallystickException.retry(
+            ErrorKind.UNAVAILABLE, "policy_unavailable", "this node does not store policies", 1_000));
   }
 }

@@ -223,6 +223,9 @@ public final class NodeAccounts implements Accounts {
       return CompletableFuture.failedFuture(
           Body.upgradeUnfinished("policies with distinct_participants"));
     }
+    if (!policy.keyNames().isEmpty() && !engine.allows(GroupFormat.SALTED)) {
+      return CompletableFuture.failedFuture(Body.upgradeUnfinished("policies with key_names"));
+    }
     FutureReply reply = replies.get();
     guards.accept(account, new AccountCommand.SetPolicy(policy, ifVersion, maker, reply));
     return reply.answer();
@@ -240,6 +243,16 @@ public final class NodeAccounts implements Accounts {
       Id account, WaitingCursor after, int limit, Id approver) {
     FutureReply reply = replies.get();
     guards.accept(account, new AccountCommand.ShowWaiting(after, limit, approver, reply));
+    return reply.answer();
+  }
+
+  @Override
+  public CompletionStage<AccountAnswer> past(Id account, WaitingCursor before, int limit) {
+    if (!engine.allows(GroupFormat.SALTED)) {
+      return CompletableFuture.failedFuture(Body.upgradeUnfinished("lists of past requests"));
+    }
+    FutureReply reply = replies.get();
+    guards.accept(account, new AccountCommand.ShowPast(before, limit, reply));
     return reply.answer();
   }
 
@@ -264,12 +277,15 @@ public final class NodeAccounts implements Accounts {
   }
 
   @Override
-  public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature) {
+  public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason) {
     if (!engine.allows(GroupFormat.CONTRACTS)) {
       return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines"));
     }
+    if (!reason.isEmpty() && !engine.allows(GroupFormat.SALTED)) {
+      return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines with a reason"));
+    }
     FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.Decline(what, key, signature, reply));
+    guards.accept(account, new AccountCommand.Decline(what, key, signature, reason, reply));
     return reply.answer();
   }
 }

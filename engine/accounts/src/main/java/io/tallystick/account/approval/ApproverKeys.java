@@ -6,6 +6,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.policy.Approval;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,12 +20,18 @@ import java.util.Optional;
  * @param members currently known keys
  * @param now ns since 1970
  * @param distinctParticipants whether all approvers of a participant together have one vote
+ * @param names labels of keys, which decide nothing
  */
 public record ApproverKeys(
-    List<Id> approvers, MemberDirectory members, long now, boolean distinctParticipants) {
+    List<Id> approvers, MemberDirectory members, long now, boolean distinctParticipants, Map<Id, String> names) {
   /** Approvals count once per person. */
   public ApproverKeys(List<Id> approvers, MemberDirectory members, long now) {
-    this(approvers, members, now, false);
+    this(approvers, members, now, false, Map.of());
+  }
+
+  /** The name of a key's holder, which a rotation of her first key keeps. */
+  public Optional<String> nameOf(Id key) {
+    return Optional.ofNullable(names.getOrDefault(key, names.get(person(key))));
   }
 
   /** Number of people, or participants, whose approvals currently count. */

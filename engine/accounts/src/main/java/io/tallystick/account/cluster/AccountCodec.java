@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  * describes).
  *
  * <pre>
- * kinds 1 … 4, 16, 17, 20, 21, 23 … 26, commands: i64 sequence, text of the actor that takes the answer; then
+ * kinds 1 … 4, 16, 17, 20, 21, 23 … 28, commands: i64 sequence, text of the actor that takes the answer; then
  *   1 submit:     i32 remaining ms, body
  *   2 set policy: i64 if version, maker (two i64: high, low), i32 and bytes of the policy
  *   3 show
@@ -43,6 +43,8 @@ import java.util.concurrent.TimeUnit;
  *  24 let wait, with names or notes: as 21, then i32 and bytes of those
  *  25 decline:    as 4
  *  26 inquire:    i32 rows, 128 bytes each
+ *  27 decline with a reason: as 25, then its text
+ *  28 past:       i64 opened at, what (two i64), i32 limit
  * kinds 5 … 7 and 18, answers: i64 sequence; then
  *   5 settled:    outcome
  *   6 document:   u8 waits, i32 and bytes
@@ -78,6 +80,8 @@ final class AccountCodec implements WireCodec<AccountMessage> {
   private static final int LET_ANNOTATED_WAIT = 24;
   private static final int DECLINE = 25;
   private static final int INQUIRE = 26;
+  private static final int DECLINE_WITH_REASON = 27;
+  private static final int SHOW_PAST = 28;
   private static final int FIXED_BYTES = WireWriter.HEADER_BYTES + 8 * Long.BYTES;
   private static final int BYTES_MAX = 1 << 20;
   private static final int SHARDS_MAX = 1 << 16;
@@ -148,7 +152,7 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       return ask.rows().length + Integer.BYTES + ask.annotations().length;
     }
     if (asked instanceof AccountCommand.Decline decline) {
-      return decline.signature().length;
+      return decline.signature().length + WireWriter.textBytes(decline.reason());
     }
     if (asked instanceof AccountCommand.Inquire ask) {
       return ask.rows().length;
@@ -190,8 +194,11 @@ final class AccountCodec implements WireCodec<AccountMessage> {
     if (asked instanceof AccountCommand.ShowWaiting page) {
       return page.approver().equals(Id.ZERO) ? SHOW_WAITING : SHOW_WAITING_FOR;
     }
-    if (asked instanceof AccountCommand.Decline) {
-      return DECLINE;
+    if (asked instanceof AccountCommand.Decline decline) {
+      return decline.reason().isEmpty() ? DECLINE : DECLINE_WITH_REASON;
+    }
+    if (asked instanceof AccountCommand.ShowPast) {
+      return SHOW_PAST;
     }
     if (asked instanceof AccountCommand.Inquire) {
       return INQUIRE;
@@ -211,6 +218,11 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       bytes(id(id(out, approve.what()), approve.key()), approve.signature());
     } else if (asked instanceof AccountCommand.Decline decline) {
       bytes(id(id(out, decline.what()), decline.key()), decline.signature());
+      if (!decline.reason().isEmpty()) {
+        out.text(decline.reason());
+      }
+    } else if (asked instanceof AccountCommand.ShowPast page) {
+      id(out.i64(page.before().openedAt()), page.before().what()).i32(page.limit());
     } else if (asked instanceof AccountCommand.Inquire ask) {
       rows(out, ask.rows());
     } else if (asked instanceof AccountCommand.GrantRows ask) {
@@ -338,7 +350,8 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       }
       case SHOW -> new AccountCommand.Show(reply);
       case APPROVE -> new AccountCommand.Approve(id(in), id(in), bytes(in), reply);
-      case DECLINE -> new AccountCommand.Decline(id(in), id(in), bytes(in), reply);
+      case DECLINE, DECLINE_WITH_REASON -> new AccountCommand.Decline(id(in), id(in), bytes(in), kind == DECLINE ? "" : in.text(), reply);
+      case SHOW_PAST -> new AccountCommand.ShowPast(new WaitingCursor(in.i64(), id(in)), in.i32(), reply);
       case INQUIRE -> new AccountCommand.Inquire(rows(in), reply);
       case EARLIER_GRANT_ROWS, GRANT_ROWS -> {
         long deadline = deadlineNanos(in);

@@ -18,11 +18,11 @@ final class DeclinedRequests {
   private final Map<Id, GuardEvent.Declined> byRequest = new LinkedHashMap<>();
   private final Map<Id, GuardEvent.Declined> byTransfer = new HashMap<>();
 
-  /** Adds a decline. Its signature stays in the journal's event, and is left out of snapshots. */
+  /** Adds a decline. Its signature and reason stay in the journal's event, and are left out here. */
   void add(GuardEvent.Declined event) {
     GuardEvent.Declined kept =
         new GuardEvent.Declined(
-            event.what(), event.transfer(), event.key(), event.at(), NO_SIGNATURE);
+            event.what(), event.transfer(), event.key(), event.at(), NO_SIGNATURE, "");
     byRequest.put(kept.what(), kept);
     if (!kept.isOfPolicy()) {
       byTransfer.put(kept.transfer(), kept);

@@ -14,6 +14,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ledger.format.SideKind;
 import io.tallystick.ledger.guard.GuardView;
+import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -182,7 +183,7 @@ final class GuardCommandHandler {
     long now = Math.max(engine.appliedTimestamp(), engine.now());
     Policy policy = state.policy().orElse(Policy.OPEN);
     return new ApproverKeys(
-        policy.approvers(), engine.members(), now, policy.distinctParticipants());
+        policy.approvers(), engine.members(), now, policy.distinctParticipants(), policy.keyNames());
   }
 
   boolean hasAuthority() {
@@ -256,6 +257,9 @@ final class GuardCommandHandler {
           GuardDocument.left(state, page.after(), page.approver(), approvers, engine.now());
       byte[] shown = GuardDocument.waiting(account, left, page.limit(), approvers);
       page.reply().document(!left.isEmpty(), shown);
+    } else if (command instanceof AccountCommand.ShowPast page) {
+      List<GuardEvent.Past> left = state.past().before(page.before());
+      page.reply().document(false, PastDocument.page(account, left, page.limit(), approvers()));
     } else if (lost.isPresent()) {
       command.reply().document(false, document(/* isLost= */ true));
       host.forget();
@@ -268,6 +272,10 @@ final class GuardCommandHandler {
           last -> command.reply().document(false, document(last.isPresent())),
           problem -> answer(command.reply(), null, problem));
     }
+  }
+
+  byte[] snapshot() {
+    return GuardSnapshot.write(state, engine.allows(GroupFormat.SALTED));
   }
 
   byte[] document() {

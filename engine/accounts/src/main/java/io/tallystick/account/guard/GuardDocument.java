@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -108,7 +109,7 @@ public final class GuardDocument {
         });
   }
 
-  private static WaitingCursor place(Approval approval) {
+  static WaitingCursor place(Approval approval) {
     return new WaitingCursor(approval.openedAt(), approval.what());
   }
 
@@ -136,7 +137,7 @@ public final class GuardDocument {
 
   /** One waiting request. */
   static byte[] one(Id account, Approval approval, ApproverKeys approvers) {
-    return Documents.of(json -> approval(json, account, approval, approvers));
+    return Documents.of(json -> waiting(json, account, approval, approvers));
   }
 
   /** Document about a completed transfer. */
@@ -196,6 +197,13 @@ public final class GuardDocument {
     if (policy.distinctParticipants()) {
       json.writeBooleanField("distinct_participants", true);
     }
+    if (!policy.keyNames().isEmpty()) {
+      json.writeObjectFieldStart("key_names");
+      for (Map.Entry<Id, String> one : policy.keyNames().entrySet()) {
+        json.writeStringField(KeyIds.text(one.getKey()), one.getValue());
+      }
+      json.writeEndObject();
+    }
     json.writeEndObject();
   }
 
@@ -230,10 +238,16 @@ public final class GuardDocument {
     json.writeArrayFieldStart("waiting");
     for (Approval approval : all) {
       json.writeStartObject();
-      approval(json, account, approval, approvers);
+      waiting(json, account, approval, approvers);
       json.writeEndObject();
     }
     json.writeEndArray();
+  }
+
+  private static void waiting(JsonGenerator json, Id account, Approval a, ApproverKeys approvers)
+      throws IOException {
+    request(json, account, a, "waiting", approvers);
+    json.writeNumberField("approvals_counted", approvers.counted(a));
   }
 
   private static Annotations annotations(Approval a) {
@@ -241,11 +255,20 @@ public final class GuardDocument {
     return Annotations.read(a.annotations(), 0, a.annotations().length, rows);
   }
 
-  private static void approval(JsonGenerator json, Id account, Approval a, ApproverKeys approvers)
+  /** Writes a key's name, if the policy has one. */
+  static void name(JsonGenerator json, String field, Id key, ApproverKeys approvers) throws IOException {
+    Optional<String> name = approvers.nameOf(key);
+    if (name.isPresent()) {
+      json.writeStringField(field, name.get());
+    }
+  }
+
+  /** The fields that waiting and past requests have in common. */
+  static void request(JsonGenerator json, Id account, Approval a, String state, ApproverKeys approvers)
       throws IOException {
     json.writeStringField("id", a.what().toText());
     json.writeStringField("kind", a.kind().name().toLowerCase(Locale.ROOT));
-    json.writeStringField("state", "waiting");
+    json.writeStringField("state", state);
     if (a.kind() == Approval.Kind.CHAIN) {
       ChainDocument.legs(json, a.subject(), annotations(a));
     } else if (a.kind() == Approval.Kind.TRANSFER) {
@@ -263,9 +286,9 @@ public final class GuardDocument {
     if (maker.isPresent()) {
       json.writeStringField("requester", maker.get().participant().code());
       json.writeStringField("requester_key", KeyIds.text(maker.get().key().id()));
+      name(json, "requester_name", maker.get().key().id(), approvers);
     }
     json.writeNumberField("approvals_needed", a.needed());
-    json.writeNumberField("approvals_counted", approvers.counted(a));
     json.writeStringField("opened_at", Documents.time(a.openedAt()));
     json.writeStringField("expires_at", Documents.time(a.expiresAt()));
     json.writeStringField(
@@ -274,6 +297,7 @@ public final class GuardDocument {
     for (Approval.Signed signed : a.signed()) {
       json.writeStartObject();
       json.writeStringField("key", KeyIds.text(signed.key()));
+      name(json, "key_name", signed.key(), approvers);
       json.writeStringField("at", Documents.time(signed.at()));
       json.writeStringField("public_key", Base64.getEncoder().encodeToString(signed.publicKey()));
       json.writeStringField("signature", Base64.getEncoder().encodeToString(signed.signature()));

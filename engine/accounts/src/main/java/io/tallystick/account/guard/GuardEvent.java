@@ -3,6 +3,8 @@ package io.tallystick.account.guard;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.Policy;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The events of a guarded account in its journal. */
 sealed interface GuardEvent {
@@ -28,12 +30,27 @@ sealed interface GuardEvent {
    *
    * @param transfer id of its first row that debits the account; {@link Id#ZERO} for a policy
    * @param at ns since 1970
-   * @param signature empty in snapshots
+   * @param signature snapshots keep it, and the reason, only in {@link Past}
+   * @param reason empty for none
    */
-  record Declined(Id what, Id transfer, Id key, long at, byte[] signature) implements GuardEvent {
+  record Declined(Id what, Id transfer, Id key, long at, byte[] signature, String reason) implements GuardEvent {
     boolean isOfPolicy() {
       return transfer.equals(Id.ZERO);
     }
+  }
+
+  /**
+   * A request that has ended, for the list of past requests. Only in snapshots.
+   *
+   * @param end an {@link Ended} or a {@link Declined}
+   */
+  record Past(Approval request, GuardEvent end) implements GuardEvent {}
+
+  /** The events that bring a request to its current state. */
+  static List<GuardEvent> of(Approval request) {
+    List<GuardEvent> events = new ArrayList<>(List.of(new Opened(request.unsigned())));
+    request.signed().forEach(signed -> events.add(new Approved(request.what(), signed)));
+    return events;
   }
 
   /** How a request ended. */

@@ -8,6 +8,7 @@ import io.tallystick.protocol.policy.PolicyBytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -23,6 +24,8 @@ import java.util.List;
  * 6 opened, with names or notes beside its transfers: as 2, but in front of the subject i32 length
  *               and bytes of those (Annotations)
  * 7 declined:   u128 what, u128 transfer, u128 key, i64 at, bytes of the signature
+ * 8 declined with a reason: as 7, but in front of the signature u16 length and bytes of UTF-8
+ * 9 past:       the request's opening, approvals and end, as a GuardSnapshot
  * </pre>
  */
 final class GuardEventBytes {
@@ -34,6 +37,8 @@ final class GuardEventBytes {
   private static final int CHAIN_OPENED = 5;
   private static final int ANNOTATED_OPENED = 6;
   private static final int DECLINED = 7;
+  private static final int DECLINED_WITH_REASON = 8;
+  private static final int PAST = 9;
   private static final int FIXED_MAX = 80;
 
   private GuardEventBytes() {}
@@ -61,12 +66,28 @@ final class GuardEventBytes {
       return exact(out.putShort((short) s.signature().length).put(s.signature()));
     }
     if (event instanceof GuardEvent.Declined d) {
-      ByteBuffer out = id(id(begin(DECLINED, d.signature().length), d.what()), d.transfer());
-      return exact(id(out, d.key()).putLong(d.at()).put(d.signature()));
+      return declined(d);
+    }
+    if (event instanceof GuardEvent.Past past) {
+      List<GuardEvent> events = GuardEvent.of(past.request());
+      events.add(past.end());
+      byte[] all = GuardSnapshot.write(events);
+      return exact(begin(PAST, all.length).put(all));
     }
     GuardEvent.Ended ended = (GuardEvent.Ended) event;
     ByteBuffer out = id(begin(ENDED, 0), ended.what());
     return exact(out.put((byte) ended.how().ordinal()).putInt(ended.detail()));
+  }
+
+  private static byte[] declined(GuardEvent.Declined d) {
+    byte[] reason = d.reason().getBytes(StandardCharsets.UTF_8);
+    int kind = reason.length == 0 ? DECLINED : DECLINED_WITH_REASON;
+    ByteBuffer out = id(begin(kind, reason.length + d.signature().length), d.what());
+    id(id(out, d.transfer()), d.key()).putLong(d.at());
+    if (reason.length > 0) {
+      out.putShort((short) reason.length).put(reason);
+    }
+    return exact(out.put(d.signature()));
   }
 
   private static int kindOf(Approval opened) {
@@ -148,14 +169,36 @@ final class GuardEventBytes {
             ? null
             : new GuardEvent.Ended(what, ends[how], in.getInt());
       }
-      case DECLINED -> {
-        return new GuardEvent.Declined(
-            id(in), id(in), id(in), in.getLong(), bytes(in, in.remaining()));
+      case DECLINED, DECLINED_WITH_REASON -> {
+        return declined(kind == DECLINED_WITH_REASON, in);
+      }
+      case PAST -> {
+        return past(GuardSnapshot.read(bytes(in, in.remaining())));
       }
       default -> {
         return null;
       }
     }
+  }
+
+  private static GuardEvent declined(boolean hasReason, ByteBuffer in) {
+    Id what = id(in);
+    Id transfer = id(in);
+    Id key = id(in);
+    long at = in.getLong();
+    String reason = new String(bytes(in, hasReason ? in.getShort() : 0), StandardCharsets.UTF_8);
+    return new GuardEvent.Declined(what, transfer, key, at, bytes(in, in.remaining()), reason);
+  }
+
+  private static GuardEvent past(List<GuardEvent> events) {
+    if (events.size() < 2 || !(events.get(0) instanceof GuardEvent.Opened opened)) {
+      throw damaged();
+    }
+    Approval request = opened.approval();
+    for (GuardEvent event : events) {
+      request = event instanceof GuardEvent.Approved one ? request.with(one.signed()) : request;
+    }
+    return new GuardEvent.Past(request, events.get(events.size() - 1));
   }
 
   private static GuardEvent opened(Id what, Approval.Kind kind, boolean annotated, ByteBuffer in) {

@@ -17,8 +17,13 @@ final class GuardSnapshot {
 
   private GuardSnapshot() {}
 
-  static byte[] write(GuardState state) {
-    return write(state.summary());
+  /**
+   * @param withPast false while a node of the group cannot read past requests
+   */
+  static byte[] write(GuardState state, boolean withPast) {
+    List<GuardEvent> events = new ArrayList<>(withPast ? state.past().all() : List.of());
+    events.addAll(state.summary());
+    return write(events);
   }
 
   static byte[] write(List<GuardEvent> summary) {

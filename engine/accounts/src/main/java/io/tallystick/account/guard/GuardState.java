@@ -38,6 +38,7 @@ final class GuardState {
   private final Set<Id> settledChains = new LinkedHashSet<>();
   private final Map<Id, GuardEvent.Ended> failed = new LinkedHashMap<>();
   private final DeclinedRequests declined = new DeclinedRequests();
+  private final PastRequests past = new PastRequests();
 
   /** The state of an account without events. */
   GuardState(Id account) {
@@ -52,7 +53,7 @@ final class GuardState {
     return state;
   }
 
-  /** The smallest list of events that produces the same state. */
+  /** The smallest list of events that produces the same state, without the {@link #past}. */
   List<GuardEvent> summary() {
     List<GuardEvent> events = new ArrayList<>();
     int exists = TransferResult.EXISTS.number();
@@ -63,10 +64,7 @@ final class GuardState {
       events.add(new GuardEvent.PolicySet(version, policy));
     }
     events.addAll(declined.all());
-    for (Approval open : waiting.values()) {
-      events.add(new GuardEvent.Opened(open.unsigned()));
-      open.signed().forEach(signed -> events.add(new GuardEvent.Approved(open.what(), signed)));
-    }
+    waiting.values().forEach(open -> events.addAll(GuardEvent.of(open)));
     return events;
   }
 
@@ -96,6 +94,10 @@ final class GuardState {
 
   DeclinedRequests declined() {
     return declined;
+  }
+
+  PastRequests past() {
+    return past;
   }
 
   /** The chain with this {@link ChainSubject#digest} if it is waiting here and has not expired. */
@@ -139,7 +141,7 @@ final class GuardState {
       policy = set.policy();
       version = set.version();
       // Proposals are for the next version, which is now the current one.
-      waiting.values().removeIf(open -> open.kind() == Approval.Kind.POLICY);
+      waiting.values().stream().filter(open -> open.kind() == Approval.Kind.POLICY).toList().forEach(this::endProposal);
       declined.forgetPolicies();
       waiting.replaceAll((what, open) -> underPolicy(open));
     } else if (event instanceof GuardEvent.Opened opened) {
@@ -148,11 +150,26 @@ final class GuardState {
     } else if (event instanceof GuardEvent.Approved approved) {
       waiting.computeIfPresent(approved.what(), (what, open) -> open.with(approved.signed()));
     } else if (event instanceof GuardEvent.Declined decline) {
-      waiting.remove(decline.what());
+      remove(decline.what(), decline);
       declined.add(decline);
     } else if (event instanceof GuardEvent.Ended ended) {
-      ended(ended, waiting.remove(ended.what()));
+      ended(ended, waiting.get(ended.what()));
+      remove(ended.what(), ended);
+    } else if (event instanceof GuardEvent.Past earlier) {
+      past.add(earlier);
     }
+  }
+
+  /** A proposal has either become the policy, or lost to another. */
+  private void endProposal(Approval open) {
+    byte[] proposed = Arrays.copyOfRange(open.subject(), Long.BYTES, open.subject().length);
+    boolean isSet = Arrays.equals(proposed, PolicyBytes.write(policy));
+    GuardEvent.End how = isSet ? GuardEvent.End.SETTLED : GuardEvent.End.REFUSED;
+    remove(open.what(), new GuardEvent.Ended(open.what(), how, 0));
+  }
+
+  private void remove(Id what, GuardEvent end) {
+    Optional.ofNullable(waiting.remove(what)).ifPresent(open -> past.add(new GuardEvent.Past(open, end)));
   }
 
   /**

@@ -342,7 +342,7 @@ public final class GuardedAccount extends AbstractBehavior<AccountCommand> {
         return;
       }
       await(
-          journal.append(event, () -> GuardSnapshot.write(handler.state())),
+          journal.append(event, handler::snapshot),
           written -> {
             journal.appended();
             handler.on(event);

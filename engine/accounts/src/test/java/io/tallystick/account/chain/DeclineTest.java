@@ -9,19 +9,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.Actors;
 import io.tallystick.account.FutureReply;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
+import io.tallystick.account.WaitingCursor;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.Policy;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,7 +55,7 @@ class DeclineTest {
     FutureReply reply = new FutureReply();
     node.actors
         .get(VAULT)
-        .tell(new AccountCommand.Decline(Approvers.id(request), key.id(), key.sign(signed), reply));
+        .tell(new AccountCommand.Decline(Approvers.id(request), key.id(), key.sign(signed), "wrong payee", reply));
     return reply.answer();
   }
 
@@ -76,6 +81,36 @@ class DeclineTest {
     assertThat(waiting(next, VAULT)).isEmpty();
     assertThat(ledger.debited()).isZero();
     assertThat(words(next.single(2, 5))).isEqualTo("created");
+  }
+
+  @Test
+  void pastRequestsShowWhoDecidedAndWhyOnEveryNode() throws IOException {
+    node.policy(VAULT, new Policy(false, 1_000, List.of(), List.of(), List.of(people.alice.id(), people.bob.id()), 1, 0, 60, 0, false, Map.of(people.bob.id(), "Bob O'Neill")));
+    node.single(1, 60);
+    decline(waiting(node, VAULT).get(0), people.bob);
+    // Enough events for a snapshot, from which the next node reads the decline.
+    for (int id = 2; id <= 40; id++) {
+      ledger.pass(1);
+      node.single(id, 1);
+      approve(node, VAULT, people.alice);
+    }
+
+    ChainNode next = new ChainNode(ACTORS.kit(), ledger, journal);
+    JsonNode first = past(next, WaitingCursor.END, 39);
+    assertThat(first.path("ended").findValuesAsText("state")).hasSize(39).containsOnly("settled");
+    assertThat(first.at("/ended/0/approved/0/key").asText()).isEqualTo(KeyIds.text(people.alice.id()));
+    JsonNode last = past(next, WaitingCursor.parse(first.path("cursor").asText()), 39);
+    assertThat(last.path("cursor").isNull()).isTrue();
+    assertThat(last.path("ended")).hasSize(1);
+    assertThat(List.of("state", "declined_by_name", "reason", "amount"))
+        .map(field -> last.at("/ended/0/" + field).asText())
+        .containsExactly("declined", "Bob O'Neill", "wrong payee", "60");
+  }
+
+  private static JsonNode past(ChainNode node, WaitingCursor before, int limit) throws IOException {
+    FutureReply reply = new FutureReply();
+    node.actors.get(VAULT).tell(new AccountCommand.ShowPast(before, limit, reply));
+    return new ObjectMapper().readTree(reply.answer().join().document());
   }
 
   @Test

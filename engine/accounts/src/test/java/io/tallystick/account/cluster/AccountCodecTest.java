@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Adapter;
+import io.tallystick.account.AccountCommand.Decline;
 import io.tallystick.account.AccountCommand.EndWait;
 import io.tallystick.account.AccountCommand.GrantRows;
 import io.tallystick.account.AccountCommand.Inquire;
 import io.tallystick.account.AccountCommand.LetWait;
+import io.tallystick.account.AccountCommand.ShowPast;
 import io.tallystick.account.AccountCommand.ShowWaiting;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.chain.Chain;
@@ -19,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +131,21 @@ class AccountCodecTest {
     byte[] bytes = serializer.toBinary(wait);
     assertThat(bytes[1]).isEqualTo((byte) 24);
     assertThat(((LetWait) serializer.fromBinary(bytes, "")).annotations()).isEqualTo(notes);
+  }
+
+  @Test
+  void onlyADeclineWithAReasonIsSentInAWayThatEarlierReleasesDoNotKnow() {
+    Map.of("", 25, "wrong payée", 27)
+        .forEach(
+            (reason, kind) -> {
+              byte[] bytes = serializer.toBinary(new Decline(ROUND, ROUND, new byte[64], reason, reply()));
+              assertThat((int) bytes[1]).isEqualTo(kind);
+              assertThat(((Decline) serializer.fromBinary(bytes, "")).reason()).isEqualTo(reason);
+            });
+    byte[] past = serializer.toBinary(new ShowPast(WaitingCursor.END, 10, reply()));
+    assertThat((ShowPast) serializer.fromBinary(past, ""))
+        .extracting(ShowPast::before, ShowPast::limit)
+        .containsExactly(WaitingCursor.END, 10);
   }
 
   @Test

@@ -95,7 +95,7 @@ class GuardEventBytesTest {
     assertThat(hex(read(approved))).isEqualTo(approved);
     String declined =
         "0107" + "22000000000000001100000000000000".repeat(3) + "0500000000000000" + "03";
-    assertThat(hex(new GuardEvent.Declined(WHAT, WHAT, WHAT, 5, new byte[] {3})))
+    assertThat(hex(new GuardEvent.Declined(WHAT, WHAT, WHAT, 5, new byte[] {3}, "")))
         .isEqualTo(declined);
     assertThat(hex(read(declined))).isEqualTo(declined);
     assertThat(hex(new GuardEvent.Ended(WHAT, GuardEvent.End.EXPIRED, 46))).isEqualTo(ended);

@@ -23,7 +23,7 @@ class GuardStateTest {
 
   private GuardState fromSnapshot() {
     GuardState read = new GuardState(new Id(0, 7));
-    GuardSnapshot.read(GuardSnapshot.write(state)).forEach(read::on);
+    GuardSnapshot.read(GuardSnapshot.write(state, /* withPast= */ true)).forEach(read::on);
     return read;
   }
 
@@ -43,6 +43,19 @@ class GuardStateTest {
           .contains(TransferResult.EXCEEDS_CREDITS.number());
       assertThat(known.failed(settled)).isEmpty();
     }
+  }
+
+  @Test
+  void pastRequestsAreBoundedAndLeftOutForEarlierReleases() {
+    int requests = PastRequests.BYTES_MAX / 50;
+    for (int id = 1; id <= requests; id++) {
+      ends(new Id(0, id), Approval.Kind.TRANSFER, End.EXPIRED, TransferResult.CREATED);
+    }
+    List<GuardEvent.Past> kept = fromSnapshot().past().all();
+    assertThat(kept).hasSameSizeAs(state.past().all()).hasSizeBetween(requests / 4, requests - 1);
+    assertThat(kept.get(kept.size() - 1).request().what()).isEqualTo(new Id(0, requests));
+    assertThat(GuardSnapshot.read(GuardSnapshot.write(state, /* withPast= */ false)))
+        .noneMatch(GuardEvent.Past.class::isInstance);
   }
 
   @Test

@@ -9,19 +9,25 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
- * The body of an approval: {@code {"key":"32 hex digits","signature":"base64"}}.
+ * The body of an approval or a decline: {@code {"key":"32 hex digits","signature":"base64"}}.
  *
  * @param key id of the approving key
  * @param signature covers the statement of the waiting request
+ * @param reason of a decline; empty for none
  */
-public record ApprovalOrder(Id key, byte[] signature) {
+public record ApprovalOrder(Id key, byte[] signature, String reason) {
+  /** One line without control or formatting characters, which could disguise a list. */
+  private static final Pattern REASON = Pattern.compile("[^\\p{Cc}\\p{Cf}\\p{Cs}]{0,200}");
 
   /**
    * @throws TallystickException INVALID
    */
-  public static ApprovalOrder read(byte[] body) {
+  public static ApprovalOrder read(byte[] body, boolean isDecline) {
+    String reason = null;
     String key = null;
     String signature = null;
     try (JsonParser json = Json.factory().createParser(body)) {
@@ -35,6 +41,8 @@ public record ApprovalOrder(Id key, byte[] signature) {
           key = json.getText();
         } else if (text && name.equals("signature") && signature == null) {
           signature = json.getText();
+        } else if (text && name.equals("reason") && reason == null && isDecline) {
+          reason = json.getText();
         } else {
           throw refused("field_unknown", name, "is not allowed here");
         }
@@ -50,8 +58,11 @@ public record ApprovalOrder(Id key, byte[] signature) {
     if (key == null || signature == null) {
       throw refused("field_missing", key == null ? "key" : "signature", "is required");
     }
+    if (reason != null && !REASON.matcher(reason).matches()) {
+      throw refused("value_invalid", "reason", "must be one line of up to 200 characters");
+    }
     try {
-      return new ApprovalOrder(PolicyOrder.key(key), Base64.getDecoder().decode(signature));
+      return new ApprovalOrder(PolicyOrder.key(key), Base64.getDecoder().decode(signature), Objects.toString(reason, ""));
     } catch (IllegalArgumentException notBase64) {
       throw refused("value_invalid", "signature", "must be base64");
     }

@@ -13,8 +13,10 @@ import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -72,6 +74,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
     private long approvalSeconds = Policy.APPROVAL_SECONDS_DEFAULT;
     private long changeApprovals;
     private boolean distinctParticipants;
+    private final Map<Id, String> keyNames = new HashMap<>();
 
     Reader(JsonParser json, String scope) {
       this.json = json;
@@ -98,7 +101,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               approvalsAbove,
               approvalSeconds,
               small(changeApprovals),
-              distinctParticipants),
+              distinctParticipants,
+              keyNames),
           version);
     }
 
@@ -139,8 +143,22 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         case "approval_seconds" -> approvalSeconds = number(name, approvalSeconds);
         case "change_approvals" -> changeApprovals = number(name, changeApprovals);
         case "distinct_participants" -> distinctParticipants = bool(name, distinctParticipants);
+        case "key_names" -> keyNames();
         default -> throw refused("field_unknown", name, "", "is not a field of a policy");
       }
+    }
+
+    private void keyNames() throws IOException {
+      if (isNull()) {
+        return;
+      }
+      object(
+          key -> {
+            if (json.currentToken() != JsonToken.VALUE_STRING) {
+              throw refused("value_invalid", "key_names", json.getText(), "must contain names");
+            }
+            keyNames.put(key(key), json.getText());
+          });
     }
 
     private WindowLimit window() throws IOException {

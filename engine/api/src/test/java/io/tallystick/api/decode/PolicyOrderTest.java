@@ -42,6 +42,9 @@ class PolicyOrderTest {
           {'version':0,'transfer_max':true} | value_invalid  | transfer_max
           {'version':0,'counterparties':[null]}        | value_invalid | counterparties
           {'version':0,'counterparties':['shop',true]} | value_invalid | counterparties
+          {'version':0,'key_names':{'anna':'Anna'}} | key_id_malformed | key
+          {'version':0,'key_names':{'00000000000000000000000000000001':'A=1'}} | policy_invalid | key_names
+          {'version':0,'key_names':{'00000000000000000000000000000001':7}}     | value_invalid  | key_names
           {'version':0,'version':0}         | field_repeated | version
           {'version':0,'transfer_max':99999999999999999999999999999999999999999999999999999999999999999} | value_too_long | transfer_max
           """)

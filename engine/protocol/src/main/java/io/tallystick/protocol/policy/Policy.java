@@ -3,8 +3,12 @@ package io.tallystick.protocol.policy;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Limits and approvers for debits of a guarded account. Lists are sorted and without duplicates, so
@@ -24,6 +28,8 @@ import java.util.List;
  *     proposer's own key; 0 for none
  * @param distinctParticipants whether approvals count once per participant instead of once per
  *     person. Requires format 4
+ * @param keyNames labels for those who request and approve, by the id of their key; at most {@link
+ *     #KEY_NAMES_MAX}. No rule depends on them. Requires format 6
  */
 public record Policy(
     boolean frozen,
@@ -35,7 +41,8 @@ public record Policy(
     long approvalsAbove,
     long approvalSeconds,
     int changeApprovals,
-    boolean distinctParticipants) {
+    boolean distinctParticipants,
+    Map<Id, String> keyNames) {
   /** Value for no limit. */
   public static final long NO_LIMIT = Long.MAX_VALUE;
 
@@ -44,6 +51,11 @@ public record Policy(
   public static final int COUNTERPARTIES_MAX = 1_000;
 
   public static final int APPROVERS_MAX = 16;
+
+  public static final int KEY_NAMES_MAX = 64;
+
+  /** Names go into notes, whose formats give other punctuation a meaning. */
+  private static final Pattern KEY_NAME = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\p{Nd} .'-]{0,39}");
 
   /** Maximum time for approvals: 30 days. */
   public static final long APPROVAL_SECONDS_MAX = 30L * 86_400;
@@ -84,6 +96,37 @@ public record Policy(
     inRange(approvalsAbove, 0, NO_LIMIT, "approvals_above");
     inRange(approvalSeconds, 1, APPROVAL_SECONDS_MAX, "approval_seconds");
     atMostApprovers(changeApprovals, approvers.size(), "change_approvals");
+    inRange(keyNames.size(), 0, KEY_NAMES_MAX, "key_names");
+    keyNames.values().forEach(Policy::requireName);
+    Map<Id, String> sorted = new TreeMap<>(BY_NUMBER);
+    sorted.putAll(keyNames);
+    keyNames = Collections.unmodifiableMap(sorted);
+  }
+
+  /** A policy that names no keys. */
+  public Policy(
+      boolean frozen,
+      long transferMax,
+      List<WindowLimit> windows,
+      List<Id> counterparties,
+      List<Id> approvers,
+      int approvals,
+      long approvalsAbove,
+      long approvalSeconds,
+      int changeApprovals,
+      boolean distinctParticipants) {
+    this(
+        frozen,
+        transferMax,
+        windows,
+        counterparties,
+        approvers,
+        approvals,
+        approvalsAbove,
+        approvalSeconds,
+        changeApprovals,
+        distinctParticipants,
+        Map.of());
   }
 
   /** A policy whose approvals count once per person. */
@@ -120,6 +163,15 @@ public record Policy(
     return debit.closes() || debit.decides() || debit.amount() > approvalsAbove ? approvals : 0;
   }
 
+  private static void requireName(String name) {
+    if (!KEY_NAME.matcher(name).matches()) {
+      throw invalid(
+          name,
+          "key_names",
+          "up to 40 letters, digits, spaces, full stops, apostrophes and hyphens, starting with a letter");
+    }
+  }
+
   private static void atMostApprovers(int value, int approvers, String field) {
     if (value < 0 || value > approvers) {
       throw invalid(value, field, "from 0 to the number of approvers, which is " + approvers);
@@ -132,12 +184,12 @@ public record Policy(
     }
   }
 
-  private static TallystickException invalid(long value, String field, String rule) {
+  private static TallystickException invalid(Object value, String field, String rule) {
     return TallystickException.field(
         ErrorKind.INVALID,
         "policy_invalid",
         field,
-        Long.toString(value),
+        value.toString(),
         TallystickException.NO_ROW,
         rule);
   }

@@ -7,8 +7,12 @@ import io.tallystick.protocol.hash.Sha256;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The encoding of a policy, from which its digest is computed. Little-endian; equal policies have
@@ -20,6 +24,7 @@ import java.util.List;
  * u16 counterparties; each: u128
  * u16 approvers; each: u128 | u16 approvals | i64 approvals above | i64 approval seconds
  * u16 change approvals
+ * only if it names keys: u16 names; each: u128 key, u8 length and bytes of UTF-8
  * </pre>
  */
 public final class PolicyBytes {
@@ -28,6 +33,7 @@ public final class PolicyBytes {
   private static final int FIXED_BYTES = 2 + 3 * Long.BYTES + 5 * Short.BYTES;
   private static final int ID_BYTES = 2 * Long.BYTES;
   private static final int WINDOW_BYTES = 3 * Long.BYTES;
+  private static final int NAME_BYTES_MAX = ID_BYTES + 1 + 255;
   private static final int COUNT_MASK = 0xFFFF;
 
   private PolicyBytes() {}
@@ -37,7 +43,9 @@ public final class PolicyBytes {
         ByteBuffer.allocate(
                 FIXED_BYTES
                     + policy.windows().size() * WINDOW_BYTES
-                    + (policy.counterparties().size() + policy.approvers().size()) * ID_BYTES)
+                    + (policy.counterparties().size() + policy.approvers().size()) * ID_BYTES
+                    + Short.BYTES
+                    + policy.keyNames().size() * NAME_BYTES_MAX)
             .order(ByteOrder.LITTLE_ENDIAN);
     out.put((byte) (policy.distinctParticipants() ? DISTINCT_LAYOUT : LAYOUT));
     out.put((byte) (policy.frozen() ? 1 : 0)).putLong(policy.transferMax());
@@ -50,7 +58,16 @@ public final class PolicyBytes {
     out.putShort((short) policy.approvals());
     out.putLong(policy.approvalsAbove()).putLong(policy.approvalSeconds());
     out.putShort((short) policy.changeApprovals());
-    return out.array();
+    if (!policy.keyNames().isEmpty()) {
+      out.putShort((short) policy.keyNames().size());
+      policy.keyNames().forEach((key, name) -> name(out, key, name));
+    }
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  private static void name(ByteBuffer out, Id key, String name) {
+    byte[] text = name.getBytes(StandardCharsets.UTF_8);
+    out.putLong(key.low()).putLong(key.high()).put((byte) text.length).put(text);
   }
 
   private static void ids(ByteBuffer out, List<Id> ids) {
@@ -81,6 +98,7 @@ public final class PolicyBytes {
       long above = in.getLong();
       long seconds = in.getLong();
       int changeApprovals = in.getShort() & COUNT_MASK;
+      Map<Id, String> names = in.hasRemaining() ? names(in) : Map.of();
       if ((layout != LAYOUT && layout != DISTINCT_LAYOUT)
           || (frozen & ~1) != 0
           || in.hasRemaining()) {
@@ -96,7 +114,8 @@ public final class PolicyBytes {
           above,
           seconds,
           changeApprovals,
-          layout == DISTINCT_LAYOUT);
+          layout == DISTINCT_LAYOUT,
+          names);
     } catch (BufferUnderflowException shorter) {
       throw damaged();
     }
@@ -109,6 +128,21 @@ public final class PolicyBytes {
       ids.add(new Id(in.getLong(), low));
     }
     return ids;
+  }
+
+  private static Map<Id, String> names(ByteBuffer in) {
+    Map<Id, String> names = new HashMap<>();
+    for (int left = in.getShort() & COUNT_MASK; left > 0; left--) {
+      long low = in.getLong();
+      Id key = new Id(in.getLong(), low);
+      byte[] text = new byte[Byte.toUnsignedInt(in.get())];
+      in.get(text);
+      names.put(key, new String(text, StandardCharsets.UTF_8));
+    }
+    if (names.isEmpty()) {
+      throw damaged();
+    }
+    return names;
   }
 
   public static byte[] digest(Policy policy) {

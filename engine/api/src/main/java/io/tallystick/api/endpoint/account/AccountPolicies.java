@@ -25,6 +25,7 @@ import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.AccountRow;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,8 @@ import java.util.function.Function;
 public final class AccountPolicies {
   /** The parameter that restricts a list to requests that a key can approve. */
   static final String APPROVER = "approver";
+
+  private static final String STATE = "state";
 
   static final int READERS = Roles.READ | Roles.ADMIN | Roles.APPROVE | Roles.AUDITOR;
 
@@ -61,14 +64,20 @@ public final class AccountPolicies {
     return shown(request, "policy", accounts::show);
   }
 
-  /** {@code GET /v1/accounts/{id}/approvals}: a page of waiting requests, oldest first. */
+  /**
+   * {@code GET /v1/accounts/{id}/approvals}: a page of waiting requests, oldest first; with {@code state=ended}, of past ones, newest first.
+   */
   public CompletionStage<Answer> waiting(ApiRequest request) {
     request.require(READERS);
-    Parameters p = request.parameters(APPROVER, "cursor", "limit");
+    Parameters p = request.parameters(APPROVER, "cursor", "limit", STATE);
     int limit = p.limit(settings.limits().pageRowsDefault(), settings.limits().pageRowsMax());
     String cursor = p.text("cursor");
     WaitingCursor after = cursor == null ? null : WaitingCursor.parse(cursor);
     Id approver = approver(p);
+    if (asksForEnded(p)) {
+      WaitingCursor before = after == null ? WaitingCursor.END : after;
+      return shown(request, "approvals", id -> accounts.past(id, before, limit));
+    }
     return shown(
         request,
         "approvals",
@@ -77,6 +86,16 @@ public final class AccountPolicies {
                 .waiting(id, after, limit, approver)
                 // The list itself is complete, so the status is 200, not 202.
                 .thenApply(page -> AccountAnswer.document(false, page.document())));
+  }
+
+  private static boolean asksForEnded(Parameters p) {
+    String state = Objects.toString(p.text(STATE), "waiting");
+    boolean isEnded = state.equals("ended") && p.text(APPROVER) == null;
+    if (!isEnded && !state.equals("waiting")) {
+      throw Parameters.invalid(
+          "parameter_malformed", STATE, state, "waiting, or ended without the parameter approver");
+    }
+    return isEnded;
   }
 
   /** The key in {@link #APPROVER}; {@link Id#ZERO} without one. */
@@ -138,19 +157,15 @@ public final class AccountPolicies {
 
   /** {@code POST /v1/accounts/{id}/approvals/{what}}. */
   public CompletionStage<Answer> approve(ApiRequest request) {
-    return vote(request, accounts::approve);
+    return vote(request, /* isDecline= */ false);
   }
 
   /** {@code POST /v1/accounts/{id}/declines/{what}}. */
   public CompletionStage<Answer> decline(ApiRequest request) {
-    return vote(request, accounts::decline);
+    return vote(request, /* isDecline= */ true);
   }
 
-  private interface Vote {
-    CompletionStage<AccountAnswer> cast(Id account, Id what, Id key, byte[] signature);
-  }
-
-  private CompletionStage<Answer> vote(ApiRequest request, Vote vote) {
+  private CompletionStage<Answer> vote(ApiRequest request, boolean isDecline) {
     return context
         .jsonBody(request)
         .thenCompose(
@@ -158,12 +173,12 @@ public final class AccountPolicies {
               request.require(Roles.APPROVE);
               Id id = account(request);
               Id what = Id.parse(request.pathValue(1), request.submitter().scope());
-              ApprovalOrder order = ApprovalOrder.read(body);
+              ApprovalOrder order = ApprovalOrder.read(body, isDecline);
               return within(
                   request,
                   visibility
                       .account(request, id)
-                      .thenCompose(seen -> vote.cast(id, what, order.key(), order.signature())));
+                      .thenCompose(seen -> isDecline ? accounts.decline(id, what, order.key(), order.signature(), order.reason()) : accounts.approve(id, what, order.key(), order.signature())));
             });
   }
 
