@@ -104,7 +104,8 @@ function top(account) {
   return heading(account.id, {
     above: h('a', { href: '#/accounts' }, title),
     beside: [badge(...state(account)), account.restricted && badge('Restricted', 'info')],
-    actions: ['Holds', 'Escrows', 'Declines', 'Sums'].map((name) => h('a', { class: 'button', href: `#/${name.toLowerCase()}${query}` }, name)),
+    actions: ['Holds', 'Escrows', 'Declines', 'Sums', ...(account.flags.includes('guarded') ? ['Requests'] : [])]
+      .map((name) => h('a', { class: 'button', href: `#/${name.toLowerCase()}${query}` }, name)),
   });
 }
 

@@ -1,5 +1,5 @@
 // The dialog of a task's step: its fields, the transfers that it books, and its result.
-import { filled, isApproval } from './action-check.js';
+import { filled, isApproval, isMoney } from './action-check.js';
 import { runAction } from './action-run.js';
 import { Dialog, button, tickBox, transferList } from './action-view.js';
 import { failureText } from './action-words.js';
@@ -39,7 +39,7 @@ export async function openAction(action, about, source) {
   if (Dialog.isOpen) return;
   const dialog = new Dialog(action.button, source.changed);
   const flow = { action, about, source, dialog, texts: Object.fromEntries(action.fields.map((field) => [field.name, field.value])) };
-  const money = action.terms.filter((term) => term.debit !== undefined);
+  const money = action.terms.filter(isMoney);
   // Without its scale, an amount is shown in minor units and says so.
   flow.money = await scaled(money).catch(() => money);
   ask(flow);
@@ -89,8 +89,20 @@ function ask(flow, failure = null) {
       precedents(flow, entered),
       h('div', { class: 'stack', role: 'alert' }, failure && notice('bad', failure)),
       h('p', { class: 'note' }, action.is_previewed ? 'You see the transfers before you sign them.' : 'You see any further transfer before you sign it.'),
-      h('div', { class: 'actions' }, button('cancel', 'Back', () => dialog.close()),
-        action.is_previewed ? h('button', { class: 'main' }, 'Continue') : h('button', { class: tone(action) }, 'Sign and send'))));
+      h('div', { class: 'actions' }, button('cancel', 'Back', () => dialog.close()), h('button', { class: start(action).style }, start(action).text))));
+}
+
+/** The button that starts a step. */
+const start = (action) => (action.is_previewed ? { style: 'main', text: 'Continue' } : { style: tone(action), text: 'Sign and send' });
+
+/** A plain repeat stays declined, so that only this further decision asks the approvers again. */
+function askAgain(flow) {
+  const { action, dialog } = flow;
+  dialog.draw('again', effect(action),
+    h('div', { role: 'alert' }, notice('warn', 'This step was declined before. The page Requests shows by whom, and why.')),
+    h('p', null, h('b', null, 'Request it again?'), ' The approvers then get a new request.'),
+    h('div', { class: 'actions' }, button('cancel', 'Do not sign', () => dialog.close()),
+      button(start(action).style, start(action).text, () => run(flow, true))));
 }
 
 function amountHint(action) {
@@ -118,17 +130,19 @@ function input(field, flow) {
     : h('input', { ...common, value: text, autocomplete: 'off', spellcheck: 'false', inputmode: ['AMOUNT', 'RATE'].includes(field.kind) && 'decimal' }));
 }
 
-async function run(flow) {
+async function run(flow, again = false) {
   const { action, dialog, source } = flow;
   const { values, exact } = read(flow);
   working(dialog);
   try {
-    const outcome = await runAction({ page: source.page, action: action.id, values },
+    const outcome = await runAction({ page: source.page, action: action.id, values, again },
       action.terms.map((term) => filled(term, exact)), (rows) => review(flow, rows));
     dialog.isBusy = false;
-    const isUnbooked = !outcome.hasSigned || /\brequest_declined\b/.test(outcome.output);
+    const isDeclined = outcome.exit_code !== 0 && /\brequest_declined\b/.test(outcome.output);
+    const isUnbooked = !outcome.hasSigned || isDeclined;
     const isCorrectable = outcome.exit_code !== 0 && isUnbooked && !outcome.stopped && action.fields.length > 0;
-    if (isCorrectable) ask(flow, failureText(outcome.output));
+    if (isDeclined && !again) askAgain(flow);
+    else if (isCorrectable) ask(flow, failureText(outcome.output));
     else finish(flow, ...verdict(outcome), outcome.output);
   } catch (problem) {
     dialog.isBusy = false;
@@ -162,10 +176,11 @@ async function review({ action, dialog }, rows) {
 }
 
 /** @param {import('./action-run.js').Outcome} outcome */
-function verdict({ exit_code: exitCode, is_waiting: isWaiting, stopped, hasSigned, output }) {
+function verdict({ exit_code: exitCode, is_waiting: isWaiting, has_changed: hasChanged, stopped, hasSigned, output }) {
   if (stopped) return ['warn', `Stopped: ${stopped}. ${hasSigned ? 'The transfers before these were sent.' : 'Nothing was booked.'}`];
   if (isWaiting) return ['info', 'Requested. It waits for a second person, who finds it on this page.'];
-  return exitCode === 0 ? ['good', 'Done.'] : ['bad', `Not completed. ${failureText(output)}`];
+  if (exitCode !== 0) return ['bad', `Not completed. ${failureText(output)}`];
+  return hasChanged ? ['good', 'Done.'] : ['warn', `Nothing changed in the ledger. ${failureText(output)}`];
 }
 
 function finish({ dialog, source }, level, sentence, output = '') {

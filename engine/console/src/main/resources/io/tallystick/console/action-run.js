@@ -11,6 +11,7 @@ const RETRY_MS = 1000;
  * @typedef {object} Outcome
  * @property {number} exit_code
  * @property {boolean} is_waiting whether it has left a request for a second person
+ * @property {boolean} has_changed whether it has booked anything
  * @property {string} output
  * @property {string} [stopped] why the tab has refused a request
  * @property {boolean} hasSigned whether more than bookkeeping was signed
@@ -19,7 +20,7 @@ const RETRY_MS = 1000;
 /**
  * Runs an action to its end.
  *
- * @param {{page: string, action: string, values: Record<string, string>}} start
+ * @param {{page: string, action: string, values: Record<string, string>, again: boolean}} start
  * @param {import('./action-check.js').Term[]} terms filled
  * @param {(rows: import('./action-check.js').Row[]) => Promise<boolean>} review shows transfers to the operator
  * @returns {Promise<Outcome>}

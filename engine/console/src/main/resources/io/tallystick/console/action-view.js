@@ -72,18 +72,19 @@ const AT_MOST = ['balancing_debit', 'balancing_credit'];
 export const isEvidence = (row) => row.code === 923 && row.isNoteSigned !== false;
 
 /**
- * Transfers in words: decisions, their evidence, the money that moves, then bookkeeping.
+ * Transfers in words: decisions, their evidence, the money that moves, then bookkeeping. Every note is shown whole.
  *
  * @param {import('./action-check.js').Row[]} rows each with its `scale`
  */
 export function transferList(rows) {
   const moving = [...rows.filter(movesMoney), ...rows.flatMap(consequences)];
-  const markers = rows.filter((row) => !movesMoney(row) && !isApproval(row) && !isEvidence(row));
+  const markers = rows.filter((row) => !movesMoney(row) && !isEvidence(row) && (!isApproval(row) || row.note));
   const evidence = rows.filter(isEvidence).map((row) => row.note).join('');
   const decisions = [...new Set(markers.map(decision).filter(Boolean))];
-  const records = markers.filter((row) => !decision(row));
+  const isPlainRecord = (row) => !row.note && row.amount === '0';
   const kind = (row) => meaning(row)?.name ?? `Transfer with code ${row.code}`;
   const note = (row) => row.note && h('small', { class: 'detail' }, row.note);
+  const accounts = (row) => h('small', { class: 'detail' }, 'From ', h('code', null, row.debit_account_id), ' to ', h('code', null, row.credit_account_id));
   const flags = (row) => (row.flags ?? []).filter((flag) => flag !== 'linked' && !AT_MOST.includes(flag)).map((flag) => `, ${flag}`);
   const amount = (row) => (row.flags?.some((flag) => AT_MOST.includes(flag)) ? 'up to ' : '') + (row.amount ? money(row.amount, row) : '');
   return [
@@ -91,10 +92,10 @@ export function transferList(rows) {
     evidence && notice('warn', evidence),
     moving.length > 0 && h('ul', { class: 'transfers', 'aria-label': 'Transfers' }, moving.map((row) => h('li', null,
       h('span', null, kind(row), flags(row)), h('b', null, amount(row)),
-      h('small', { class: 'detail' }, 'From ', h('code', null, row.debit_account_id), ' to ', h('code', null, row.credit_account_id)),
-      !row.note?.includes('|') && note(row)))),
-    records.length > 0 && h('details', { open: moving.length + decisions.length === 0 },
-      h('summary', null, records.length === 1 ? '1 bookkeeping record' : `${records.length} bookkeeping records`),
-      h('ul', { class: 'transfers' }, records.map((row) => h('li', null, h('span', null, kind(row)), note(row))))),
+      accounts(row), note(row)))),
+    markers.length > 0 && h('details', { open: moving.length === 0 || !markers.every(isPlainRecord) },
+      h('summary', null, markers.length === 1 ? '1 bookkeeping record' : `${markers.length} bookkeeping records`),
+      h('ul', { class: 'transfers' }, markers.map((row) => h('li', null, h('span', null, kind(row), flags(row)),
+        row.amount !== '0' && accounts(row), note(row))))),
   ];
 }

@@ -70,7 +70,6 @@ export function consequences(row) {
  * @param {string} output
  */
 export function failureText(output) {
-  if (/\brequest_declined\b/.test(output)) return 'This request was declined before. A new request needs a new reference.';
   if (/\brole_missing\b/.test(output)) return 'Your key lacks the role for this step.';
   const text = output.replace(/\s*See: \.\/tallystick .*/g, '').replace(/^(tallystick|cards|fx): /gm, '').replace(/^[a-z]+(_[a-z]+)+: /gm, '')
     .replace('confirm it with --rates-checked', 'accept it with the box above').trim();

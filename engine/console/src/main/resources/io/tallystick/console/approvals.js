@@ -15,12 +15,13 @@ const ANY = 2n ** 63n - 1n;
 const DECLINE = new TextEncoder().encode('tallystick decline\n');
 const CONFIRMATIONS = {
   approvals: ['An approval cannot be withdrawn.', 'main', 'Sign the approval'],
-  declines: ['A decline is final: the request cannot be sent again.', 'danger', 'Decline for good'],
+  declines: ['A decline ends this request. Its requester can only make a new one.', 'danger', 'Decline for good'],
 };
 
 /** The list has at most so many requests of one account. */
 const EACH_MAX = 100;
 const SHOWN_MAX = 200;
+const REASON_CHARS_MAX = 200;
 
 /**
  * The waiting requests, each with its `account`.
@@ -46,8 +47,9 @@ export function show(page) {
   const state = { found: null, answer: null, confirming: null, isBusy: false };
   const draw = (changes) => page.draw(content(Object.assign(state, changes), { draw, decide }));
   const decide = async (request, verb) => {
+    const reason = typedReason();
     draw({ isBusy: true, confirming: null });
-    const [tone, text] = await submit(request, verb);
+    const [tone, text] = await submit(request, verb, reason);
     draw({ answer: [tone, `${subject(request)} at ${accountName(request)}: ${text}`] });
     // Until the list is read again, the next request could move under the pointer.
     page.refresh();
@@ -94,7 +96,8 @@ export async function decode(request) {
 function content(state, actions) {
   const { waiting, isCut, silent } = state.found;
   return [
-    heading(title, { below: 'Amounts, accounts and terms are read from the bytes that your key signs.' }),
+    heading(title, { below: 'Amounts, accounts and terms are read from the bytes that your key signs.',
+      actions: h('a', { class: 'button', href: '#/requests' }, 'Past requests') }),
     h('div', { class: 'stack', role: 'status' }, state.answer && notice(...state.answer)),
     !openKey() && waiting.length > 0 && panel('Open your key to approve or decline', keyInput()),
     silent.length > 0 && notice('warn', `Unknown, because they did not respond in time: ${silent.join(', ')}.`),
@@ -114,7 +117,7 @@ function card(request, state, actions) {
   const key = request.requester_key ?? request.proposed_by;
   return todo({ key: statement, title: [subject(request), ' at ', accountLink(accountName(request)), ' ', badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn')] },
     facts(...(signed.policy ? policyFacts(request) : rows.length === 1 ? transferFacts(rows[0]) : []),
-      ['Requested by', key ? [request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
+      ['Requested by', key ? [request.requester_name && `${request.requester_name} of `, request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
       ['Requested', time(request.opened_at)], ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`]),
     rows?.length > 1 && chainTable(signed.id, rows),
     h('details', null, h('summary', null, 'The signed bytes'), h('code', null, statement)),
@@ -129,7 +132,7 @@ function buttons(request, state, { draw, decide }) {
   if (state.confirming?.statement === request.statement) {
     const { verb } = state.confirming;
     const [warning, style, text] = CONFIRMATIONS[verb];
-    return h('div', { class: 'actions' }, warning,
+    return h('div', { class: 'actions' }, warning, verb === 'declines' && reasonInput(),
       button(style, text, () => decide(request, verb)), button('cancel', 'Back', () => draw({ confirming: null })));
   }
   return h('div', { class: 'actions' },
@@ -138,13 +141,20 @@ function buttons(request, state, { draw, decide }) {
     button('danger', 'Decline', ask('declines')));
 }
 
+/** Asks for the reason of a decline. A page has one such field at most. */
+export const reasonInput = () => h('label', { 'data-key': 'reason' }, 'Reason, for the requester (optional) ',
+  h('input', { name: 'decline_reason', maxlength: REASON_CHARS_MAX, autocomplete: 'off' }));
+
+/** Undefined if it is blank, or not asked for. */
+export const typedReason = () => document.querySelector('[name=decline_reason]')?.value.trim() || undefined;
+
 /** @returns {Promise<[import('./view.js').Tone, string]>} */
-export async function submit({ account, signed, bytes }, verb) {
+export async function submit({ account, signed, bytes }, verb, reason) {
   const isDecline = verb === 'declines';
   const key = openKey();
   try {
     const { state, result } = await post(`/v1/accounts/${segment(account)}/${verb}/${signed.id}`,
-      { key: key.id, signature: await sign(key, isDecline ? Uint8Array.from([...DECLINE, ...bytes]) : bytes) });
+      { key: key.id, reason, signature: await sign(key, isDecline ? Uint8Array.from([...DECLINE, ...bytes]) : bytes) });
     if (state === 'declined') return ['info', 'Declined. The request has ended.'];
     if (isDecline) return ['bad', `Not declined: the request is already ${state}.`];
     if (state === 'waiting') return ['good', 'Approved. It waits for more approvals.'];
@@ -188,7 +198,7 @@ function chainTable(id, rows) {
     { title: 'Payer', text: (row) => row.from, cell: (row) => accountLink(row.from) },
     { title: 'Payee', text: (row) => row.to, cell: (row) => accountLink(row.to) },
     { title: 'Code', number: true, text: (row) => row.code },
-    { title: 'Note', text: (row) => row.note, cell: (row) => marked(row.note, row.isNoteSigned) },
+    { title: 'Note', text: (row) => row.note, cell: (row) => h('span', { class: 'whole' }, marked(row.note, row.isNoteSigned)) },
     { title: 'Name', text: (row) => row.name, cell: (row) => marked(row.name, false) },
   // An approver signs every row, so none is hidden on a further page.
   ], rows, '', { key: (row) => row.index, pageRows: rows.length });
@@ -203,6 +213,7 @@ function policyFacts({ signed: { policy }, ledger, scale = 0, counterparties }) 
     ['May be credited', counterparties.join(', ') || 'any account'],
     ['Approvals', policy.approvals ? `${policy.approvals}, above ${amount(policy.approvalsAbove, scale)}` : 'none'],
     ['Approvers', policy.approvers.map((id) => id.slice(2)).join(', ')],
+    ['Names', Object.entries(policy.keyNames ?? {}).map(([id, name]) => `${name} (${id.slice(2)})`).join(', ')],
     ['Approvals count', policy.distinctParticipants ? 'once per participant' : 'once per key'],
     ['To change it', `${policy.changeApprovals} approvals`]];
 }

@@ -3,8 +3,8 @@
 const DIGITS_MIN = 13;
 const DIGITS_MAX = 19;
 
-/** Digits, also in groups. */
-const NUMBERS = /\d(?:[\s._-]*\d)*/g;
+/** Digits, also in groups with any punctuation between them. */
+const NUMBERS = /\d(?:[^\p{L}\d]*\d)*/gu;
 
 /** Card tokens, internal ids and UUIDs have long runs of digits by chance. */
 const IDS = /^(tok:\d{6,8}:[0-9a-f]{32}:\d{4}|0x[0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i;

@@ -13,6 +13,7 @@ import * as escrows from './escrows.js';
 import * as holds from './holds.js';
 import * as now from './now.js';
 import * as overview from './overview.js';
+import * as requests from './past-requests.js';
 import * as positions from './positions.js';
 import * as receipts from './receipts.js';
 import * as sale from './sale.js';
@@ -24,7 +25,7 @@ import * as transfers from './transfers.js';
 
 const PAGES = {
   now, transfers, accounts, holds, escrows, declines, positions, approvals, sums, receipts, overview, batches, cluster,
-  transfer, trade, sale, search,
+  transfer, trade, sale, search, requests,
 };
 
 /** The entries of the navigation with their icons: the ledger's, then the node's. */

@@ -2,8 +2,9 @@
 import { openAction } from './action-dialog.js';
 import { button } from './action-view.js';
 import { barChart, lineChart, timeLine } from './chart.js';
+import { pastTable } from './past-requests.js';
 import { cellContent, href, phrase, value } from './program-cells.js';
-import { requestList } from './program-requests.js';
+import { requestList, setback } from './program-requests.js';
 import { servedTable } from './program-table.js';
 import { allClear, badge, columns, command, facts, figure, figures, h, heading, panel } from './view.js';
 
@@ -49,7 +50,9 @@ export function content(page, above, source) {
   return [
     heading(page.title, { above, beside: value(page.state), below: page.subtitle, actions: h('span', { class: 'note' }, page.as_of) }),
     tiles,
+    page.setbacks?.map(setback),
     requestList(page.requests, source),
+    page.past && pastTable(page.past, source.rights.server_key),
     page.tasks.length > 0 && h('section', { class: 'tasks', 'aria-label': 'Tasks' }, page.tasks.map((one) => task(one, source))),
     page.has_all_tasks && page.tasks.length + page.requests.length === 0 && allClear('Nothing needs attention'),
     rows,

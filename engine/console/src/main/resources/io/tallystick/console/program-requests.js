@@ -1,21 +1,25 @@
 // The requests that wait for a second person, in words, on the page of their tasks.
 import { Dialog, button, isEvidence, tickBox, transferList } from './action-view.js';
-import { decision } from './action-words.js';
-import { find, ifAllowed, scaled } from './api.js';
-import { decode, submit } from './approvals.js';
+import { find, ifAllowed } from './api.js';
+import { reasonInput, submit, typedReason } from './approvals.js';
 import { fromNow, time } from './format.js';
 import { keyInput } from './keyring.js';
 import { openKey } from './keys.js';
-import { meaning } from './notes.js';
+import { CONTROL, inWords, pastPage, person, requester } from './past-requests.js';
 import { href } from './program-cells.js';
 import { badge, h, notice } from './view.js';
 
-const CONTROL = 'control';
+const RECENT_MAX = 20;
+
+/** Each costs a request at every refresh. Only loads of files have more rows, and those have no rivals. */
+const RIVAL_ROWS_MAX = 12;
+const SETBACK_MS = 24 * 3_600_000;
 const TONES = { EFFECT: 'info', REPEAT: 'warn', STALE: 'warn' };
 const OVERTAKEN = { kind: 'STALE', text: 'It is out of date: another step has taken its place. Decline it.' };
 
 /** Statements never change, so each is decoded once. */
 let decoded = new Map();
+let past = new Map();
 
 /** The oldest requests of this program, with its remarks on them; none for a key that may not see them. */
 export async function readRequests() {
@@ -38,9 +42,10 @@ function programOf({ code }) {
   return code >= 800 && code < 900 ? 'fx' : undefined;
 }
 
-/** Rival steps share the id of their first transfer, so the ledger takes only one of them. */
+/** Rival steps share the id of one transfer, so the ledger takes only one of them. */
 async function remarksOn(transfers, remarks) {
-  if (transfers.length > 0 && await ifAllowed(find(`/v1/transfers/${transfers[0].id}`))) return [OVERTAKEN];
+  const taken = await Promise.all(transfers.slice(0, RIVAL_ROWS_MAX).map((row) => ifAllowed(find(`/v1/transfers/${row.id}`))));
+  if (taken.some(Boolean)) return [OVERTAKEN];
   return remarks.filter(({ code, note, credit }) =>
     transfers.some((row) => row.code === code && row.note === note && (row.amount === '0' || row.credit_account_id === credit)));
 }
@@ -48,29 +53,41 @@ async function remarksOn(transfers, remarks) {
 const has = (request, kind) => request.remarks.some((one) => one.kind === kind);
 const notices = (request) => request.remarks.map(({ kind, text }) => notice(TONES[kind], text));
 
-/** Amounts and accounts come from the bytes that an approval signs. */
-async function inWords(request) {
-  const { bytes, signed, rows = [] } = await decode(request);
-  const transfers = await scaled(rows.map((row) => ({
-    ...row, amount: row.amount?.toString(), debit_account_id: row.from, credit_account_id: row.to,
-  })));
-  const title = signed.fault ?? (signed.policy ? 'A change of the approval policy'
-    : transfers.map((row) => decision(row)).find(Boolean) ?? meaning(transfers[0])?.name ?? 'Transfers');
-  return { bytes, signed, transfers, title };
-}
-
-function origin(request) {
-  const key = request.requester_key ?? request.proposed_by;
-  const who = !key ? 'Requested' : key === openKey()?.id ? 'You requested it' : `Requested with key ${key.slice(0, 8)}`;
+function origin(request, { server_key: serverKey }) {
+  const by = requester(request, serverKey);
+  const who = !by ? 'Requested' : request.requester_key === openKey()?.id ? 'You requested it' : `Requested by ${by}`;
   return `${who} at ${time(request.opened_at)}. It has ${request.approvals_counted} of ${request.approvals_needed} approvals,`
     + ` and expires ${fromNow(request.expires_at)}.`;
+}
+
+/**
+ * The reader's own requests that were declined or expired lately, unless the same has been requested since.
+ *
+ * @param {object[]} waiting of {@link readRequests}
+ */
+export async function readSetbacks(waiting) {
+  // The tasks must not depend on this list, which a group in mid-upgrade does not have.
+  const { ended = [] } = await pastPage(CONTROL, { limit: RECENT_MAX }).catch(() => ({}));
+  const isLate = (one) => Date.now() - Date.parse(one.declined_at ?? one.expires_at) < SETBACK_MS;
+  const isOwn = (one) => one.requester_key === openKey()?.id && ['declined', 'expired'].includes(one.state) && isLate(one);
+  const recent = ended.slice(0, ended.findLastIndex(isOwn) + 1);
+  const described = await Promise.all(recent.map(async (one) => ({ ...one, ...(past.get(one.statement) ?? await inWords({ ...one, account: CONTROL })) })));
+  past = new Map(described.map(({ statement, title }) => [statement, { title }]));
+  return described.filter((one, at) => isOwn(one) && ![...waiting, ...described.slice(0, at)].some((later) => later.title === one.title));
+}
+
+/** @param {object} request of {@link readSetbacks} */
+export function setback(request) {
+  const end = request.state === 'expired' ? `expired at ${time(request.expires_at)} without an approval.`
+    : `was declined by ${person(request.declined_by_name, request.declined_by)} at ${time(request.declined_at)}.`;
+  return notice('warn', `Your request "${request.title}" ${end}`, request.reason && ` Reason: ${request.reason}`);
 }
 
 /**
  * A row for each request.
  *
  * @param {object[]} requests of {@link readRequests}
- * @param {{changed: () => void, rights: {may_approve: boolean}}} source
+ * @param {{changed: () => void, rights: {may_approve: boolean, server_key: string}}} source
  */
 export function requestList(requests, { changed, rights }) {
   const key = openKey();
@@ -79,18 +96,18 @@ export function requestList(requests, { changed, rights }) {
     const mayDecline = rights.may_approve || request.requester_key === key?.id;
     return h('div', { class: 'task request', 'data-key': request.statement },
       badge('Approval', 'warn'),
-      h('div', { class: 'cause' }, h('h2', null, request.title), h('p', { class: 'quiet' }, origin(request)), notices(request)),
+      h('div', { class: 'cause' }, h('h2', null, request.title), h('p', { class: 'quiet' }, origin(request, rights)), notices(request)),
       request.transfers.length === 0 ? h('a', { class: 'button small', href: href('ledger:approvals') }, 'Approvals ›')
         : key && h('div', { class: 'offers' },
-          !has(request, 'STALE') && (mayApprove ? button('small main', 'Approve', () => confirm(request, 'approvals', changed))
+          !has(request, 'STALE') && (mayApprove ? button('small main', 'Approve', () => confirm(request, 'approvals', { changed, rights }))
             : h('span', { class: 'note' }, 'Another person has to approve it.')),
-          mayDecline && button('small danger', 'Decline', () => confirm(request, 'declines', changed))));
+          mayDecline && button('small danger', 'Decline', () => confirm(request, 'declines', { changed, rights }))));
   };
   return requests.length > 0 && h('section', { class: 'tasks', 'data-key': 'requests', 'aria-label': 'Requests that wait for approval' },
     requests.map(row), !key && h('div', { class: 'key-needed' }, h('p', null, 'Open your key to approve or decline.'), keyInput()));
 }
 
-function confirm(request, verb, changed) {
+function confirm(request, verb, { changed, rights }) {
   if (Dialog.isOpen) return;
   const isDecline = verb === 'declines';
   const dialog = new Dialog(request.title, changed);
@@ -98,18 +115,20 @@ function confirm(request, verb, changed) {
     && (has(request, 'REPEAT') || request.transfers.some((row) => isEvidence(row) && row.note.includes('Possible duplicate')));
   const decide = async () => {
     if (mustConfirm && !dialog.element.querySelector('[name=is_further]').reportValidity()) return;
+    const reason = typedReason();
     dialog.isBusy = true;
     dialog.draw('working', h('p', { role: 'status' }, 'Working.'));
-    const [tone, text] = await submit(request, verb);
+    const [tone, text] = await submit(request, verb, reason);
     dialog.isBusy = false;
     changed();
     dialog.draw('result', h('div', { role: 'alert' }, notice(tone, text)), h('div', { class: 'actions' }, button('main', 'Close', () => dialog.close())));
   };
-  dialog.draw('ask', h('p', { class: 'quiet' }, origin(request)), transferList(request.transfers), notices(request),
+  dialog.draw('ask', h('p', { class: 'quiet' }, origin(request, rights)), transferList(request.transfers), notices(request),
     mustConfirm && tickBox({ name: 'is_further', required: true }, 'I have checked that this is a further booking, and no repeat'),
     request.transfers.some((row) => row.note && !row.isNoteSigned)
       && h('p', { class: 'note' }, 'Your signature covers the amounts and accounts. Notes are the requester\'s own words.'),
-    h('p', null, isDecline ? 'A decline is final: the same request cannot be sent again.' : 'An approval cannot be withdrawn.'),
+    isDecline && reasonInput(),
+    h('p', null, isDecline ? 'A decline ends this request. Its requester can only make a new one.' : 'An approval cannot be withdrawn.'),
     h('div', { class: 'actions' }, button('cancel', 'Back', () => dialog.close()),
       isDecline ? button('danger', 'Decline for good', decide) : button('main', 'Sign the approval', decide)));
 }

@@ -1,14 +1,18 @@
 // Starts the pages of a program beside the ledger: navigation, search, the band, and the page that the address names.
 import { address, addressOf, isWithheld } from './address.js';
-import { get, segment, signFor } from './api.js';
+import { find, get, segment, signFor } from './api.js';
 import { keyNeeded, onKeyChange } from './keyring.js';
 import { Page, failed } from './live.js';
+import { CONTROL, readPast } from './past-requests.js';
 import { content } from './program-blocks.js';
 import { linkLedger } from './program-cells.js';
-import { readRequests } from './program-requests.js';
+import { readRequests, readSetbacks } from './program-requests.js';
 import { band, h, navigationLink } from './view.js';
 
 const EVERY_MS = 3000;
+
+/** The page of past requests, which come from the ledger. */
+const PAST = 'requests';
 const ICONS = {
   now: 'home', windows: 'clock', files: 'file', rejects: 'lock', disputes: 'flag', members: 'people', treasury: 'bank',
   positions: 'wallet', trades: 'arrows', waiting: 'clock', unmatched: 'flag', banks: 'people', queue: 'layers',
@@ -41,12 +45,14 @@ function show(program) {
   let rights;
   const load = async () => {
     const data = await read();
-    if (!data.has_all_tasks && data.tasks.length === 0) return { ...data, requests: [] };
+    if (!data.has_all_tasks && data.tasks.length === 0 && name !== PAST) return { ...data, requests: [] };
     rights ??= await get('/actions/');
-    return { ...data, requests: await readRequests() };
+    if (name === PAST) return { ...data, requests: [], past: await find(CONTROL, readPast) ?? [] };
+    const requests = await readRequests();
+    return { ...data, requests, setbacks: await readSetbacks(requests) };
   };
   const path = `${segment(name)}${id === null ? '' : `/${segment(id)}`}`;
-  page.live(EVERY_MS, load, (data) => {
+  page.live(name === PAST ? 0 : EVERY_MS, load, (data) => {
     // After a click on a table, the response to the earlier address would not fit its controls.
     if (page.isDue) return;
     document.title = `${data.title} · ${program.title}`;
@@ -68,7 +74,7 @@ async function start() {
   document.getElementById('pages').append(
     ...program.pages.filter((page) => page.title)
       .map((page) => navigationLink(`#/${page.name}`, page.title, ICONS[page.name], page.name)),
-    h('hr'), navigationLink(program.ledger, 'Ledger', 'server'));
+    navigationLink(`#/${PAST}`, 'Requests', 'check', PAST), h('hr'), navigationLink(program.ledger, 'Ledger', 'server'));
   document.getElementById('search').addEventListener('submit', (event) => {
     event.preventDefault();
     location.hash = addressOf('#/search', [['q', event.currentTarget.elements.text.value.trim()]]);

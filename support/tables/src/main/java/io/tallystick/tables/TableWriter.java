@@ -1,8 +1,16 @@
 package io.tallystick.tables;
 
+import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PushbackInputStream;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Writes CSV (RFC 4180) that {@link TableReader} reads back exactly: with commas, quotes where
@@ -15,6 +23,7 @@ import java.io.Writer;
  */
 public final class TableWriter implements Closeable {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
+  private static final byte[] UTF_8_MARK = String.valueOf(BYTE_ORDER_MARK).getBytes(StandardCharsets.UTF_8);
 
   private final Writer out;
   private final boolean spreadsheet;
@@ -37,6 +46,28 @@ public final class TableWriter implements Closeable {
 
   public static TableWriter of(Writer out, boolean spreadsheet) throws IOException {
     return spreadsheet ? forSpreadsheet(out) : plain(out);
+  }
+
+  /**
+   * Copies CSV with commas, in UTF-8, into the form for spreadsheets. A line that is not CSV becomes
+   * one cell of text. Closes neither stream.
+   */
+  public static void copyForSpreadsheet(InputStream csv, OutputStream to) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(csv, UTF_8_MARK.length);
+    byte[] head = in.readNBytes(UTF_8_MARK.length);
+    if (!Arrays.equals(head, UTF_8_MARK)) {
+      in.unread(head);
+    }
+    TextRows rows = new TextRows(new DecodedText(in, StandardCharsets.UTF_8, /* strict= */ false), ',');
+    TableWriter table = forSpreadsheet(new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
+    for (RawRow row = rows.next(); row != null; row = rows.next()) {
+      if (row.problem() == null) {
+        table.row(IntStream.range(0, row.cells()).mapToObj(row::cell).toArray(String[]::new));
+      } else {
+        table.row(row.text());
+      }
+    }
+    table.flush();
   }
 
   /** Writes one row; null becomes an empty cell. */

@@ -21,6 +21,8 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.program.console.action.ActionRuns;
 import io.tallystick.program.http.BoundedServer;
 import io.tallystick.program.inbox.MemberFile;
+import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.protocol.member.Roles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -54,6 +56,10 @@ public final class ConsoleServer implements AutoCloseable {
   private final LedgerClient nodes;
 
   private final ReaderAccess access;
+
+  /** By which the pages mark the server's own requests; empty if it signs none. */
+  private final String serverKey;
+
   private final BoundedServer server;
   private final ExecutorService reading =
       Executors.newSingleThreadExecutor(new DaemonThreads("console-pages"));
@@ -71,6 +77,7 @@ public final class ConsoleServer implements AutoCloseable {
     this.program = program;
     this.nodes = LedgerClient.connect(ledger);
     this.access = ReaderAccess.of(ledger, nodes.api()::findNode);
+    this.serverKey = ledger.signer().map(signer -> KeyIds.text(signer.key().id())).orElse("");
     address.requireSafe(access.isSigned());
     this.server = bind(address);
     this.band = new LedgerBand(ledger, nodes.api()::findNode);
@@ -187,8 +194,9 @@ public final class ConsoleServer implements AutoCloseable {
   private ObjectNode rights(Optional<String> key) {
     return JsonNodeFactory.instance
         .objectNode()
-        .put("may_submit", access.hasRole(key, "submit"))
-        .put("may_approve", access.hasRole(key, "approve"));
+        .put("may_submit", access.hasRole(key, Roles.SUBMIT))
+        .put("may_approve", access.hasRole(key, Roles.APPROVE))
+.put("server_key", serverKey);
   }
 
   private void post(HttpExchange exchange) throws IOException, InterruptedException {
@@ -236,7 +244,11 @@ public final class ConsoleServer implements AutoCloseable {
     Address wanted = addressAfter(DOWNLOADS, exchange);
     try (MemberFile file = program.downloads().open(wanted.page(), wanted.id())) {
       exchange.getResponseHeaders().set("Content-Disposition", "attachment");
-      send(exchange, OK, "application/octet-stream", file.read(), file.version().bytes());
+      if (wanted.id().endsWith(".csv")) {
+        Exchanges.sendForSpreadsheet(exchange, file.read());
+      } else {
+        send(exchange, OK, Exchanges.BYTES, file.read(), file.version().bytes());
+      }
     }
   }
 

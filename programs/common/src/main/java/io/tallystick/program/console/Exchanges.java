@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.tables.TableWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,13 @@ import java.io.InputStream;
 final class Exchanges {
   static final int OK = 200;
   static final String JSON = "application/json";
+
+  static final String BYTES = "application/octet-stream";
+
+  /** Tells the JDK's server that a body's length is unknown. */
+  private static final long CHUNKED = 0;
+
+  private static final long NO_BODY = -1;
 
   /** A dialog's values or a signature. */
   private static final int BODY_BYTES_MAX = 16 << 10;
@@ -54,14 +62,27 @@ final class Exchanges {
 
   static void send(HttpExchange exchange, int status, String type, InputStream body, long bytes)
       throws IOException {
+    if (begin(exchange, status, type, bytes == 0 ? NO_BODY : bytes)) {
+      body.transferTo(exchange.getResponseBody());
+    }
+  }
+
+  /** Sends CSV in which no text, such as a merchant's name, is a formula. */
+  static void sendForSpreadsheet(HttpExchange exchange, InputStream csv) throws IOException {
+    if (begin(exchange, OK, BYTES, CHUNKED)) {
+      TableWriter.copyForSpreadsheet(csv, exchange.getResponseBody());
+    }
+  }
+
+  /** Sends the headers, and returns whether a body follows. */
+  private static boolean begin(HttpExchange exchange, int status, String type, long length)
+      throws IOException {
     Headers fields = exchange.getResponseHeaders();
     ConsoleFiles.HEADERS.forEach(fields::set);
     fields.set("Content-Type", type);
-    boolean isEmpty = bytes == 0 || exchange.getRequestMethod().equals("HEAD");
-    exchange.sendResponseHeaders(status, isEmpty ? -1 : bytes);
-    if (!isEmpty) {
-      body.transferTo(exchange.getResponseBody());
-    }
+    boolean hasBody = length != NO_BODY && !exchange.getRequestMethod().equals("HEAD");
+    exchange.sendResponseHeaders(status, hasBody ? length : NO_BODY);
+    return hasBody;
   }
 
   static void refuse(HttpExchange exchange, TallystickException problem) throws IOException {

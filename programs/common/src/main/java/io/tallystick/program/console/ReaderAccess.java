@@ -10,6 +10,7 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.protocol.member.Roles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,11 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.StreamSupport;
 
 /**
  * Authenticates readers of a program's pages. If the program has a key or a certificate, readers
- * need a key of the same participant. A reader signs a request for that participant, which this
+ * need a key of the same participant with the role {@code read}. A reader signs a request for that participant, which this
  * class forwards to the ledger, so that only the ledger decides which signatures and keys are
  * valid.
  */
@@ -40,7 +40,7 @@ final class ReaderAccess {
   private final HttpClient http;
 
   /** The roles of the participant's keys that have passed {@link #check}. */
-  private final Map<String, JsonNode> admitted = new ConcurrentHashMap<>();
+  private final Map<String, Integer> admitted = new ConcurrentHashMap<>();
 
   private ReaderAccess(String participant, Supplier<URI> ledger, HttpClient http) {
     this.participant = participant;
@@ -172,22 +172,33 @@ final class ReaderAccess {
     if (!hasKey(shown, keyId(input))) {
       throw notYours();
     }
-    for (JsonNode key : shown.path("keys")) {
-      if (key.path("id").asText().equals(keyId(input))) {
-        admitted.put(keyId(input), key.path("roles"));
+    return Optional.of(admit(shown, keyId(input)));
+  }
+
+  /** The pages are read with the program's key, so the ledger cannot check the reader's roles. */
+  private String admit(JsonNode owner, String key) {
+    int roles = 0;
+    for (JsonNode one : owner.path("keys")) {
+      if (one.path("id").asText().equals(key)) {
+        roles = roles(one) & roles(owner);
       }
     }
-    return Optional.of(keyId(input));
+    if ((roles & (Roles.READ | Roles.AUDITOR | Roles.OPERATOR)) == 0) {
+      admitted.remove(key);
+      throw TallystickException.of(
+          ErrorKind.FORBIDDEN, "role_missing", "These pages require a key with the role read.");
+    }
+    admitted.put(key, roles);
+    return key;
+  }
+
+  private static int roles(JsonNode holder) {
+    return Json.texts(holder, "roles").stream().mapToInt(Roles::of).reduce(0, (a, b) -> a | b);
   }
 
   /** Whether a key from {@link #check} has a role. It only hides buttons: the ledger decides. */
-  boolean hasRole(Optional<String> key, String role) {
-    return key.map(admitted::get)
-        .map(
-            roles ->
-                StreamSupport.stream(roles.spliterator(), false)
-                    .anyMatch(one -> one.asText().equals(role)))
-        .orElse(true);
+  boolean hasRole(Optional<String> key, int role) {
+    return key.map(admitted::get).map(roles -> (roles & (role | Roles.OPERATOR)) != 0).orElse(true);
   }
 
   private TallystickException notYours() {

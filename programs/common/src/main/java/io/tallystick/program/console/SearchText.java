@@ -16,8 +16,8 @@ public final class SearchText {
           "ß", "ss", "ø", "o", "æ", "ae", "œ", "oe", "ł", "l", "đ", "d", "ı", "i", "ð", "d", "þ",
           "th");
 
-  /** Digits, also in groups: more than the first eight, which a card number may show. */
-  private static final Pattern LONG_NUMBER = Pattern.compile("[0-9](?:[\\s._-]*[0-9]){8}");
+  /** Digits, also in groups with any punctuation between them: more than the first eight, which a card number may show. */
+  private static final Pattern LONG_NUMBER = Pattern.compile("[0-9](?:[^\\p{L}0-9]*[0-9]){8}");
 
   private final List<String> words;
 

@@ -99,6 +99,11 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
+  public ApprovalPolicy approvalPolicy() {
+    return ledger.approvalPolicy();
+  }
+
+  @Override
   public PublicId publicId(Id id) {
     return ledger.publicId(id);
   }

@@ -93,6 +93,11 @@ public interface Ledger {
    */
   boolean isPolicyLost();
 
+  /** The current policy of {@link Ops#CONTROL}. */
+  default ApprovalPolicy approvalPolicy() {
+    return ApprovalPolicy.NO_APPROVERS;
+  }
+
   /** Called before money is paid out or an order is written, also for a repeat. */
   default void requirePayOutsAllowed() {
     if (holdsPayOuts()) {

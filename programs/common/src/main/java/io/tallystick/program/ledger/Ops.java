@@ -26,8 +26,8 @@ public final class Ops {
    */
   public static final String POLICY_MISSING =
       "no approval policy is set for the account control. If no approval is required, run"
-          + " ./tallystick policy set control --no-approvals; otherwise set a policy with --file"
-          + " FILE. Then repeat this command. If it had a policy, set that one again: see"
+          + " ./tallystick policy set control --no-approvals; otherwise name the approvers with"
+          + " --approvers NAME=KEY,NAME=KEY. Then repeat this command. If it had a policy, set that one again: see"
           + " \"Policies of guarded accounts\" in docs/guides/recovery.md";
 
   private Ops() {}

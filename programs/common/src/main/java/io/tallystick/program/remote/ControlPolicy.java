@@ -1,15 +1,21 @@
 package io.tallystick.program.remote;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The policy of the account {@code control}, which determines the required approvals. */
 public final class ControlPolicy {
-  private static final String PATH = "/v1/accounts/" + ApiClient.encode(Ops.CONTROL) + "/policy";
+  private static final String PATH = path(Ops.CONTROL);
 
   static final String LOST =
       "the approval policy of control is lost, so payment orders and changes of nostros wait. An"
@@ -17,6 +23,45 @@ public final class ControlPolicy {
           + " repeat the command. See \"Policies of guarded accounts\" in docs/guides/recovery.md";
 
   private ControlPolicy() {}
+
+  private static String path(String account) {
+    return "/v1/accounts/" + ApiClient.encode(account) + "/policy";
+  }
+
+  /**
+   * Checks the policy before rows request an approval. Other rows cost no request.
+   *
+   * @throws TallystickException as {@link ApprovalPolicy#requireEffective}
+   */
+  static void requireEffective(LedgerClient client, List<Posting> rows) {
+    for (Posting row : rows) {
+      String debit = row.movement().debit();
+      // An operator's key names the account as @CODE/control.
+      if (row.movement().amount() > 0 && (debit.equals(Ops.CONTROL) || debit.endsWith('/' + Ops.CONTROL))) {
+        read(client, debit).requireEffective();
+        return;
+      }
+    }
+  }
+
+  static ApprovalPolicy read(LedgerClient client, String account) {
+    JsonNode policy;
+    try {
+      policy = client.api().get(path(account)).path("policy");
+    } catch (TallystickException problem) {
+      if (problem.kind() != ErrorKind.NOT_FOUND) {
+        throw problem;
+      }
+      return ApprovalPolicy.NO_APPROVERS;
+    }
+    return new ApprovalPolicy(
+        !policy.path("approvers").isEmpty(),
+        policy.path("approvals").asInt(),
+        policy.path("approvals_above").asLong(),
+        policy.path("change_approvals").asInt(),
+        policy.path("key_names").properties().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, name -> name.getValue().asText())));
+  }
 
   /** Whether the server reports that the ledger knows of a policy which the server lacks. */
   static boolean isReportedLost(LedgerClient client) {

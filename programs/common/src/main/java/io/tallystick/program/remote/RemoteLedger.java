@@ -13,6 +13,7 @@ import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.program.ledger.AcceptorCodes;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.ChainRow;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForeignActivity;
@@ -121,7 +122,7 @@ public final class RemoteLedger implements Ledger {
     if (!isQuarantine) {
       own.requireOpen(rows);
     }
-    List<Transfer> transfers = rows.stream().map(Translation::transfer).toList();
+    List<Transfer> transfers = checked(rows);
     // Only a response in JSON reports that a chain waits for approval.
     return rows.size() < BULK_ROWS_MIN || isQuarantine
         ? client.submitAsync(transfers).thenApply(Submission::rows)
@@ -131,7 +132,18 @@ public final class RemoteLedger implements Ledger {
   @Override
   public List<RowResult> submitForAmounts(List<Posting> rows) {
     own.requireOpen(rows);
-    return client.submit(rows.stream().map(Translation::transfer).toList()).rows();
+    return client.submit(checked(rows)).rows();
+  }
+
+  /** Every row of every program passes here, so no step escapes the check of the policy. */
+  private List<Transfer> checked(List<Posting> rows) {
+    ControlPolicy.requireEffective(client, rows);
+    return rows.stream().map(Translation::transfer).toList();
+  }
+
+  @Override
+  public ApprovalPolicy approvalPolicy() {
+    return ControlPolicy.read(client, Ops.CONTROL);
   }
 
   @Override

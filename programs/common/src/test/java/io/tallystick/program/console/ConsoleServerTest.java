@@ -270,12 +270,14 @@ class ConsoleServerTest {
   @Test
   void only_statements_and_results_of_members_are_downloaded() throws Exception {
     Path own = Files.createDirectories(folder.resolve("A"));
-    Files.writeString(own.resolve("A 1.csv"), "net");
+    Files.writeString(own.resolve("A 1.csv"), "net,name\n-5.00,=1+2\n1,\"@a,b\"\n+x\",=2\n");
+    Files.writeString(own.resolve("1.result"), "=as written");
     Files.writeString(own.resolve("1.tcf"), "card numbers");
     Files.createSymbolicLink(
         own.resolve("link.csv"), Files.writeString(folder.resolve("private.csv"), "private"));
     try (ConsoleServer server = start(windows, unsigned)) {
-      assertThat(get(server, "/downloads/A/A%201.csv").body()).isEqualTo("net");
+      assertThat(get(server, "/downloads/A/A%201.csv").body()).isEqualTo("\uFEFFnet,name\n-5.00,'=1+2\n1,\"'@a,b\"\n\"'+x\"\",=2\"\n");
+      assertThat(get(server, "/downloads/A/1.result").body()).isEqualTo("=as written");
       for (String path : List.of("A/1.tcf", "A/link.csv", "A/..%2Fprivate.csv", "A/missing.csv")) {
         assertThat(get(server, "/downloads/" + path).statusCode()).as(path).isIn(400, 404);
       }
@@ -296,16 +298,19 @@ class ConsoleServerTest {
     }
   }
 
-  /** The fake ledger returns a participant with two keys, and no signature is checked. */
+  /** The fake ledger returns a participant with three keys, and no signature is checked. */
   @Test
-  void readers_need_a_key_of_the_programs_participant() throws Exception {
+  void readers_need_a_key_of_the_programs_participant_that_may_read() throws Exception {
     SigningKey own = SigningKey.generate();
     SigningKey colleague = SigningKey.generate();
+    SigningKey admin = SigningKey.generate();
     HttpServer ledger =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     String cards =
-        "{\"code\":\"cards\",\"keys\":[{\"id\":\"%s\"},{\"id\":\"%s\"}]}"
-            .formatted(KeyIds.text(own.id()), KeyIds.text(colleague.id()));
+        """
+        {"code":"cards","roles":["read","admin"],"keys":[{"id":"%s"},{"id":"%s","roles":["read"]},
+         {"id":"%s","roles":["admin","auditor"]}]}"""
+            .formatted(KeyIds.text(own.id()), KeyIds.text(colleague.id()), KeyIds.text(admin.id()));
     Map<String, String> answers =
         Map.of(
             "/v1/participants",
@@ -333,6 +338,10 @@ class ConsoleServerTest {
           .isEqualTo(200);
       assertThat(code(get(server, "/data/windows", headers(SigningKey.generate(), path))))
           .isEqualTo("401 participant_not_yours");
+      // A role that the participant lacks counts for nothing.
+      for (String page : List.of("/data/windows", "/downloads/A/A.csv", "/actions/")) {
+        assertThat(code(get(server, page, headers(admin, path)))).isEqualTo("403 role_missing");
+      }
     } finally {
       ledger.stop(0);
     }

@@ -9,7 +9,6 @@ import io.tallystick.program.console.action.ProgramCommands;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -69,18 +68,18 @@ public final class PressedButton {
 
   /** Runs the command, which must succeed and book something. Returns its output. */
   public String run(Ledger ledger, ProgramCommands.Runner commands) {
-    List<Posting> sent = new ArrayList<>();
+    List<List<Posting>> sent = new ArrayList<>();
     Ledger watched =
         new ForwardingLedger(ledger) {
           @Override
           public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
-            sent.addAll(rows);
+            sent.add(rows);
             return super.submit(rows);
           }
 
           @Override
           public List<RowResult> submitForAmounts(List<Posting> rows) {
-            sent.addAll(rows);
+            sent.add(rows);
             return super.submitForAmounts(rows);
           }
         };
@@ -91,18 +90,28 @@ public final class PressedButton {
         commands.run(watched, new PrintWriter(output, true), words.toArray(String[]::new));
     assertThat(exitCode).as("%s: %s", words, output).isZero();
     assertThat(sent).as("%s", words).isNotEmpty();
-    sent.stream().filter(row -> !row.movement().debit().equals(Ops.CONTROL)).forEach(this::check);
+    sent.forEach(this::check);
     return output.toString();
   }
 
-  /** Follows action-check.js, which refuses a transfer that contradicts a term of its code. */
-  private void check(Posting row) {
-    List<JsonNode> terms =
-        dialog.path("terms").findParents("code").stream()
-            .filter(term -> term.path("code").asInt() == row.code())
-            .toList();
-    if (terms.stream().anyMatch(term -> !term.path("is_routine").asBoolean())) {
-      assertThat(terms).as("%s", row).anyMatch(term -> fits(term, row));
+  /**
+   * Follows action-check.js, which refuses a transfer that contradicts a term of its code, or lacks
+   * the stated approval. It would show any other, which only a previewed step announces.
+   */
+  private void check(List<Posting> rows) {
+    List<JsonNode> terms = dialog.path("terms").findParents("code");
+    List<JsonNode> binding = terms.stream().filter(term -> !term.path("is_routine").asBoolean()).toList();
+    for (Posting row : rows) {
+      if (!dialog.path("is_previewed").asBoolean()
+          || binding.stream().anyMatch(term -> term.path("code").asInt() == row.code())) {
+        assertThat(terms)
+            .as("%s writes %s: state it with books(), or mark the step previewed()", dialog.path("button"), row)
+            .anyMatch(term -> fits(term, row));
+      }
+    }
+    List<JsonNode> written = binding.stream().filter(term -> rows.stream().anyMatch(row -> fits(term, row))).toList();
+    if (!written.isEmpty() && binding.stream().anyMatch(term -> term.has("is_approval"))) {
+      assertThat(written).as("the approval of %s", rows).anyMatch(term -> term.has("is_approval"));
     }
   }
 
@@ -110,10 +119,10 @@ public final class PressedButton {
     List<String> parts = new ArrayList<>();
     term.path("note").forEach(part -> parts.add(filled(part)));
     String note = parts.stream().map(Pattern::quote).collect(Collectors.joining(".*"));
-    return (parts.isEmpty() || row.note().matches(note))
+    return term.path("code").asInt() == row.code() && (parts.isEmpty() || row.note().matches(note))
         && (term.has("debit")
             ? row.movement().equals(money(term))
-            : row.movement().amount() == 0 || row.movement().ledger().equals("OPS"));
+            : row.movement().amount() == 0);
   }
 
   private Movement money(JsonNode term) {

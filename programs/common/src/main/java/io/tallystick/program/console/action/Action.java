@@ -19,6 +19,7 @@ import java.util.function.Function;
 /**
  * A command with the dialog that starts it. The tab signs the transfers of its {@link Term}s at
  * once. It shows any others to the operator first, so an action without terms books nothing unseen.
+ * An action is either {@link #previewed}, or states every transfer that its command usually writes.
  */
 public final class Action {
   /** The value by which an operator states that a booking like a {@link Precedent} is meant. */

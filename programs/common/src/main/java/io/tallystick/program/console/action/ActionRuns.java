@@ -8,6 +8,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.remote.RemoteLedger;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,9 +55,10 @@ public final class ActionRuns implements AutoCloseable {
    *
    * @param who as in the notes of its transfers
    * @param isWaiting whether it has left a request for a second person
+   * @param hasChanged whether it has booked anything
    */
   public record Ended(
-      String who, List<String> words, int exitCode, boolean isWaiting, String output) {}
+      String who, List<String> words, int exitCode, boolean isWaiting, boolean hasChanged, String output) {}
 
   /** Reads the actions that a page offers now. */
   public interface Offers {
@@ -77,7 +79,7 @@ public final class ActionRuns implements AutoCloseable {
   /**
    * Runs nothing yet.
    *
-   * @param ledger the server's connection, whose credentials no command gets
+   * @param ledger the server's connection, whose credentials a command gets only to open accounts
    * @param listener is called before the tab learns of a command's end
    */
   public ActionRuns(ProgramCommands commands, ClientOptions ledger, Consumer<Ended> listener) {
@@ -90,7 +92,7 @@ public final class ActionRuns implements AutoCloseable {
    * Starts an action, and returns the secret name of its run.
    *
    * @param key id of the operator's key; empty without signed requests
-   * @param request has {@code action}, its id, and the {@code values} of its fields
+   * @param request has {@code action}, its id, and the {@code values} of its fields; with {@code again}, a declined step is requested again
    * @throws TallystickException {@code task_busy}, {@code task_changed} (CONFLICT)
    */
   public String start(Optional<String> key, JsonNode request, Offers offers)
@@ -111,10 +113,12 @@ public final class ActionRuns implements AutoCloseable {
                           "This step has been done meanwhile, or its figures have changed. Check the page again."));
       requireFree(running, action::conflictsWith);
       List<String> words = action.words(texts(request.path("values")));
-      String who = key.map(text -> "key " + text.substring(0, KEY_DIGITS)).orElse("console");
+      if (request.path("again").asBoolean()) {
+        words.add("--again");
+      }
       Run run = new Run(action, new TabSigner(key, SILENCE_MAX));
       String name = keep(run);
-      threads.execute(() -> finish(run, execute(run.tab, who, words)));
+      threads.execute(() -> finish(run, execute(run.tab, key, words)));
       return name;
     }
   }
@@ -149,10 +153,11 @@ public final class ActionRuns implements AutoCloseable {
     return name;
   }
 
-  private Ended execute(TabSigner tab, String who, List<String> words) {
+  private Ended execute(TabSigner tab, Optional<String> key, List<String> words) {
     StringWriter written = new StringWriter();
     PrintWriter output = new PrintWriter(written, true);
     List<String> arguments = new ArrayList<>(words.subList(1, words.size()));
+    String who = key.map(id -> nameOf(id).orElse("key " + id.substring(0, KEY_DIGITS))).orElse("console");
     arguments.add("--by=" + who);
     try (LedgerClient client =
         LedgerClient.connect(ledger.signedThrough(tab).retryFor(RETRY_FOR))) {
@@ -162,12 +167,28 @@ public final class ActionRuns implements AutoCloseable {
                   client,
                   commands.isOurs(),
                   line -> output.println("warning: " + line),
-                  commands.snapshots()));
+                  commands.snapshots()),
+              this::open);
       int exitCode = commands.runner().run(relayed, output, arguments.toArray(String[]::new));
-      return new Ended(who, words, exitCode, relayed.isWaiting(), written.toString());
+      return new Ended(who, words, exitCode, relayed.isWaiting(), relayed.hasChanged(), written.toString());
     } catch (RuntimeException | Error e) {
       // The run must end in any case, or its task would stay reserved.
-      return new Ended(who, words, 1, false, written + "internal_error: " + e);
+      return new Ended(who, words, 1, false, false, written + "internal_error: " + e);
+    }
+  }
+
+  private void open(List<AccountDraft> accounts) {
+    try (LedgerClient own = LedgerClient.connect(ledger.retryFor(RETRY_FOR))) {
+      new RemoteLedger(own, commands.isOurs()).open(accounts);
+    }
+  }
+
+  /** A step that needs no approval also works while the policy cannot be read. */
+  private Optional<String> nameOf(String key) {
+    try (LedgerClient own = LedgerClient.connect(ledger.retryFor(Duration.ZERO))) {
+      return Optional.ofNullable(new RemoteLedger(own, commands.isOurs()).approvalPolicy().keyNames().get(key));
+    } catch (TallystickException unavailable) {
+      return Optional.empty();
     }
   }
 
@@ -220,7 +241,7 @@ public final class ActionRuns implements AutoCloseable {
 
   private static void write(Ended ended, ObjectNode json) {
     String output = ended.output();
-    json.put("exit_code", ended.exitCode()).put("is_waiting", ended.isWaiting());
+    json.put("exit_code", ended.exitCode()).put("is_waiting", ended.isWaiting()).put("has_changed", ended.hasChanged());
     json.put(
         "output",
         output.length() > OUTPUT_CHARS_MAX ? output.substring(0, OUTPUT_CHARS_MAX) + '…' : output);

@@ -3,6 +3,7 @@ package io.tallystick.program.console.action;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
 import java.util.List;
 
 /**
@@ -28,12 +29,20 @@ public sealed interface Term {
     return new Money(code, debit, credit, currency, "{amount}", List.of(note));
   }
 
-  /** A transfer that moves no money, but whose note decides something. */
+  /**
+   * The debit of {@code control}, without a note. The tab then signs the action's other terms only
+   * in one chain with it, except routine ones.
+   */
+  static Term approval(int code, String credit) {
+    return new Approval(code, credit);
+  }
+
+  /** A transfer of 0 whose note decides something. */
   static Term marker(int code, String... note) {
     return new Marker(code, List.of(note), false);
   }
 
-  /** Bookkeeping that moves no money, and that any round of the server could write too. */
+  /** A transfer of 0 that any round of the server could write too. */
   static Term routine(int code, String... note) {
     return new Marker(code, List.of(note), true);
   }
@@ -55,6 +64,16 @@ public sealed interface Term {
           .put("credit", credit)
           .put("ledger", currency)
           .put("amount", amount);
+    }
+  }
+
+  /** May be signed for any id, since a step that is requested again has another. */
+  record Approval(int code, String credit) implements Term {
+    @Override
+    public ObjectNode toJson() {
+      return new Money(code, Ops.CONTROL, credit, Ops.LEDGER, "1", List.of(""))
+          .toJson()
+          .put("is_approval", true);
     }
   }
 

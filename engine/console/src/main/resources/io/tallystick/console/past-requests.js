@@ -1,0 +1,109 @@
+// Requests that have ended: who asked, who decided, when, and why one was declined.
+import { decision } from './action-words.js';
+import { get, scaled, segment, withQuery } from './api.js';
+import { decode } from './approvals.js';
+import { requireNoCardNumber } from './feed.js';
+import { filterForm } from './filter.js';
+import { money, time } from './format.js';
+import { meaning } from './notes.js';
+import { badge, h, heading, notice, table } from './view.js';
+
+export const title = 'Past requests';
+
+/** The guarded account at which the programs' steps wait. */
+export const CONTROL = 'control';
+
+const OUTCOMES = {
+  settled: ['Approved', 'good'], declined: ['Declined', 'bad'], expired: ['Expired', 'warn'], refused: ['Refused', 'bad'],
+  not_needed: ['No approval needed', 'quiet'],
+};
+
+/** Amounts and accounts come from the bytes that an approval signs. */
+export async function inWords(request) {
+  const { bytes, signed, rows = [] } = await decode(request);
+  const transfers = await scaled(rows.map((row) => ({
+    ...row, amount: row.amount?.toString(), debit_account_id: row.from, credit_account_id: row.to,
+  })));
+  const words = signed.fault ?? (signed.policy ? 'A change of the approval policy'
+    : transfers.map((row) => decision(row)).find(Boolean) ?? meaning(transfers[0])?.name ?? 'Transfers');
+  return { bytes, signed, transfers, title: words };
+}
+
+/**
+ * A page of an account's past requests, newest first.
+ *
+ * @param {string} account
+ * @param {{limit?: number, cursor?: string}} part
+ */
+export const pastPage = (account, part) => get(withQuery(`/v1/accounts/${segment(account)}/approvals`, { state: 'ended', ...part }));
+
+/** All that the account still keeps, in words. */
+export async function readPast(account) {
+  const all = [];
+  let cursor;
+  do {
+    const part = await pastPage(account, { cursor });
+    for (const one of part.ended) all.push({ ...one, ...await inWords({ ...one, account }) });
+    cursor = part.cursor;
+  } while (cursor);
+  return all;
+}
+
+/** A name is only a label, so a key without one stands for itself. */
+export const person = (name, key) => name ?? `key ${key.slice(0, 8)}`;
+
+/** @param {string} [serverKey] of the program that serves this page */
+export function requester({ requester_name: name, requester_key: key }, serverKey) {
+  if (!key) return '';
+  return key === serverKey ? "the server's key" : person(name, key);
+}
+
+function deciders(request) {
+  const approvers = request.approved.map((one) => person(one.key_name, one.key)).join(', ');
+  if (!request.declined_by) return approvers;
+  return person(request.declined_by_name, request.declined_by) + (approvers && `, after an approval by ${approvers}`);
+}
+
+const decidedAt = (request) => request.declined_at ?? (request.state === 'expired' ? request.expires_at : request.approved.at(-1)?.at);
+
+function details({ transfers }) {
+  const moved = (row) => row.ledger !== 'OPS' && row.amount && row.amount !== '0' && `${money(row.amount, row)} from ${row.from} to ${row.to}`;
+  return transfers.flatMap((row) => [moved(row), row.note]).filter(Boolean);
+}
+
+/**
+ * @param {object[]} requests of {@link readPast}
+ * @param {string} [serverKey]
+ */
+export function pastTable(requests, serverKey) {
+  const outcome = (row) => OUTCOMES[row.state] ?? [row.state];
+  const moment = (name, of) => ({ title: name, time: true, text: of, cell: (row) => of(row) && time(of(row)) });
+  return table('requests', [
+    { title: 'Request', text: (row) => [row.title, ...details(row)].join('; '),
+      cell: (row) => h('details', { class: 'whole' }, h('summary', null, row.title), details(row).map((text) => h('small', null, text))) },
+    moment('Requested', (row) => row.opened_at),
+    { title: 'Requested by', text: (row) => requester(row, serverKey) },
+    { title: "Requester's key", only: 'file', text: (row) => row.requester_key },
+    { title: 'Outcome', state: true, text: (row) => outcome(row)[0], cell: (row) => badge(...outcome(row)) },
+    { title: 'Decided by', text: deciders },
+    { title: "Deciders' keys", only: 'file', text: (row) => [...row.approved.map((one) => one.key), row.declined_by ?? []].flat().join(' ') },
+    moment('Decided', decidedAt),
+    { title: 'Reason', text: (row) => row.reason ?? (row.state === 'refused' ? row.result : '') },
+  ], requests, 'No request has ended yet.', { key: (row) => `${row.id} ${row.opened_at}` });
+}
+
+/** @param {import('./live.js').Page} page */
+export function show(page) {
+  const account = page.parameters.get('account') || CONTROL;
+  const top = [heading(title, { above: h('a', { href: '#/approvals' }, 'Approvals'), below: `The latest requests at the guarded account ${account}.` }),
+    filterForm(page.parameters, ['account'], [])];
+  page.once(async () => {
+    try {
+      requireNoCardNumber({ account });
+      return pastTable(await readPast(account));
+    } catch (problem) {
+      if (![400, 404, 422].includes(problem.status)) throw problem;
+      return notice('warn', problem.message);
+    }
+  }, (list) => page.draw(top, list));
+}
