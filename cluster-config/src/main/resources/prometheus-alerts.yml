@@ -243,14 +243,16 @@ groups:
       - alert: TallystickProgramUrgentAlarm
         expr: |
           time() - tallystick_program_alarm_time_seconds{
-            code=~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95"} < 3600
+            code=~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95|control_policy_unsafe"
+          } < 3600
         labels: {severity: critical}
         annotations:
           summary: Settlement, pay-outs or authorisations need an operator now. See the alarm in the program's log.
       - alert: TallystickProgramAlarm
         expr: |
           time() - tallystick_program_alarm_time_seconds{
-            code!~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95"} < 3600
+            code!~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95|control_policy_unsafe"
+          } < 3600
         labels: {severity: warning}
         annotations:
           summary: A program has raised an alarm. See its log.

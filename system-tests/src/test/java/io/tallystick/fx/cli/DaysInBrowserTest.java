@@ -27,6 +27,7 @@ import io.tallystick.system.Browser;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +86,7 @@ class DaysInBrowserTest {
     SignedDesk.post(
         ledger,
         "/v1/accounts/control/policy",
-        "{\"version\":1,\"approvals\":1,\"change_approvals\":1,\"approvers\":[\"%s\",\"%s\"]}"
+        "{\"version\":1,\"approvals\":1,\"change_approvals\":1,\"approvers\":[\"%s\",\"%s\"],\"key_names\":{\"%1$s\":\"Anna\",\"%2$s\":\"Ben\"}}"
             .formatted(KeyIds.text(node.anna.id()), KeyIds.text(node.ben.id())));
     browser = Browser.start(folder.resolve("profile"));
     anna = new OperatorTab(browser, folder.resolve("anna.pem"));
@@ -243,8 +244,14 @@ class DaysInBrowserTest {
         .untilAsserted(
             () ->
                 assertThat(folder.resolve("BRAVO-EUR-1.csv"))
-                    .hasSameBinaryContentAs(folder.resolve("cards/out/BRAVO/BRAVO-EUR-1.csv")));
+                    .content(StandardCharsets.UTF_8)
+                    .startsWith("\uFEFF")
+                    .hasLineCount(Files.readAllLines(folder.resolve("cards/out/BRAVO/BRAVO-EUR-1.csv")).size()));
+    anna.open(pages + "#/requests");
+    anna.awaitText("the receipt is signed");
+    anna.look("past");
     anna.open(pages + "#/now");
+    anna.awaitText("Requested by the server's key");
     for (String creditor : List.of("ALPHA", "CEDAR", "NETWORK")) {
       ben.approve("EUR to " + creditor);
     }
@@ -287,7 +294,9 @@ class DaysInBrowserTest {
     anna.begin("Decide for BRAVO");
     anna.press("Continue");
     anna.sign("pos:NETWORK:EUR", WAITS);
-    ben.decline("for BRAVO");
+    ben.decline("for BRAVO", "the receipt is signed");
+    anna.awaitText("was declined by Ben at");
+    anna.awaitText("Reason: the receipt is signed");
     anna.begin("Decide for CEDAR");
     anna.press("Continue");
     anna.sign("1,249.90 EUR", WAITS);
@@ -321,7 +330,7 @@ class DaysInBrowserTest {
                 .transfers(TransferQuery.ALL.code(Codes.CARD_PAY_IN))
                 .map(one -> one.transfer().note())
                 .filter(note -> note.startsWith("pay-in ")))
-        .containsExactly("pay-in window-1 by key " + KeyIds.text(node.anna.id()).substring(0, 8));
+        .containsExactly("pay-in window-1 by Anna");
   }
 
   private List<JsonNode> waiting(int code) {
@@ -371,9 +380,7 @@ class DaysInBrowserTest {
     ben.decline("Share a loss");
     anna.begin("Share the loss in USD");
     anna.press("Sign and send");
-    anna.awaitText("This request was declined before.");
-    anna.enter("reference", "again");
-    anna.sign("A bears 10.00 USD", WAITS);
+    anna.sign("Request it again?", WAITS);
     ben.approve("Share a loss of up to 10.00 USD", "A bears 10.00 USD");
 
     anna.awaitText("Write off USD");
@@ -403,6 +410,7 @@ class DaysInBrowserTest {
     assertThat(defaults.toString()).contains("no bank is in default");
     theTabSignsOnlyWhatItsDialogStates();
     typedAmountsAndFailuresAreRead();
+    aCardNumberReachesNoAddressOrTitle(pages);
   }
 
   private void aSecondPayInOfTheSameAmountIsConfirmedByBoth() throws IOException {
@@ -426,6 +434,17 @@ class DaysInBrowserTest {
       assertThat(waiting(Codes.FX_PAY_IN)).hasSize(before);
       ben.press("Sign the approval");
       ben.finish("Approved, and settled.");
+    }
+  }
+
+  private void aCardNumberReachesNoAddressOrTitle(String pages) {
+    for (String separator : List.of("/", ", ", "\u2013")) {
+      anna.open(pages + "#/now");
+      browser.run(
+          "const form = document.getElementById('search'); form.elements.text.value = '%s'; form.requestSubmit();"
+              .formatted(String.join(separator, "4111", "1111", "1111", "1111")));
+      anna.awaitText("Nothing was found");
+      assertThat(browser.run("return location.hash + document.title").asText()).doesNotContain("4111");
     }
   }
 
@@ -459,17 +478,23 @@ class DaysInBrowserTest {
             """
             return import('/console/action-check.js').then(({ Check, filled }) => {
               const term = { code: 722, debit: 'ext:A', credit: 'set:A', ledger: 'EUR', amount: '{amount}', note: ['in {reference} by ', ''] };
-              const row = { id: '1', code: 722, debit_account_id: 'ext:A', credit_account_id: 'set:A', ledger: 'EUR', amount: '100', note: 'in r.1 by x' };
-              const judge = (changes, target = '/v1/transfers') => {
-                const check = new Check([filled(term, { amount: '100', reference: 'r.1' }), { code: 900, note: [], is_routine: true }]);
-                check.judge({ method: 'POST', target: '/v1/transfers', body: JSON.stringify([row]) });
-                const { refusal, isStated } = check.judge({ method: 'POST', target, body: JSON.stringify([{ ...row, ...changes }]) });
+              const row = { id: '1', code: 722, debit_account_id: 'ext:A', credit_account_id: 'set:A', ledger: 'EUR', amount: '100', note: 'in r.1 by x', flags: ['linked'] };
+              const approval = { code: 706, debit: 'control', credit: 'marked', ledger: 'OPS', amount: '1', note: [''], is_approval: true };
+              const control = { id: '9', code: 706, debit_account_id: 'control', credit_account_id: 'marked', ledger: 'OPS', amount: '1' };
+              const judge = (changes, rest = [control], target = '/v1/transfers') => {
+                const check = new Check([filled(term, { amount: '100', reference: 'r.1' }), approval, { code: 900, note: [], is_routine: true }]);
+                check.judge({ method: 'POST', target: '/v1/transfers', body: JSON.stringify([row, control]) });
+                const { refusal, isStated } = check.judge({ method: 'POST', target, body: JSON.stringify([{ ...row, ...changes }, ...rest]) });
                 return refusal ? 'refused' : isStated ? 'signed' : 'shown';
               };
               return {
                 retry: judge({}), again: judge({ id: '2' }), amount: judge({ amount: '101' }), payee: judge({ credit_account_id: 'set:B' }),
                 reference: judge({ note: 'in r-1 by x' }), hold: judge({ flags: ['pending'] }), other: judge({ code: 723 }),
-                record: judge({ code: 900, amount: '0' }), moneyAsRecord: judge({ code: 900 }), policy: judge({}, '/v1/accounts/control/policy'),
+                record: judge({ code: 900, amount: '0', flags: [] }, []), moneyAsRecord: judge({ code: 900 }),
+                policy: judge({}, [], '/v1/accounts/control/policy'), restriction: judge({}, [], '/v1/accounts/restrictions'),
+                unapproved: judge({ flags: [] }, []), unlinked: judge({ flags: [] }), escrow: judge({ agent: 'A' }),
+                controlNote: judge({}, [{ ...control, note: 'x' }]), controlPayee: judge({}, [{ ...control, credit_account_id: 'suspended:A' }]),
+                controlAsRecord: judge({ ...control, code: 900, flags: [] }, []), approvedRecord: judge({ code: 900, amount: '0' }),
               };
             });
             """);
@@ -485,6 +510,7 @@ class DaysInBrowserTest {
             "other shown",
             "record signed",
             "moneyAsRecord shown",
-            "policy refused");
+            "policy refused", "restriction refused", "unapproved refused", "unlinked refused", "escrow refused",
+            "controlNote refused", "controlPayee refused", "controlAsRecord shown", "approvedRecord shown");
   }
 }

@@ -114,7 +114,12 @@ final class OperatorTab {
   }
 
   void decline(String request) {
+    decline(request, "");
+  }
+
+  void decline(String request, String reason) {
     press(".request", request, "Decline");
+    enter("decline_reason", reason);
     press("dialog", request, "Decline for good");
     finish("Declined.");
   }

@@ -25,6 +25,7 @@ import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
@@ -116,13 +117,14 @@ final class ServeCommand extends LedgerCommand {
         ConsoleServer browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
         FolderLock lock = new FolderLock(in);
-        Scheduler tasks = context.schedulers().create(4, log::failure)) {
+        Scheduler tasks = context.schedulers().create(5, log::failure)) {
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
       tasks.every(PAUSE, whileHeld(lock, members));
       tasks.every(PAUSE, windows(ledger, exchange));
       WindowReports reports = new WindowReports(ledger, out, context.clock(), new DayLog(log));
       tasks.every(BETWEEN_REPORTS, whileHeld(lock, reports::run));
       tasks.every(BETWEEN_ROUNDS, banks(ledger));
+      PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();
     }

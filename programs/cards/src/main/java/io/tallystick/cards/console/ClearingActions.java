@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 
 /** The commands of card clearing that tasks offer, with what each one books. */
 final class ClearingActions {
+  static final Term APPROVAL = Term.approval(Code.CONTROL, Accounts.MARKED);
+
   private final ClearingDay day;
   private List<WaitingRow> requested;
   private PayInTasks payIns;
@@ -120,7 +122,7 @@ final class ClearingActions {
                     .precedents(account, Map.of(), amount -> Cell.money(amount, currency)))
             .books(
                 PayInTasks.credit(
-                    Code.PAY_IN, Accounts.outside(member, currency), account, currency)));
+                    Code.PAY_IN, Accounts.outside(member, currency), account, currency), APPROVAL));
   }
 
   static Action draw(WindowLog.Window window, Shortfall one) {
@@ -138,6 +140,7 @@ final class ClearingActions {
         .then(List.of("--member", member))
         .books(
             state(window, "draw " + Money.format(one.draw(), currency) + " of " + member),
+            APPROVAL,
             Term.money(
                 Code.COLLATERAL_DRAWN,
                 new Movement(
@@ -155,7 +158,7 @@ final class ClearingActions {
                 .formatted(window.number(), Cell.money(missing, window.currency()).phrase()),
             "cover",
             window)
-        .books(state(window, "cover"))
+        .books(state(window, "cover"), APPROVAL)
         .drastic();
   }
 
@@ -166,7 +169,7 @@ final class ClearingActions {
                 .formatted(window.number(), window.currency()),
             "carry",
             window)
-        .books(state(window, "carried"))
+        .books(state(window, "carried"), APPROVAL)
         .drastic();
   }
 

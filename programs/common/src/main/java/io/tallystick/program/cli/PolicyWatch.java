@@ -21,7 +21,7 @@ public final class PolicyWatch {
   }
 
   /** Adds the task. It needs a thread of its own, since it waits while policies are unavailable. */
-  public static void start(ServerTasks tasks, Ledger ledger, ServerLog log) {
+  public static void start(Scheduler tasks, Ledger ledger, ServerLog log) {
     tasks.every(BETWEEN_READS, Attempts.of(new PolicyWatch(ledger, log)::check, log));
   }
 

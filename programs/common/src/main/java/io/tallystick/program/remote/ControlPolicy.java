@@ -35,10 +35,8 @@ public final class ControlPolicy {
    */
   static void requireEffective(LedgerClient client, List<Posting> rows) {
     for (Posting row : rows) {
-      String debit = row.movement().debit();
-      // An operator's key names the account as @CODE/control.
-      if (row.movement().amount() > 0 && (debit.equals(Ops.CONTROL) || debit.endsWith('/' + Ops.CONTROL))) {
-        read(client, debit).requireEffective();
+      if (Ops.isApproval(row)) {
+        read(client, row.movement().debit()).requireEffective();
         return;
       }
     }

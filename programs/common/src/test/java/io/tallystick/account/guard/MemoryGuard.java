@@ -226,7 +226,7 @@ public final class MemoryGuard {
   public void decline(Body body) {
     Id transfer = RequestStates.firstId(debits(body.records()));
     Id what = requireWaiting(body).what();
-    state.on(new GuardEvent.Declined(what, transfer, APPROVER, engine.nowNs(), NO_SIGNATURE));
+    state.on(new GuardEvent.Declined(what, transfer, APPROVER, engine.nowNs(), NO_SIGNATURE, ""));
   }
 
   private Approval requireWaiting(Body body) {

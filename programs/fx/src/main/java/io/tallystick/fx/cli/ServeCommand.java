@@ -21,6 +21,7 @@ import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Mixin;
 final class ServeCommand extends LedgerCommand {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private static final int TASKS = 4;
+  private static final int TASKS = 5;
   private static final Duration BETWEEN_BANK_FILES = Duration.ofSeconds(5);
 
   @Mixin final DeskFolder place = new DeskFolder();
@@ -174,6 +175,7 @@ final class ServeCommand extends LedgerCommand {
         tasks.every(Duration.ofMillis(1), Attempts.of(sessions::serve, log));
         tasks.every(PAUSE, Attempts.of(sessions::listen, log));
       }
+      PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();
     }

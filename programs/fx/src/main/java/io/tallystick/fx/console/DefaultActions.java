@@ -143,7 +143,7 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
     return actions
         .atDesk(action)
         .concerns(bank())
-        .books(Term.marker(Code.DEFAULT_ORDER, note + " as order ", ""));
+        .books(Term.marker(Code.DEFAULT_ORDER, note + " as order ", ""), Term.approval(Code.DEFAULT_APPROVAL, Accounts.TURNED));
   }
 
   private Action cover(Offer offer) {

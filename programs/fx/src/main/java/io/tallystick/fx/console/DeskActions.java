@@ -147,7 +147,8 @@ final class DeskActions {
                 Accounts.balance(bank, currency),
                 currency),
             Term.entered(
-                Code.PAY_IN, Accounts.outside(currency), Accounts.nostro(currency), currency));
+                Code.PAY_IN, Accounts.outside(currency), Accounts.nostro(currency), currency),
+Term.approval(Code.PAY_IN, Accounts.TURNED));
   }
 
   Action close(LocalDate date) {

@@ -3,6 +3,7 @@ package io.tallystick.queue.cli;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
@@ -66,8 +67,9 @@ final class QueueServeCommand extends LedgerCommand {
     if (!connection.isJson()) {
       log.log("a run every " + everySeconds + " s", log.event("started"));
     }
-    try (Scheduler tasks = context.schedulers().create(1, log::failure)) {
+    try (Scheduler tasks = context.schedulers().create(2, log::failure)) {
       tasks.every(PAUSE, new Attempts(() -> rounds.turn(run -> log(run, log)), log::failure));
+      PolicyWatch.start(tasks, ledger, log);
       return tasks.await();
     }
   }
