@@ -70,11 +70,19 @@ public final class ApprovalView {
       request(one, out);
       out.println("requested at: " + Json.text(one, "opened_at"));
       for (JsonNode vote : one.path("approved")) {
-        out.println("approved by: " + person(vote, "key", "key_name") + ", at " + Json.text(vote, "at"));
+        out.println(
+            "approved by: " + person(vote, "key", "key_name") + ", at " + Json.text(vote, "at"));
       }
       if (one.has("declined_by")) {
-        out.println("declined by: " + person(one, "declined_by", "declined_by_name") + ", at " + Json.text(one, "declined_at"));
-        out.println("reason: " + TerminalText.of(Json.text(one, "reason").isEmpty() ? "none given" : Json.text(one, "reason")));
+        out.println(
+            "declined by: "
+                + person(one, "declined_by", "declined_by_name")
+                + ", at "
+                + Json.text(one, "declined_at"));
+        out.println(
+            "reason: "
+                + TerminalText.of(
+                    Json.text(one, "reason").isEmpty() ? "none given" : Json.text(one, "reason")));
       }
       out.println();
     }

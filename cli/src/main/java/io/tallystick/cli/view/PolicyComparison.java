@@ -69,7 +69,9 @@ final class PolicyComparison {
   }
 
   private static List<String> names(Policy policy) {
-    return policy.keyNames().entrySet().stream().map(one -> one.getValue() + '=' + KeyIds.text(one.getKey())).toList();
+    return policy.keyNames().entrySet().stream()
+        .map(one -> one.getValue() + '=' + KeyIds.text(one.getKey()))
+        .toList();
   }
 
   private static String voter(Policy policy) {

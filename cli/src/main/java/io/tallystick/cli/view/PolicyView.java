@@ -83,7 +83,10 @@ public final class PolicyView {
   }
 
   private static String names(JsonNode byKey) {
-    return byKey.properties().stream().map(one -> one.getValue().asText() + '=' + one.getKey()).sorted().collect(Collectors.joining(", "));
+    return byKey.properties().stream()
+        .map(one -> one.getValue().asText() + '=' + one.getKey())
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 
   private static String texts(JsonNode list) {

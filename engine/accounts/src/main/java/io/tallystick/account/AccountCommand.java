@@ -29,7 +29,16 @@ public interface AccountCommand {
 
   /** Commands with a response. */
   sealed interface Request extends Sent
-      permits Submit, SetPolicy, Show, ShowWaiting, ShowPast, Approve, Decline, GrantRows, LetWait, Inquire {
+      permits Submit,
+          SetPolicy,
+          Show,
+          ShowWaiting,
+          ShowPast,
+          Approve,
+          Decline,
+          GrantRows,
+          LetWait,
+          Inquire {
     AccountReply reply();
   }
 
@@ -64,7 +73,9 @@ public interface AccountCommand {
   record ShowWaiting(WaitingCursor after, int limit, Id approver, AccountReply reply)
       implements Request {}
 
-  /** Returns a page of the requests that have ended and were opened before a position, newest first. */
+  /**
+   * Returns a page of the requests that have ended and were opened before a position, newest first.
+   */
   record ShowPast(WaitingCursor before, int limit, AccountReply reply) implements Request {}
 
   /**
@@ -90,7 +101,8 @@ public interface AccountCommand {
    * @param signature of {@link io.tallystick.protocol.policy.Approval#decline}
    * @param reason for the requester; empty for none
    */
-  record Decline(Id what, Id key, byte[] signature, String reason, AccountReply reply) implements Request {}
+  record Decline(Id what, Id key, byte[] signature, String reason, AccountReply reply)
+      implements Request {}
 
   /**
    * Requests a grant for the rows of a chain that debit the account. The granted amounts count as

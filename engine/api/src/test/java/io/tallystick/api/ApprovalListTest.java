@@ -130,7 +130,8 @@ class ApprovalListTest {
     }
 
     @Override
-    public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason) {
+    public CompletionStage<AccountAnswer> decline(
+        Id account, Id what, Id key, byte[] signature, String reason) {
       throw new UnsupportedOperationException();
     }
   }

@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  */
 public final class TableWriter implements Closeable {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
-  private static final byte[] UTF_8_MARK = String.valueOf(BYTE_ORDER_MARK).getBytes(StandardCharsets.UTF_8);
+  private static final byte[] UTF_8_MARK =
+      String.valueOf(BYTE_ORDER_MARK).getBytes(StandardCharsets.UTF_8);
 
   private final Writer out;
   private final boolean spreadsheet;
@@ -49,8 +50,8 @@ public final class TableWriter implements Closeable {
   }
 
   /**
-   * Copies CSV with commas, in UTF-8, into the form for spreadsheets. A line that is not CSV becomes
-   * one cell of text. Closes neither stream.
+   * Copies CSV with commas, in UTF-8, into the form for spreadsheets. A line that is not CSV
+   * becomes one cell of text. Closes neither stream.
    */
   public static void copyForSpreadsheet(InputStream csv, OutputStream to) throws IOException {
     PushbackInputStream in = new PushbackInputStream(csv, UTF_8_MARK.length);
@@ -58,8 +59,10 @@ public final class TableWriter implements Closeable {
     if (!Arrays.equals(head, UTF_8_MARK)) {
       in.unread(head);
     }
-    TextRows rows = new TextRows(new DecodedText(in, StandardCharsets.UTF_8, /* strict= */ false), ',');
-    TableWriter table = forSpreadsheet(new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
+    TextRows rows =
+        new TextRows(new DecodedText(in, StandardCharsets.UTF_8, /* strict= */ false), ',');
+    TableWriter table =
+        forSpreadsheet(new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
     for (RawRow row = rows.next(); row != null; row = rows.next()) {
       if (row.problem() == null) {
         table.row(IntStream.range(0, row.cells()).mapToObj(row::cell).toArray(String[]::new));

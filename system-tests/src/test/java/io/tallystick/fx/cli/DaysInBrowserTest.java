@@ -246,7 +246,9 @@ class DaysInBrowserTest {
                 assertThat(folder.resolve("BRAVO-EUR-1.csv"))
                     .content(StandardCharsets.UTF_8)
                     .startsWith("\uFEFF")
-                    .hasLineCount(Files.readAllLines(folder.resolve("cards/out/BRAVO/BRAVO-EUR-1.csv")).size()));
+                    .hasLineCount(
+                        Files.readAllLines(folder.resolve("cards/out/BRAVO/BRAVO-EUR-1.csv"))
+                            .size()));
     anna.open(pages + "#/requests");
     anna.awaitText("the receipt is signed");
     anna.look("past");
@@ -444,7 +446,8 @@ class DaysInBrowserTest {
           "const form = document.getElementById('search'); form.elements.text.value = '%s'; form.requestSubmit();"
               .formatted(String.join(separator, "4111", "1111", "1111", "1111")));
       anna.awaitText("Nothing was found");
-      assertThat(browser.run("return location.hash + document.title").asText()).doesNotContain("4111");
+      assertThat(browser.run("return location.hash + document.title").asText())
+          .doesNotContain("4111");
     }
   }
 
@@ -510,7 +513,14 @@ class DaysInBrowserTest {
             "other shown",
             "record signed",
             "moneyAsRecord shown",
-            "policy refused", "restriction refused", "unapproved refused", "unlinked refused", "escrow refused",
-            "controlNote refused", "controlPayee refused", "controlAsRecord shown", "approvedRecord shown");
+            "policy refused",
+            "restriction refused",
+            "unapproved refused",
+            "unlinked refused",
+            "escrow refused",
+            "controlNote refused",
+            "controlPayee refused",
+            "controlAsRecord shown",
+            "approvedRecord shown");
   }
 }

@@ -27,7 +27,10 @@ public final class ApprovalHistoryCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "The account.")
   String name;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of requests (default: 20).")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of requests (default: 20).")
   int limit = 20;
 
   public ApprovalHistoryCommand(Console console) {
@@ -40,7 +43,8 @@ public final class ApprovalHistoryCommand extends ClientCommand {
       throw usage("--limit is at least 1");
     }
     ApiClient api = client.api();
-    String path = "/v1/accounts/" + ApiClient.encode(id("account", name)) + "/approvals?state=ended";
+    String path =
+        "/v1/accounts/" + ApiClient.encode(id("account", name)) + "/approvals?state=ended";
     ObjectNode all = JsonNodeFactory.instance.objectNode();
     ArrayNode ended = all.putArray("ended").addAll(Pages.first(api, path, "ended", limit));
     if (output.json) {

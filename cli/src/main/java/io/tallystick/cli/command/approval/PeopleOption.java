@@ -75,7 +75,11 @@ final class PeopleOption {
     int end = nameEnd(entry);
     String key = entry.substring(end + 1).strip();
     if (KeyIds.parse(key) == null) {
-      key = KeyIds.text(KeyIds.of(KeyType.ED25519.number(), NewKeyOption.publicKeyOf(key, "KEY", Invocation.of(spec))));
+      key =
+          KeyIds.text(
+              KeyIds.of(
+                  KeyType.ED25519.number(),
+                  NewKeyOption.publicKeyOf(key, "KEY", Invocation.of(spec))));
     }
     if (end >= 0) {
       policy.withObjectProperty("key_names").put(key, entry.substring(0, end).strip());

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Set a guarded account's policy.",
       "Policies are JSON; docs/reference/policies.md describes the fields. --approvers, --names"
- + " and --no-approvals change the current policy, and require no file."
+          + " and --no-approvals change the current policy, and require no file."
     },
     footer = {
       "",
@@ -65,7 +65,8 @@ public final class PolicySetCommand extends ClientCommand {
 
   @Override
   protected int run(LedgerClient client) throws IOException {
-    if (Stream.of(file != null, people.isGiven(), noApprovals).filter(given -> given).count() != 1) {
+    if (Stream.of(file != null, people.isGiven(), noApprovals).filter(given -> given).count()
+        != 1) {
       throw usage("give either --file, --no-approvals, or --approvers and --names");
     }
     ApiClient api = client.api();
@@ -111,14 +112,15 @@ public final class PolicySetCommand extends ClientCommand {
 
   /** The current policy's limits, without approvals. */
   private static JsonNode withoutApprovals(JsonNode document) {
-    return current(document).remove(
-        List.of(
-            "approvers",
-            "approvals",
-            "approvals_above",
-            "approval_seconds",
-            "change_approvals",
-            "distinct_participants"));
+    return current(document)
+        .remove(
+            List.of(
+                "approvers",
+                "approvals",
+                "approvals_above",
+                "approval_seconds",
+                "change_approvals",
+                "distinct_participants"));
   }
 
   private JsonNode policy() throws IOException {

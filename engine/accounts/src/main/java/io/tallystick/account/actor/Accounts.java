@@ -72,7 +72,8 @@ public interface Accounts {
   CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature);
 
   /** Declines a waiting request; see {@link AccountCommand.Decline}. */
-  CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason);
+  CompletionStage<AccountAnswer> decline(
+      Id account, Id what, Id key, byte[] signature, String reason);
 
   /**
    * An implementation without actors: bodies go directly to the engine, and policies are
@@ -113,7 +114,8 @@ public interface Accounts {
       }
 
       @Override
-      public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason) {
+      public CompletionStage<AccountAnswer> decline(
+          Id account, Id what, Id key, byte[] signature, String reason) {
         return unavailable();
       }
     };
@@ -122,6 +124,9 @@ public interface Accounts {
   private static <T> CompletionStage<T> unavailable() {
     return CompletableFuture.failedFuture(
         TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "policy_unavailable", "this node does not store policies", 1_000));
+            ErrorKind.UNAVAILABLE,
+            "policy_unavailable",
+            "this node does not store policies",
+            1_000));
   }
 }

@@ -277,7 +277,8 @@ public final class NodeAccounts implements Accounts {
   }
 
   @Override
-  public CompletionStage<AccountAnswer> decline(Id account, Id what, Id key, byte[] signature, String reason) {
+  public CompletionStage<AccountAnswer> decline(
+      Id account, Id what, Id key, byte[] signature, String reason) {
     if (!engine.allows(GroupFormat.CONTRACTS)) {
       return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines"));
     }

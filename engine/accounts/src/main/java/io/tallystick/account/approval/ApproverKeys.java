@@ -23,7 +23,11 @@ import java.util.Optional;
  * @param names labels of keys, which decide nothing
  */
 public record ApproverKeys(
-    List<Id> approvers, MemberDirectory members, long now, boolean distinctParticipants, Map<Id, String> names) {
+    List<Id> approvers,
+    MemberDirectory members,
+    long now,
+    boolean distinctParticipants,
+    Map<Id, String> names) {
   /** Approvals count once per person. */
   public ApproverKeys(List<Id> approvers, MemberDirectory members, long now) {
     this(approvers, members, now, false, Map.of());

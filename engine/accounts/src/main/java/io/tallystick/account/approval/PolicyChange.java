@@ -45,7 +45,8 @@ public final class PolicyChange {
 
   private static void requireEnoughParticipants(Policy proposed, ApproverKeys present) {
     int participants =
-        new ApproverKeys(proposed.approvers(), present.members(), present.now(), true, proposed.keyNames())
+        new ApproverKeys(
+                proposed.approvers(), present.members(), present.now(), true, proposed.keyNames())
             .votesLeftWithout(Id.ZERO);
     int needed = Math.max(proposed.approvals(), proposed.changeApprovals());
     if (participants < needed) {

@@ -350,8 +350,11 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       }
       case SHOW -> new AccountCommand.Show(reply);
       case APPROVE -> new AccountCommand.Approve(id(in), id(in), bytes(in), reply);
-      case DECLINE, DECLINE_WITH_REASON -> new AccountCommand.Decline(id(in), id(in), bytes(in), kind == DECLINE ? "" : in.text(), reply);
-      case SHOW_PAST -> new AccountCommand.ShowPast(new WaitingCursor(in.i64(), id(in)), in.i32(), reply);
+      case DECLINE, DECLINE_WITH_REASON ->
+          new AccountCommand.Decline(
+              id(in), id(in), bytes(in), kind == DECLINE ? "" : in.text(), reply);
+      case SHOW_PAST ->
+          new AccountCommand.ShowPast(new WaitingCursor(in.i64(), id(in)), in.i32(), reply);
       case INQUIRE -> new AccountCommand.Inquire(rows(in), reply);
       case EARLIER_GRANT_ROWS, GRANT_ROWS -> {
         long deadline = deadlineNanos(in);

@@ -18,7 +18,9 @@ final class DeclinedRequests {
   private final Map<Id, GuardEvent.Declined> byRequest = new LinkedHashMap<>();
   private final Map<Id, GuardEvent.Declined> byTransfer = new HashMap<>();
 
-  /** Adds a decline. Its signature and reason stay in the journal's event, and are left out here. */
+  /**
+   * Adds a decline. Its signature and reason stay in the journal's event, and are left out here.
+   */
   void add(GuardEvent.Declined event) {
     GuardEvent.Declined kept =
         new GuardEvent.Declined(

@@ -118,7 +118,12 @@ final class Declines {
   private void store(Approval waiting, Id transfer, AccountCommand.Decline decline) {
     GuardEvent.Declined declined =
         new GuardEvent.Declined(
-            waiting.what(), transfer, decline.key(), engine.now(), decline.signature(), decline.reason());
+            waiting.what(),
+            transfer,
+            decline.key(),
+            engine.now(),
+            decline.signature(),
+            decline.reason());
     host.persist(
         declined,
         () -> {

@@ -183,7 +183,11 @@ final class GuardCommandHandler {
     long now = Math.max(engine.appliedTimestamp(), engine.now());
     Policy policy = state.policy().orElse(Policy.OPEN);
     return new ApproverKeys(
-        policy.approvers(), engine.members(), now, policy.distinctParticipants(), policy.keyNames());
+        policy.approvers(),
+        engine.members(),
+        now,
+        policy.distinctParticipants(),
+        policy.keyNames());
   }
 
   boolean hasAuthority() {

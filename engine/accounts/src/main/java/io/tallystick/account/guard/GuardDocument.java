@@ -256,7 +256,8 @@ public final class GuardDocument {
   }
 
   /** Writes a key's name, if the policy has one. */
-  static void name(JsonGenerator json, String field, Id key, ApproverKeys approvers) throws IOException {
+  static void name(JsonGenerator json, String field, Id key, ApproverKeys approvers)
+      throws IOException {
     Optional<String> name = approvers.nameOf(key);
     if (name.isPresent()) {
       json.writeStringField(field, name.get());
@@ -264,7 +265,8 @@ public final class GuardDocument {
   }
 
   /** The fields that waiting and past requests have in common. */
-  static void request(JsonGenerator json, Id account, Approval a, String state, ApproverKeys approvers)
+  static void request(
+      JsonGenerator json, Id account, Approval a, String state, ApproverKeys approvers)
       throws IOException {
     json.writeStringField("id", a.what().toText());
     json.writeStringField("kind", a.kind().name().toLowerCase(Locale.ROOT));

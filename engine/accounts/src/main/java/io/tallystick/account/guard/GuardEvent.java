@@ -33,7 +33,8 @@ sealed interface GuardEvent {
    * @param signature snapshots keep it, and the reason, only in {@link Past}
    * @param reason empty for none
    */
-  record Declined(Id what, Id transfer, Id key, long at, byte[] signature, String reason) implements GuardEvent {
+  record Declined(Id what, Id transfer, Id key, long at, byte[] signature, String reason)
+      implements GuardEvent {
     boolean isOfPolicy() {
       return transfer.equals(Id.ZERO);
     }

@@ -141,7 +141,10 @@ final class GuardState {
       policy = set.policy();
       version = set.version();
       // Proposals are for the next version, which is now the current one.
-      waiting.values().stream().filter(open -> open.kind() == Approval.Kind.POLICY).toList().forEach(this::endProposal);
+      waiting.values().stream()
+          .filter(open -> open.kind() == Approval.Kind.POLICY)
+          .toList()
+          .forEach(this::endProposal);
       declined.forgetPolicies();
       waiting.replaceAll((what, open) -> underPolicy(open));
     } else if (event instanceof GuardEvent.Opened opened) {
@@ -169,7 +172,8 @@ final class GuardState {
   }
 
   private void remove(Id what, GuardEvent end) {
-    Optional.ofNullable(waiting.remove(what)).ifPresent(open -> past.add(new GuardEvent.Past(open, end)));
+    Optional.ofNullable(waiting.remove(what))
+        .ifPresent(open -> past.add(new GuardEvent.Past(open, end)));
   }
 
   /**

@@ -55,7 +55,9 @@ class DeclineTest {
     FutureReply reply = new FutureReply();
     node.actors
         .get(VAULT)
-        .tell(new AccountCommand.Decline(Approvers.id(request), key.id(), key.sign(signed), "wrong payee", reply));
+        .tell(
+            new AccountCommand.Decline(
+                Approvers.id(request), key.id(), key.sign(signed), "wrong payee", reply));
     return reply.answer();
   }
 
@@ -85,7 +87,20 @@ class DeclineTest {
 
   @Test
   void pastRequestsShowWhoDecidedAndWhyOnEveryNode() throws IOException {
-    node.policy(VAULT, new Policy(false, 1_000, List.of(), List.of(), List.of(people.alice.id(), people.bob.id()), 1, 0, 60, 0, false, Map.of(people.bob.id(), "Bob O'Neill")));
+    node.policy(
+        VAULT,
+        new Policy(
+            false,
+            1_000,
+            List.of(),
+            List.of(),
+            List.of(people.alice.id(), people.bob.id()),
+            1,
+            0,
+            60,
+            0,
+            false,
+            Map.of(people.bob.id(), "Bob O'Neill")));
     node.single(1, 60);
     decline(waiting(node, VAULT).get(0), people.bob);
     // Enough events for a snapshot, from which the next node reads the decline.
@@ -98,7 +113,8 @@ class DeclineTest {
     ChainNode next = new ChainNode(ACTORS.kit(), ledger, journal);
     JsonNode first = past(next, WaitingCursor.END, 39);
     assertThat(first.path("ended").findValuesAsText("state")).hasSize(39).containsOnly("settled");
-    assertThat(first.at("/ended/0/approved/0/key").asText()).isEqualTo(KeyIds.text(people.alice.id()));
+    assertThat(first.at("/ended/0/approved/0/key").asText())
+        .isEqualTo(KeyIds.text(people.alice.id()));
     JsonNode last = past(next, WaitingCursor.parse(first.path("cursor").asText()), 39);
     assertThat(last.path("cursor").isNull()).isTrue();
     assertThat(last.path("ended")).hasSize(1);

@@ -138,7 +138,8 @@ class AccountCodecTest {
     Map.of("", 25, "wrong payée", 27)
         .forEach(
             (reason, kind) -> {
-              byte[] bytes = serializer.toBinary(new Decline(ROUND, ROUND, new byte[64], reason, reply()));
+              byte[] bytes =
+                  serializer.toBinary(new Decline(ROUND, ROUND, new byte[64], reason, reply()));
               assertThat((int) bytes[1]).isEqualTo(kind);
               assertThat(((Decline) serializer.fromBinary(bytes, "")).reason()).isEqualTo(reason);
             });

@@ -62,7 +62,10 @@ public record ApprovalOrder(Id key, byte[] signature, String reason) {
       throw refused("value_invalid", "reason", "must be one line of up to 200 characters");
     }
     try {
-      return new ApprovalOrder(PolicyOrder.key(key), Base64.getDecoder().decode(signature), Objects.toString(reason, ""));
+      return new ApprovalOrder(
+          PolicyOrder.key(key),
+          Base64.getDecoder().decode(signature),
+          Objects.toString(reason, ""));
     } catch (IllegalArgumentException notBase64) {
       throw refused("value_invalid", "signature", "must be base64");
     }

@@ -40,8 +40,8 @@ public final class GroupFormat {
   public static final int LIMITS = 5;
 
   /**
-   * Adds salted entries and batches, keys confined to their participant's accounts, reversals
-   * that inherit user data, names in policies, reasons of declines, and past requests.
+   * Adds salted entries and batches, keys confined to their participant's accounts, reversals that
+   * inherit user data, names in policies, reasons of declines, and past requests.
    */
   public static final int SALTED = 6;
 

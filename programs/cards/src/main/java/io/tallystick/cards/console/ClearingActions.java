@@ -122,7 +122,8 @@ final class ClearingActions {
                     .precedents(account, Map.of(), amount -> Cell.money(amount, currency)))
             .books(
                 PayInTasks.credit(
-                    Code.PAY_IN, Accounts.outside(member, currency), account, currency), APPROVAL));
+                    Code.PAY_IN, Accounts.outside(member, currency), account, currency),
+                APPROVAL));
   }
 
   static Action draw(WindowLog.Window window, Shortfall one) {

@@ -7,7 +7,9 @@ import io.tallystick.program.ledger.Ledger;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Raises an alarm when a server starts under a flawed policy of control, or the policy becomes one. */
+/**
+ * Raises an alarm when a server starts under a flawed policy of control, or the policy becomes one.
+ */
 public final class PolicyWatch {
   private static final Duration BETWEEN_READS = Duration.ofMinutes(1);
 

@@ -196,7 +196,7 @@ public final class ConsoleServer implements AutoCloseable {
         .objectNode()
         .put("may_submit", access.hasRole(key, Roles.SUBMIT))
         .put("may_approve", access.hasRole(key, Roles.APPROVE))
-.put("server_key", serverKey);
+        .put("server_key", serverKey);
   }
 
   private void post(HttpExchange exchange) throws IOException, InterruptedException {

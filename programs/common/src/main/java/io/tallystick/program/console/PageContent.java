@@ -62,7 +62,8 @@ public final class PageContent {
     PageContent page = new PageContent("Requests", clock);
     page.program = program;
     page.remarks.addAll(remarks);
-    return page.subtitle("The latest requests that have ended. Those that wait for approval are listed under Now.");
+    return page.subtitle(
+        "The latest requests that have ended. Those that wait for approval are listed under Now.");
   }
 
   List<Action> actions() {

@@ -24,9 +24,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Authenticates readers of a program's pages. If the program has a key or a certificate, readers
- * need a key of the same participant with the role {@code read}. A reader signs a request for that participant, which this
- * class forwards to the ledger, so that only the ledger decides which signatures and keys are
- * valid.
+ * need a key of the same participant with the role {@code read}. A reader signs a request for that
+ * participant, which this class forwards to the ledger, so that only the ledger decides which
+ * signatures and keys are valid.
  */
 final class ReaderAccess {
   private static final int OK = 200;

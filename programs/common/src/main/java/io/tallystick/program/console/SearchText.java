@@ -16,7 +16,10 @@ public final class SearchText {
           "ß", "ss", "ø", "o", "æ", "ae", "œ", "oe", "ł", "l", "đ", "d", "ı", "i", "ð", "d", "þ",
           "th");
 
-  /** Digits, also in groups with any punctuation between them: more than the first eight, which a card number may show. */
+  /**
+   * Digits, also in groups with any punctuation between them: more than the first eight, which a
+   * card number may show.
+   */
   private static final Pattern LONG_NUMBER = Pattern.compile("[0-9](?:[^\\p{L}0-9]*[0-9]){8}");
 
   private final List<String> words;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The part of the policy of {@link Ops#CONTROL} that decides whether a second person can be skipped.
- * A policy without approvers is a deliberate choice, and has no flaw.
+ * The part of the policy of {@link Ops#CONTROL} that decides whether a second person can be
+ * skipped. A policy without approvers is a deliberate choice, and has no flaw.
  *
  * @param approvalsAbove debits up to this amount require no approval; every step debits 1
  * @param keyNames labels of keys, by their id
@@ -39,17 +39,22 @@ public record ApprovalPolicy(
       String cause =
           approvals == 0
               ? "approvals is 0"
-              : "approvals_above is " + approvalsAbove + ", and a step debits control by 1 whatever its amount";
+              : "approvals_above is "
+                  + approvalsAbove
+                  + ", and a step debits control by 1 whatever its amount";
       return Optional.of(
           new Flaw(
               UNSAFE,
-              "the policy of control has approvers, but would let a step pass without them: " + cause + REMEDY));
+              "the policy of control has approvers, but would let a step pass without them: "
+                  + cause
+                  + REMEDY));
     }
     if (hasApprovers && changeApprovals == 0) {
       return Optional.of(
           new Flaw(
               "control_policy_unprotected",
-              "one person can change the policy of control, and so switch approvals off: change_approvals is 0" + REMEDY));
+              "one person can change the policy of control, and so switch approvals off: change_approvals is 0"
+                  + REMEDY));
     }
     return Optional.empty();
   }

@@ -41,7 +41,8 @@ class PolicyWatchTest {
         };
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    ProgramContext context = new ProgramContext(out, out, any -> ledger, InstantSource.system(), Map.of());
+    ProgramContext context =
+        new ProgramContext(out, out, any -> ledger, InstantSource.system(), Map.of());
     PolicyWatch watch = new PolicyWatch(ledger, new ServerLog(context, "cards", /* json= */ true));
 
     watch.check();

@@ -276,7 +276,8 @@ class ConsoleServerTest {
     Files.createSymbolicLink(
         own.resolve("link.csv"), Files.writeString(folder.resolve("private.csv"), "private"));
     try (ConsoleServer server = start(windows, unsigned)) {
-      assertThat(get(server, "/downloads/A/A%201.csv").body()).isEqualTo("\uFEFFnet,name\n-5.00,'=1+2\n1,\"'@a,b\"\n\"'+x\"\",=2\"\n");
+      assertThat(get(server, "/downloads/A/A%201.csv").body())
+          .isEqualTo("\uFEFFnet,name\n-5.00,'=1+2\n1,\"'@a,b\"\n\"'+x\"\",=2\"\n");
       assertThat(get(server, "/downloads/A/1.result").body()).isEqualTo("=as written");
       for (String path : List.of("A/1.tcf", "A/link.csv", "A/..%2Fprivate.csv", "A/missing.csv")) {
         assertThat(get(server, "/downloads/" + path).statusCode()).as(path).isIn(400, 404);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.ProgramCommands;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -100,16 +101,22 @@ public final class PressedButton {
    */
   private void check(List<Posting> rows) {
     List<JsonNode> terms = dialog.path("terms").findParents("code");
-    List<JsonNode> binding = terms.stream().filter(term -> !term.path("is_routine").asBoolean()).toList();
+    List<JsonNode> binding =
+        terms.stream().filter(term -> !term.path("is_routine").asBoolean()).toList();
     for (Posting row : rows) {
-      if (!dialog.path("is_previewed").asBoolean()
+      // What a pay-in repays of a debt is known only when it runs.
+      boolean mayBeShown = dialog.path("is_previewed").asBoolean() || row.code() == Codes.BANK_DEBT;
+      if (!mayBeShown
           || binding.stream().anyMatch(term -> term.path("code").asInt() == row.code())) {
         assertThat(terms)
-            .as("%s writes %s: state it with books(), or mark the step previewed()", dialog.path("button"), row)
+            .as(
+                "%s writes %s: state it with books(), or mark the step previewed()",
+                dialog.path("button"), row)
             .anyMatch(term -> fits(term, row));
       }
     }
-    List<JsonNode> written = binding.stream().filter(term -> rows.stream().anyMatch(row -> fits(term, row))).toList();
+    List<JsonNode> written =
+        binding.stream().filter(term -> rows.stream().anyMatch(row -> fits(term, row))).toList();
     if (!written.isEmpty() && binding.stream().anyMatch(term -> term.has("is_approval"))) {
       assertThat(written).as("the approval of %s", rows).anyMatch(term -> term.has("is_approval"));
     }
@@ -119,10 +126,9 @@ public final class PressedButton {
     List<String> parts = new ArrayList<>();
     term.path("note").forEach(part -> parts.add(filled(part)));
     String note = parts.stream().map(Pattern::quote).collect(Collectors.joining(".*"));
-    return term.path("code").asInt() == row.code() && (parts.isEmpty() || row.note().matches(note))
-        && (term.has("debit")
-            ? row.movement().equals(money(term))
-            : row.movement().amount() == 0);
+    return term.path("code").asInt() == row.code()
+        && (parts.isEmpty() || row.note().matches(note))
+        && (term.has("debit") ? row.movement().equals(money(term)) : row.movement().amount() == 0);
   }
 
   private Movement money(JsonNode term) {

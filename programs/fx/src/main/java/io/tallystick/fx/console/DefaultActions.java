@@ -60,9 +60,10 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
   private Action carryOut() {
     return actions.atDesk(
         new Action(
-            "Carry it out",
-            "Carries out the approved orders, and runs one settlement of the open value dates.",
-            fx("value-date", "settle")));
+                "Carry it out",
+                "Carries out the approved orders, and runs one settlement of the open value dates.",
+                fx("value-date", "settle"))
+            .previewed());
   }
 
   private Action suspend() {
@@ -143,7 +144,9 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
     return actions
         .atDesk(action)
         .concerns(bank())
-        .books(Term.marker(Code.DEFAULT_ORDER, note + " as order ", ""), Term.approval(Code.DEFAULT_APPROVAL, Accounts.TURNED));
+        .books(
+            Term.marker(Code.DEFAULT_ORDER, note + " as order ", ""),
+            Term.approval(Code.DEFAULT_APPROVAL, Accounts.TURNED));
   }
 
   private Action cover(Offer offer) {

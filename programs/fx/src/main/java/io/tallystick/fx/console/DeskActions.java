@@ -148,7 +148,7 @@ final class DeskActions {
                 currency),
             Term.entered(
                 Code.PAY_IN, Accounts.outside(currency), Accounts.nostro(currency), currency),
-Term.approval(Code.PAY_IN, Accounts.TURNED));
+            Term.approval(Code.PAY_IN, Accounts.TURNED));
   }
 
   Action close(LocalDate date) {

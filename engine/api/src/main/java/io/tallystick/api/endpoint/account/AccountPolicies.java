@@ -65,7 +65,8 @@ public final class AccountPolicies {
   }
 
   /**
-   * {@code GET /v1/accounts/{id}/approvals}: a page of waiting requests, oldest first; with {@code state=ended}, of past ones, newest first.
+   * {@code GET /v1/accounts/{id}/approvals}: a page of waiting requests, oldest first; with {@code
+   * state=ended}, of past ones, newest first.
    */
   public CompletionStage<Answer> waiting(ApiRequest request) {
     request.require(READERS);
@@ -178,7 +179,12 @@ public final class AccountPolicies {
                   request,
                   visibility
                       .account(request, id)
-                      .thenCompose(seen -> isDecline ? accounts.decline(id, what, order.key(), order.signature(), order.reason()) : accounts.approve(id, what, order.key(), order.signature())));
+                      .thenCompose(
+                          seen ->
+                              isDecline
+                                  ? accounts.decline(
+                                      id, what, order.key(), order.signature(), order.reason())
+                                  : accounts.approve(id, what, order.key(), order.signature())));
             });
   }
 

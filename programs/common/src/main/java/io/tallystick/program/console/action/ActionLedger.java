@@ -41,7 +41,8 @@ final class ActionLedger extends ForwardingLedger {
     if (results.stream().anyMatch(RowResult::isWaiting)) {
       isWaiting = true;
     }
-    if (results.stream().anyMatch(RowResult::isCreated) && rows.get(0).code() != Codes.SNAPSHOT_ANCHOR) {
+    if (results.stream().anyMatch(RowResult::isCreated)
+        && rows.get(0).code() != Codes.SNAPSHOT_ANCHOR) {
       hasChanged = true;
     }
     return results;

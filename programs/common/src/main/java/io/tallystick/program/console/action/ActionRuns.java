@@ -58,7 +58,12 @@ public final class ActionRuns implements AutoCloseable {
    * @param hasChanged whether it has booked anything
    */
   public record Ended(
-      String who, List<String> words, int exitCode, boolean isWaiting, boolean hasChanged, String output) {}
+      String who,
+      List<String> words,
+      int exitCode,
+      boolean isWaiting,
+      boolean hasChanged,
+      String output) {}
 
   /** Reads the actions that a page offers now. */
   public interface Offers {
@@ -92,7 +97,8 @@ public final class ActionRuns implements AutoCloseable {
    * Starts an action, and returns the secret name of its run.
    *
    * @param key id of the operator's key; empty without signed requests
-   * @param request has {@code action}, its id, and the {@code values} of its fields; with {@code again}, a declined step is requested again
+   * @param request has {@code action}, its id, and the {@code values} of its fields; with {@code
+   *     again}, a declined step is requested again
    * @throws TallystickException {@code task_busy}, {@code task_changed} (CONFLICT)
    */
   public String start(Optional<String> key, JsonNode request, Offers offers)
@@ -157,7 +163,8 @@ public final class ActionRuns implements AutoCloseable {
     StringWriter written = new StringWriter();
     PrintWriter output = new PrintWriter(written, true);
     List<String> arguments = new ArrayList<>(words.subList(1, words.size()));
-    String who = key.map(id -> nameOf(id).orElse("key " + id.substring(0, KEY_DIGITS))).orElse("console");
+    String who =
+        key.map(id -> nameOf(id).orElse("key " + id.substring(0, KEY_DIGITS))).orElse("console");
     arguments.add("--by=" + who);
     try (LedgerClient client =
         LedgerClient.connect(ledger.signedThrough(tab).retryFor(RETRY_FOR))) {
@@ -170,7 +177,8 @@ public final class ActionRuns implements AutoCloseable {
                   commands.snapshots()),
               this::open);
       int exitCode = commands.runner().run(relayed, output, arguments.toArray(String[]::new));
-      return new Ended(who, words, exitCode, relayed.isWaiting(), relayed.hasChanged(), written.toString());
+      return new Ended(
+          who, words, exitCode, relayed.isWaiting(), relayed.hasChanged(), written.toString());
     } catch (RuntimeException | Error e) {
       // The run must end in any case, or its task would stay reserved.
       return new Ended(who, words, 1, false, false, written + "internal_error: " + e);
@@ -186,7 +194,8 @@ public final class ActionRuns implements AutoCloseable {
   /** A step that needs no approval also works while the policy cannot be read. */
   private Optional<String> nameOf(String key) {
     try (LedgerClient own = LedgerClient.connect(ledger.retryFor(Duration.ZERO))) {
-      return Optional.ofNullable(new RemoteLedger(own, commands.isOurs()).approvalPolicy().keyNames().get(key));
+      return Optional.ofNullable(
+          new RemoteLedger(own, commands.isOurs()).approvalPolicy().keyNames().get(key));
     } catch (TallystickException unavailable) {
       return Optional.empty();
     }
@@ -241,7 +250,9 @@ public final class ActionRuns implements AutoCloseable {
 
   private static void write(Ended ended, ObjectNode json) {
     String output = ended.output();
-    json.put("exit_code", ended.exitCode()).put("is_waiting", ended.isWaiting()).put("has_changed", ended.hasChanged());
+    json.put("exit_code", ended.exitCode())
+        .put("is_waiting", ended.isWaiting())
+        .put("has_changed", ended.hasChanged());
     json.put(
         "output",
         output.length() > OUTPUT_CHARS_MAX ? output.substring(0, OUTPUT_CHARS_MAX) + '…' : output);
