@@ -1,5 +1,6 @@
 package io.tallystick.cards.acceptor;
 
+import io.tallystick.cards.card.ResponseCode;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -81,6 +82,12 @@ public final class Acceptor implements AutoCloseable {
     void link(String peer, String what);
 
     void failure(String text);
+
+    /** Precedes each response, except that to a well-formed 0800. */
+    default void responded(ResponseCode code) {}
+
+    /** A reversal has found no original. An advice of one gets 00 all the same. */
+    default void unmatchedReversal() {}
   }
 
   /**

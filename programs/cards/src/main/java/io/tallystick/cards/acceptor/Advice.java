@@ -1,5 +1,10 @@
 package io.tallystick.cards.acceptor;
 
+import io.tallystick.cards.flow.CardHistories;
+import java.time.Duration;
+import io.tallystick.cards.card.MessageKey;
+import java.util.function.Supplier;
+import io.tallystick.client.Transfer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tallystick.cards.card.Approval;
@@ -21,11 +26,16 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Decides the advice of a debit that was approved elsewhere. If it names an open authorisation, it
- * is a completion and replaces that hold. Otherwise it gets a hold of its own.
+ * is a completion and replaces that hold. If that request has yet to arrive, the completion holds
+ * under its key, so the request holds nothing. Any other advice gets a hold of its own, unless its
+ * sale has cleared.
  */
 final class Advice {
   /** Automated fuel dispensers, whose completions may name their request by its code alone. */
   private static final int FUEL_MCC = 5542;
+
+  /** How long after its presentment an advice may still leave a switch's queue. */
+  private static final Duration DELAY_MAX = Duration.ofDays(7);
 
   private final MessageSender sender;
   private final CardRequest advice;
@@ -42,6 +52,10 @@ final class Advice {
   }
 
   CompletableFuture<CardResponse> decide() {
+    return decide(this::beforeRequest);
+  }
+
+  private CompletableFuture<CardResponse> decide(Supplier<CompletableFuture<CardResponse>> withoutOriginal) {
     CardRequest.Original named = advice.original();
     if (named.networkId() == 0 && named.stan().isEmpty() && !isOfFuel()) {
       return hold();
@@ -50,7 +64,7 @@ final class Advice {
         .history(
             histories ->
                 histories.backTo(advice.key().token(), sender.reachNs(), named.networkId()))
-        .thenCompose(history -> original(history).map(this::complete).orElseGet(this::hold));
+        .thenCompose(history -> original(history).map(this::complete).orElseGet(withoutOriginal));
   }
 
   private boolean isOfFuel() {
@@ -59,14 +73,32 @@ final class Advice {
 
   private Optional<Authorisation> original(CardHistory history) {
     String acquirer = advice.acquirer();
-    Id byKey = new MessageRows().id(advice.key().withStan(advice.original().stan()));
+    Id byKey = new MessageRows().id(keyWithOriginalStan());
     return history
         .find(acquirer, advice.original().networkId())
-        .or(() -> history.find(acquirer, byKey))
+        .or(() -> history.original(advice, byKey).map(CardHistory.Named::authorisation))
         .or(
             () ->
                 history.requestWith(acquirer, advice.authorisationCode()).filter(any -> isOfFuel()))
         .filter(one -> !one.isDeclined() && !one.id().equals(id));
+  }
+
+  private MessageKey keyWithOriginalStan() {
+    return advice.key().withStan(advice.original().stan());
+  }
+
+  private CompletableFuture<CardResponse> beforeRequest() {
+    MessageKey key = advice.original().key().orElseGet(this::keyWithOriginalStan);
+    if (key.stan().isEmpty() || key.equals(advice.key())) {
+      return hold();
+    }
+    MessageRows rows = new MessageRows();
+    CardRequest inPlace = advice.asOriginal(key);
+    MessageRows.Plan held = rows.beforeRequest(advice, holdPlan(inPlace, rows.id(key)));
+    MessageRows.Plan unheld = rows.beforeRequest(advice, rows.withoutHold(inPlace, ResponseCode.APPROVED));
+    return submitHold(held, () -> sender.submit(unheld.rows()))
+        // The request has just arrived or was declined, or this is a repeat.
+        .thenCompose(result -> MessageSender.isTaken(result) ? decide(this::hold) : underOwnId(held, result));
   }
 
   private CompletableFuture<CardResponse> complete(Authorisation found) {
@@ -85,38 +117,42 @@ final class Advice {
   }
 
   private CompletableFuture<CardResponse> hold() {
-    MessageRows.Plan plan = holdPlan(id);
-    return submitHold(plan)
-        .map(hold -> hold.thenCompose(result -> underOwnId(plan, result)))
-        .orElseGet(this::withoutHold);
+    MessageRows.Plan plan = holdPlan(advice, id);
+    return submitHold(plan, () -> sender.submit(new MessageRows().withoutHold(advice, ResponseCode.APPROVED).rows()))
+        .thenCompose(result -> underOwnId(plan, result));
   }
 
-  private CompletableFuture<CardResponse> withoutHold() {
-    MessageRows.Plan plan = new MessageRows().withoutHold(advice, ResponseCode.APPROVED);
-    return sender.submit(plan.rows()).thenCompose(result -> underOwnId(plan, result));
+  private CardAccounts card() {
+    return directory.accounts(advice.key().token());
   }
 
-  private MessageRows.Plan holdPlan(Id row) {
-    HoldTerms terms = directory.terms(advice.acceptance());
-    return new MessageRows().hold(advice, row, directory.accounts(advice.key().token()), terms);
+  private MessageRows.Plan holdPlan(CardRequest message, Id row) {
+    return new MessageRows().hold(message, row, card(), directory.terms(advice.acceptance()));
   }
 
-  /** Empty if there is nothing to hold, or the acquirer has reached its share of the holds. */
-  private Optional<CompletableFuture<RowResult>> submitHold(MessageRows.Plan plan) {
-    if (advice.holdsNothing()) {
-      return Optional.empty();
+  /**
+   * Submits a first hold.
+   *
+   * @param instead runs if there is nothing to hold, the issuer has left, the sale has cleared, or
+   *     the acquirer has reached its share of the holds
+   */
+  private CompletableFuture<RowResult> submitHold(MessageRows.Plan plan, Supplier<CompletableFuture<RowResult>> instead) {
+    CardAccounts card = card();
+    if (advice.holdsNothing() || directory.tables().members().get(card.issuer()).left()) {
+      return instead.get();
     }
-    CardAccounts card = directory.accounts(advice.key().token());
-    return directory.withinShare(
-        advice,
-        () ->
+    Supplier<CompletableFuture<RowResult>> hold = () ->
             sender
                 .submit(plan.rows())
                 .thenApply(
                     result -> {
                       directory.limits().held(card, result.isCreated() ? result.amount() : 0);
                       return result;
-                    }));
+                    });
+    long fromNs = sender.nowNs() - DELAY_MAX.toNanos();
+    return sender
+        .read(ledger -> new CardHistories(ledger).isPresented(advice, card, fromNs))
+        .thenCompose(isPresented -> isPresented ? instead.get() : directory.withinShare(advice, hold).orElseGet(instead));
   }
 
   private CompletableFuture<CardResponse> underOwnId(MessageRows.Plan plan, RowResult result) {
@@ -190,10 +226,10 @@ final class Advice {
 
   /** The request of its key holds nothing, and has used up the key's id. */
   private CompletableFuture<CardResponse> holdBesideRequest() {
-    MessageRows.Plan plan = holdPlan(new MessageRows().besideRequest(id));
-    return submitHold(plan)
-        .map(hold -> hold.thenApply(result -> besideRequest(plan, result)))
-        .orElseGet(() -> completedFuture(plan.response()));
+    MessageRows rows = new MessageRows();
+    MessageRows.Plan plan = holdPlan(advice, rows.besideRequest(id));
+    RowResult nothingToBook = new RowResult(RowResult.EXISTS, 0, Transfer.NO_AMOUNT, "");
+    return submitHold(plan, () -> completedFuture(nothingToBook)).thenApply(result -> besideRequest(plan, result));
   }
 
   private static CardResponse besideRequest(MessageRows.Plan plan, RowResult result) {

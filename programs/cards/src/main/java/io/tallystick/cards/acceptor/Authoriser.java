@@ -20,13 +20,13 @@ final class Authoriser {
   private final LedgerCalls calls;
   private final CardDirectory directory;
   private final InstantSource clock;
-  private final Alarms alarms;
+  private final Acceptor.Events events;
 
-  Authoriser(LedgerCalls calls, CardDirectory directory, InstantSource clock, Alarms alarms) {
+  Authoriser(LedgerCalls calls, CardDirectory directory, InstantSource clock, Acceptor.Events events) {
     this.calls = calls;
     this.directory = directory;
     this.clock = clock;
-    this.alarms = alarms;
+    this.events = events;
   }
 
   /** Completes once the outcome is on the ledger; fails if it is unknown. */
@@ -55,7 +55,7 @@ final class Authoriser {
   private CompletableFuture<CardResponse> decide(CardRequest request) {
     MessageSender sender = sender();
     if (request.type().isReversal()) {
-      return new Reversal(sender, request, alarms).decide().thenApply(CardResponse::of);
+      return new Reversal(sender, request, events).decide().thenApply(this::ofReversal);
     }
     ResponseCode code = directory.screen(request);
     if (code == ResponseCode.EXPIRED_CARD) {
@@ -74,6 +74,13 @@ final class Authoriser {
     return request.type() == MessageType.INCREMENT
         ? new Increment(sender, request).decide()
         : hold(sender, request);
+  }
+
+  private CardResponse ofReversal(ResponseCode code) {
+    if (code == ResponseCode.NO_ORIGINAL) {
+      events.unmatchedReversal();
+    }
+    return CardResponse.of(code);
   }
 
   private CompletableFuture<CardResponse> hold(MessageSender sender, CardRequest request) {

@@ -154,7 +154,7 @@ public final class CardDirectory {
     }
     return code == ResponseCode.APPROVED
             && !request.holdsNothing()
-            && limits.isReached(card.accounts())
+            && limits.isExceededBy(card.accounts(), request.amount())
         ? ResponseCode.ISSUER_OVER_LIMIT
         : code;
   }

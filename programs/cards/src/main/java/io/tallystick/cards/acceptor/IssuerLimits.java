@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Whether issuers have reached their {@code stop_at}. It reads their exposure from the ledger, and
+ * Keeps issuers within their {@code stop_at}. It reads their exposure from the ledger, and
  * adds this acceptor's own holds in between. Thread-safe.
  */
 final class IssuerLimits {
@@ -40,6 +40,7 @@ final class IssuerLimits {
       next.put(issuer, cap.stopAt().getAsLong() + changes(issuer).get());
       funds.add(Accounts.position(cap.member(), cap.currency()));
       funds.add(Accounts.settlement(cap.member(), cap.currency()));
+ funds.add(Accounts.debt(cap.member(), cap.currency()));
     }
     // In this order a hold that clears in between counts twice, rather than not at all.
     Map<String, Balances> holds = ledger.cardholderBalances(next.keySet());
@@ -49,7 +50,8 @@ final class IssuerLimits {
       long exposure =
           holds.getOrDefault(issuer, Balances.ZERO).creditsPending()
               + Math.max(0, -balances.get(Accounts.position(cap.member(), cap.currency())).net())
-              - balances.get(Accounts.settlement(cap.member(), cap.currency())).available();
+              - balances.get(Accounts.debt(cap.member(), cap.currency())).net()
+ - balances.get(Accounts.settlement(cap.member(), cap.currency())).available();
       next.merge(issuer, -exposure, Long::sum);
     }
     thresholds = next;
@@ -68,9 +70,10 @@ final class IssuerLimits {
     changes(card.issuerAccount()).addAndGet(amount);
   }
 
-  boolean isReached(CardAccounts card) {
+  /** Whether a further hold of an amount, in minor units, would exceed the limit. */
+  boolean isExceededBy(CardAccounts card, long amount) {
     String issuer = card.issuerAccount();
     Long threshold = thresholds.get(issuer);
-    return threshold != null && changes(issuer).get() >= threshold;
+    return threshold != null && changes(issuer).get() + amount > threshold;
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.acceptor;
 
+import java.util.Optional;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardState;
 import io.tallystick.cards.card.CardStatus;
@@ -21,7 +22,7 @@ final class KnownCards implements Projection.State {
   static final class Definition implements Projection.Definition<KnownCards> {
     @Override
     public String name() {
-      return "card-states-1";
+      return "card-states-2";
     }
 
     @Override
@@ -42,10 +43,13 @@ final class KnownCards implements Projection.State {
             new CardState(
                 new CardAccounts(in.readUTF(), in.readUTF(), in.readUTF()),
                 in.readInt(),
-                YearMonth.of(in.readShort(), in.readByte()),
+                readMonth(in), in.readBoolean() ? Optional.of(readMonth(in)) : Optional.empty(),
                 CardStatus.valueOf(in.readUTF())));
       }
-      return cards;
+      return cards; }
+
+    private static YearMonth readMonth(DataInput in) throws IOException {
+      return YearMonth.of(in.readShort(), in.readByte());
     }
   }
 
@@ -59,7 +63,7 @@ final class KnownCards implements Projection.State {
     // Saves a third of the memory.
     CardAccounts shared =
         new CardAccounts(own.token(), own.issuer().intern(), own.currency().intern());
-    byToken.put(read.token(), new CardState(shared, read.number(), read.expiry(), read.status()));
+    byToken.put(read.token(), new CardState(shared, read.number(), read.expiry(), read.oldExpiry(), read.status()));
   }
 
   @Override
@@ -70,10 +74,18 @@ final class KnownCards implements Projection.State {
       out.writeUTF(card.accounts().issuer());
       out.writeUTF(card.accounts().currency());
       out.writeInt(card.number());
-      out.writeShort(card.expiry().getYear());
-      out.writeByte(card.expiry().getMonthValue());
+      write(out, card.expiry());
+      out.writeBoolean(card.oldExpiry().isPresent());
+      if (card.oldExpiry().isPresent()) {
+        write(out, card.oldExpiry().get());
+      }
       out.writeUTF(card.status().name());
     }
+  }
+
+  private static void write(DataOutput out, YearMonth month) throws IOException {
+    out.writeShort(month.getYear());
+    out.writeByte(month.getMonthValue());
   }
 
   /** Null for an unknown card. */

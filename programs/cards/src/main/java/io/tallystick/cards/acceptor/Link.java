@@ -107,9 +107,10 @@ final class Link extends ChannelInboundHandlerAdapter {
     OptionalInt fault = RequestRules.fault(message);
     boolean isManagement = RequestRules.type(message) == Management.REQUEST;
     if (!isManagement && !isSignedOn) {
-      send(context, draft.frame(CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED)));
+      respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED));
     } else if (fault.isPresent()) {
-      send(context, draft.formatError(fault.getAsInt()));
+      events.responded(ResponseCode.FORMAT_ERROR);
+ send(context, draft.formatError(fault.getAsInt()));
     } else if (isManagement) {
       send(
           context,
@@ -150,7 +151,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     if (link.isEmpty() || inFlight.get() >= IN_FLIGHT_MAX) {
       ResponseCode code =
           link.isEmpty() ? ResponseCode.ACQUIRER_NOT_PERMITTED : ResponseCode.SYSTEM_ERROR;
-      send(context, draft.frame(CardResponse.of(code)));
+      respond(context, draft, CardResponse.of(code));
       return;
     }
     CardRequest request =
@@ -161,8 +162,11 @@ final class Link extends ChannelInboundHandlerAdapter {
         request,
         response -> {
           inFlight.decrementAndGet();
-          send(context, draft.frame(response));
-        });
+          respond(context, draft, response); }); }
+
+  private void respond(ChannelHandlerContext context, ResponseDraft draft, CardResponse response) {
+    events.responded(response.code());
+    send(context, draft.frame(response));
   }
 
   private static void send(ChannelHandlerContext context, byte[] frame) {

@@ -49,7 +49,10 @@ final class RequestReader {
 
   /** The row of {@code links} whose member has the BIN in element 32. */
   static Optional<LinkRow> acquirer(ReceivedMessage message, List<LinkRow> links, Bins bins) {
-    String bin = message.text(Elements.ACQUIRER);
+    return acquirer(message.text(Elements.ACQUIRER), links, bins);
+  }
+
+  private static Optional<LinkRow> acquirer(String bin, List<LinkRow> links, Bins bins) {
     if (bin.length() < BinRange.DIGITS_MIN || bin.length() > BinRange.DIGITS_MAX) {
       return Optional.empty();
     }
@@ -85,12 +88,12 @@ final class RequestReader {
         type.isReversal() ? remains : message.number(Elements.AMOUNT),
         currency(message, tables.members().get(link.member())),
         type == MessageType.ADVICE ? printable(message, Elements.AUTHORISATION_CODE) : "",
-        new CardRequest.Original(
-            RequestRules.networkId(message),
-            RequestRules.originalStan(message),
+        OriginalData.transmission(message.text(Elements.TRANSMITTED), key.bin()),
+        new OriginalData(message, today).read(key,
             type.isReversal() && !message.has(Elements.REPLACEMENT_AMOUNTS)
                 ? OptionalLong.of(message.number(Elements.AMOUNT))
-                : OptionalLong.empty()),
+                : OptionalLong.empty(),
+            bin -> acquirer(bin, List.of(link), tables.bins()).isPresent()),
         acceptance(message, link, tables.bins()),
         CardRequest.NEVER_WITHDRAWN);
   }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.acceptor;
 
+import java.util.function.Predicate;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tallystick.cards.card.Authorisation;
@@ -29,6 +30,15 @@ final class Reversal {
   /** The id of the original, if the reversal repeats its key. */
   private final Id byKey;
 
+  /** What has taken {@link #byKey}, if no hold has. */
+  private enum KeyUse {
+    NONE,
+    /** The reversal means that request, which holds nothing. */
+    DECLINED_REQUEST,
+    /** This reversal, in a release that ignored the time in element 90. A repeat changes nothing. */
+    ANSWERED_WITHOUT_TIME
+  }
+
   Reversal(MessageSender sender, CardRequest request, Alarms alarms) {
     this.sender = sender;
     this.request = request;
@@ -54,35 +64,45 @@ final class Reversal {
   }
 
   private CompletableFuture<ResponseCode> byKey(long fromNs) {
+    Predicate<Settled> isOriginal =
+        row -> row.data().data128().equals(byKey) && MessageNote.of(row).filter(request.original()::mayBe).isPresent();
     return sender
-        .history(histories -> histories.backTo(request.key().token(), fromNs, byKey))
+        .history(histories -> histories.backTo(request.key().token(), fromNs, isOriginal))
         .thenCompose(
-            history ->
-                history
-                    .find(request.acquirer(), byKey)
-                    .map(found -> lower(found, byKey))
-                    .orElseGet(() -> byStan(history)));
+            history -> history.find(request.acquirer(), byKey).isPresent()
+                ? lower(history.original(request, byKey).orElseThrow())
+                : withOtherKey(history));
   }
 
-  /** For a reversal with its own date or RRN. The history has all that is within reach. */
-  private CompletableFuture<ResponseCode> byStan(CardHistory history) {
-    Optional<Authorisation> found = history.find(request.acquirer(), networkId);
-    Optional<Id> original = found.flatMap(one -> one.messageWith(stan));
-    if (original.isEmpty()) {
-      return withoutHold();
+  /** For a reversal with its own date, RRN or BIN. The history has all that is within reach. */
+  private CompletableFuture<ResponseCode> withOtherKey(CardHistory history) {
+    Optional<CardHistory.Named> byStan = history.find(request.acquirer(), networkId)
+        .flatMap(one -> one.messageWith(stan).map(message -> new CardHistory.Named(one, message)));
+    Optional<CardHistory.Named> byTime = history.original(request, byKey);
+    Optional<Id> otherKey = request.original().key().map(new MessageRows()::id).filter(id -> !id.equals(byKey));
+    if (byStan.isEmpty() && byTime.isEmpty() && otherKey.isEmpty()) {
+      return withoutHold(byKey);
     }
-    return sender
-        .read(this::isKeyOfRequest)
-        .thenCompose(isOther -> isOther ? withoutHold() : lower(found.get(), original.get()));
+    return sender.read(this::useOfKey).thenCompose(use -> switch (use) {
+      case DECLINED_REQUEST -> withoutHold(byKey);
+      case ANSWERED_WITHOUT_TIME -> byStan.map(this::lower).orElseGet(() -> withoutHold(byKey));
+      case NONE -> byStan.or(() -> byTime).map(this::lower).orElseGet(() -> withoutHolds(otherKey.orElseThrow()));
+    });
   }
 
-  private boolean isKeyOfRequest(Ledger ledger) {
-    return ledger.isRefused(byKey)
-        || ledger
-            .findAnyCode(byKey)
-            .flatMap(MessageNote::of)
-            .filter(note -> !note.type().isReversal())
-            .isPresent();
+  private KeyUse useOfKey(Ledger ledger) {
+    Optional<MessageNote> stored = ledger.findAnyCode(byKey).flatMap(MessageNote::of);
+    if (stored.isEmpty()) {
+      return ledger.isRefused(byKey) ? KeyUse.DECLINED_REQUEST : KeyUse.NONE;
+    }
+    if (!stored.get().type().isReversal()) {
+      return KeyUse.DECLINED_REQUEST;
+    }
+    return stored.get().reference().isEmpty() && stored.get().stan().equals(request.key().stan()) ? KeyUse.ANSWERED_WITHOUT_TIME : KeyUse.NONE;
+  }
+
+  private CompletableFuture<ResponseCode> lower(CardHistory.Named named) {
+    return lower(named.authorisation(), named.message());
   }
 
   private CompletableFuture<ResponseCode> lower(Authorisation found, Id original) {
@@ -143,17 +163,23 @@ final class Reversal {
         .thenApply(any -> ResponseCode.INVALID_AMOUNT);
   }
 
+  /** Takes both ids that the original may have: element 13 may be its date, or the reversal's. */
+  private CompletableFuture<ResponseCode> withoutHolds(Id otherKey) {
+    return withoutHold(otherKey)
+        .thenCompose(code -> code == ResponseCode.NO_ORIGINAL ? withoutHold(byKey) : completedFuture(code));
+  }
+
   /** Takes the original's id, so that it cannot arrive later. */
-  private CompletableFuture<ResponseCode> withoutHold() {
+  private CompletableFuture<ResponseCode> withoutHold(Id original) {
     return sender
-        .submit(new MessageRows().withoutOriginal(request, byKey).rows())
+        .submit(new MessageRows().withoutOriginal(request, original).rows())
         .thenCompose(
             result -> {
               if (result.isCreated()) {
                 return completedFuture(ResponseCode.NO_ORIGINAL);
               }
               MessageSender.requireTaken(result);
-              return sender.read(ledger -> ledger.findAnyCode(byKey)).thenCompose(this::arrived);
+              return sender.read(ledger -> ledger.findAnyCode(original)).thenCompose(this::arrived);
             });
   }
 

@@ -1,5 +1,10 @@
 package io.tallystick.cards.acceptor;
 
+import io.tallystick.program.projection.Feed;
+import java.util.List;
+import io.tallystick.client.RowResult;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
@@ -24,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * count, so neither repeats nor a merchant's outdated card on file stop it. An acceptor counts its
  * own declines at once, and reads those of others from the ledger. Thread-safe.
  */
-final class WrongExpiries {
+public final class WrongExpiries {
   private static final int DATES_MAX = 5;
   private static final Duration COUNTED_FOR = Duration.ofHours(24);
   private static final Duration STOP = Duration.ofHours(1);
@@ -49,6 +54,34 @@ final class WrongExpiries {
   WrongExpiries(InstantSource clock, Alarms alarms) {
     this.clock = clock;
     this.alarms = alarms;
+  }
+
+  /** By acquirer, when its lock-out from a card ends. Reads the last day's wrong dates. */
+  public static SortedMap<String, Instant> lockOuts(Ledger ledger, InstantSource clock, String token) {
+    WrongExpiries all = new WrongExpiries(clock, (code, text) -> {});
+    all.read(ledger, 0, Long.MAX_VALUE);
+    SortedMap<String, Instant> ends = new TreeMap<>();
+    all.stoppedUntil.forEach((guesser, until) -> {
+      if (guesser.token().equals(token)) {
+        ends.put(guesser.acquirer(), until.truncatedTo(ChronoUnit.SECONDS));
+      }
+    });
+    return ends;
+  }
+
+  /** Ends a card's lock-outs, and starts its counts again. Returns false if it has none. */
+  public static boolean lift(Ledger ledger, InstantSource clock, String token, String who) {
+    long asOfNs = ledger.newestNs();
+    if (lockOuts(ledger, clock, token).isEmpty()) {
+      return false;
+    }
+    Posting lifted = Posting.of(new Ids().of("lock-out-lifted/" + token + '/' + asOfNs), Code.LOCK_OUT_LIFTED, Accounts.none())
+        .with(token + " by " + who);
+    RowResult result = ledger.submit(List.of(lifted)).join().get(0);
+    if (!result.isSettled()) {
+      throw MessageSender.unexpected(result);
+    }
+    return true;
   }
 
   boolean stops(CardRequest request) {
@@ -77,16 +110,17 @@ final class WrongExpiries {
     Instant oldest = clock.instant().minus(KEPT_FOR);
     long sinceNs = Math.max(fromNs, ChronoUnit.NANOS.between(Instant.EPOCH, oldest));
     Set<Guesser> changed = new HashSet<>();
-    if (sinceNs <= toNs) {
-      ledger.forEach(
-          Query.of(Code.WRONG_EXPIRY).between(sinceNs, toNs),
+    Feed.ofCodes(Code.WRONG_EXPIRY, Code.LOCK_OUT_LIFTED).read(ledger, sinceNs, toNs,
           row -> {
             String[] words = row.note().split(" ", -1);
+            if (row.code() == Code.LOCK_OUT_LIFTED) {
+              forget(words[0]);
+              return;
+            }
             Guesser guesser = new Guesser(words[0], words[1]);
             add(guesser, words[2], row.time());
             changed.add(guesser);
           });
-    }
     prune(oldest);
     changed.forEach(this::judge);
   }
@@ -95,6 +129,11 @@ final class WrongExpiries {
     dates
         .computeIfAbsent(guesser, any -> new HashMap<>())
         .merge(date, time, (one, other) -> one.isBefore(other) ? one : other);
+  }
+
+  private synchronized void forget(String token) {
+    dates.keySet().removeIf(guesser -> guesser.token().equals(token));
+    stoppedUntil.keySet().retainAll(dates.keySet());
   }
 
   private synchronized void judge(Guesser guesser) {

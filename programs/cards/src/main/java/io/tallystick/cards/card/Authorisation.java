@@ -1,5 +1,6 @@
 package io.tallystick.cards.card;
 
+import java.util.stream.Stream;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Phase;
@@ -77,12 +78,12 @@ public final class Authorisation {
     }
     if (!note.type().isReversal()) {
       approvals.put(KeyedIds.hex(row.data().data128()), new Approval(row, note));
-    } else if (note.reversed().isEmpty()) {
+    } else if (note.reference().isEmpty()) {
       loweredTo.add(note.amount());
       approvals.values().forEach(approval -> approval.lowerWhole(-note.change()));
       approval(id()).orElseThrow().reverse(note);
     } else {
-      Optional.ofNullable(approvals.get(note.reversed())).ifPresent(one -> one.reverse(note));
+      Optional.ofNullable(approvals.get(note.reference())).ifPresent(one -> one.reverse(note));
     }
   }
 
@@ -177,6 +178,14 @@ public final class Authorisation {
             .distinct()
             .toList();
     return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+  }
+
+  /** The ids of its messages that have the STAN, time and acquirer of an element 90. */
+  Stream<Id> messagesNamedBy(CardRequest.Original named) {
+    return approvals.values().stream()
+        .filter(one -> one.note().stan().equals(named.stan()))
+        .filter(one -> !named.transmission().isEmpty() && one.note().reference().equals(named.transmission()))
+        .map(Approval::id);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.tallystick.cards.card;
 
+import java.util.Optional;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.CardNumbers;
@@ -22,6 +23,7 @@ import java.util.List;
  * @param expiry null to keep that of an existing card
  * @param amount minor units; negative for a withdrawal
  * @param reference makes the amount happen once for this card; empty if the amount is 0
+ * @param keepsOldExpiry whether the expiry that a renewal replaces stays valid; empty if not stated
  */
 public record CardEntry(
     long line,
@@ -29,8 +31,12 @@ public record CardEntry(
     boolean isToken,
     String currency,
     YearMonth expiry,
-    long amount,
-    String reference) {
+    long amount, String reference, Optional<Boolean> keepsOldExpiry) {
+  /** A row that says nothing of an old expiry. */
+  public CardEntry(long line, SealedCard card, boolean isToken, String currency, YearMonth expiry, long amount, String reference) {
+    this(line, card, isToken, currency, expiry, amount, reference, Optional.empty());
+  }
+
 
   public String token() {
     return card.token();
@@ -44,7 +50,7 @@ public record CardEntry(
   /** The text of this row that enters the file's digest. */
   public String text() {
     return String.join(
-        "|", token(), currency, String.valueOf(expiry), Long.toString(amount), reference);
+        "|", token(), currency, String.valueOf(expiry), Long.toString(amount), reference) + keepsOldExpiry.map(keeps -> "\t" + keeps).orElse("");
   }
 
   /** Its chain. The first row carries the amount's digest, so its result shows any conflict. */

@@ -1,5 +1,6 @@
 package io.tallystick.cards.card;
 
+import java.util.Locale;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.CardSeal;
@@ -29,6 +30,7 @@ public final class CardFile {
   public static final int ROWS_MAX = 250_000;
 
   private static final int REFERENCE_CHARS_MAX = 64;
+  private static final String KEEP_OLD_EXPIRY = "keep_old_expiry";
   private static final Pattern CARD_NUMBER = Pattern.compile("[0-9]{12,19}");
   private static final Pattern GAPS = Pattern.compile("[\\h-]");
 
@@ -44,7 +46,7 @@ public final class CardFile {
           Column.currency("currency"),
           Column.code("expiry"),
           Column.amount("amount", 0),
-          Column.name("reference"));
+          Column.name("reference"), Column.name(KEEP_OLD_EXPIRY));
 
   private CardFile() {}
 
@@ -119,7 +121,15 @@ public final class CardFile {
         currency,
         month.orElse(null),
         minorUnits,
-        minorUnits == 0 ? "" : reference(row));
+        minorUnits == 0 ? "" : reference(row), keepsOldExpiry(row)); }
+
+  private static Optional<Boolean> keepsOldExpiry(Row row) {
+    return switch (row.text(KEEP_OLD_EXPIRY).toLowerCase(Locale.ROOT)) {
+      case "" -> Optional.empty();
+      case "yes" -> Optional.of(true);
+      case "no" -> Optional.of(false);
+      default -> throw malformed(row, KEEP_OLD_EXPIRY, "yes, no or empty");
+    };
   }
 
   private static SealedCard card(Row row, CardSeal seal) {

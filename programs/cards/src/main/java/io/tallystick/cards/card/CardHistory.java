@@ -1,5 +1,6 @@
 package io.tallystick.cards.card;
 
+import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.HoldTerms;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Phase;
@@ -21,6 +22,9 @@ public final class CardHistory {
   public static final Duration REACH = Duration.ofSeconds(HoldTerms.SECONDS_MAX).plusDays(2);
 
   private final Map<Long, Authorisation> byNetworkId = new LinkedHashMap<>();
+
+  /** An authorisation, and the id of the request, increment or completion that a message names. */
+  public record Named(Authorisation authorisation, Id message) {}
 
   /**
    * Rebuilds the authorisations whose requests are among these transfers.
@@ -71,6 +75,32 @@ public final class CardHistory {
     return of(acquirer)
         .filter(one -> one.approval(message).isPresent())
         .reduce((old, last) -> last);
+  }
+
+  /**
+   * What the element 90 of a reversal or completion names. That is the message with its own key and
+   * the original's STAN, unless the time and acquirer in element 90 fit another one better.
+   *
+   * @param byKey the id of that key
+   */
+  public Optional<Named> original(CardRequest message, Id byKey) {
+    CardRequest.Original named = message.original();
+    Optional<Named> own = named(message.acquirer(), byKey);
+    return own.filter(one -> named.mayBe(one.authorisation().approval(byKey).orElseThrow().note()))
+        .or(() -> byTransmission(message))
+        .or(() -> named.key().flatMap(key -> named(message.acquirer(), key.id(new Ids()))))
+        .or(() -> own);
+  }
+
+  private Optional<Named> named(String acquirer, Id message) {
+    return find(acquirer, message).map(one -> new Named(one, message));
+  }
+
+  private Optional<Named> byTransmission(CardRequest message) {
+    List<Named> all = of(message.acquirer())
+        .flatMap(one -> one.messagesNamedBy(message.original()).map(id -> new Named(one, id)))
+        .toList();
+    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
   }
 
   /** An acquirer's authorisation by the code that its request got. An advice brings its own. */

@@ -14,6 +14,7 @@ import java.util.Set;
 public final class CardOpening {
   private final Map<String, CardAccounts> accounts = new LinkedHashMap<>();
   private final Map<String, YearMonth> expiries = new HashMap<>();
+  private final Map<String, Boolean> keepsOldExpiry = new HashMap<>();
 
   /**
    * Checks a file.
@@ -51,6 +52,8 @@ public final class CardOpening {
             "reference_used",
             "line " + other + " has the same card and reference: use another reference");
       }
+      // Of two lines that disagree, the safer one applies.
+      entry.keepsOldExpiry().ifPresent(keeps -> keepsOldExpiry.merge(entry.token(), keeps, Boolean::logicalAnd));
       accounts.put(entry.token(), own);
     }
   }
@@ -88,13 +91,22 @@ public final class CardOpening {
    */
   public Optional<CardState> next(String token, CardState current, boolean setsExpiry) {
     if (current == null) {
-      return Optional.of(new CardState(accounts(token), 1, expiries.get(token), CardStatus.ACTIVE));
+      return Optional.of(new CardState(accounts(token), 1, expiries.get(token), Optional.empty(), CardStatus.ACTIVE));
     }
     YearMonth expiry =
         setsExpiry ? expiries.getOrDefault(token, current.expiry()) : current.expiry();
-    return expiry.equals(current.expiry()) && accounts(token).equals(current.accounts())
+    Optional<YearMonth> old = setsExpiry ? oldExpiry(current, expiry) : current.oldExpiry();
+    return expiry.equals(current.expiry()) && old.equals(current.oldExpiry()) && accounts(token).equals(current.accounts())
         ? Optional.empty()
-        : Optional.of(
-            new CardState(accounts(token), current.number() + 1, expiry, current.status()));
+        : Optional.of(new CardState(accounts(token), current.number() + 1, expiry, old, current.status()));
+  }
+
+  /** By default a renewal ends the old card, since issuers also replace compromised cards so. */
+  private Optional<YearMonth> oldExpiry(CardState current, YearMonth expiry) {
+    boolean isRenewal = !expiry.equals(current.expiry());
+    if (!keepsOldExpiry.getOrDefault(current.token(), !isRenewal)) {
+      return Optional.empty();
+    }
+    return isRenewal ? Optional.of(current.expiry()) : current.oldExpiry();
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.card;
 
+import java.util.Optional;
 import io.tallystick.cards.file.Kind;
 import java.util.OptionalLong;
 
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
  * @param amount minor units; for a reversal, what remains of its original
  * @param currency three letters; empty if ISO 4217 lacks the number
  * @param authorisationCode of an advice; otherwise empty
+ * @param transmission elements 7 and 32, by which element 90 of a later message names this one
  * @param copy tells the copies of a request apart on the ledger, or {@link #NEVER_WITHDRAWN}
  */
 public record CardRequest(
@@ -21,8 +23,7 @@ public record CardRequest(
     Kind kind,
     long amount,
     String currency,
-    String authorisationCode,
-    Original original,
+    String authorisationCode, String transmission, Original original,
     Acceptance acceptance,
     int copy) {
 
@@ -35,8 +36,15 @@ public record CardRequest(
    * @param networkId element 63; 0 for none
    * @param stan from element 90; empty if that is absent or has zeros
    * @param amount element 4 of a reversal without element 95, in minor units
+   * @param transmission the time and acquirer in element 90; empty if they are unusable
+   * @param key the original's key by all of element 90, if it has this message's RRN and terminal
    */
-  public record Original(long networkId, String stan, OptionalLong amount) {}
+  public record Original(long networkId, String stan, OptionalLong amount, String transmission, Optional<MessageKey> key) {
+    /** Whether element 90 does not contradict a stored message's time and acquirer. */
+    public boolean mayBe(MessageNote message) {
+      return transmission.isEmpty() || message.reference().isEmpty() || transmission.equals(message.reference());
+    }
+  }
 
   /** Whether it is a refund, or a first request for an amount of 0. */
   public boolean holdsNothing() {
@@ -57,10 +65,11 @@ public record CardRequest(
         kind,
         amount,
         currency,
-        authorisationCode,
-        original,
-        acceptance,
-        number);
+        authorisationCode, transmission, original, acceptance, number); }
+
+  /** This completion in the place of the request that its element 90 names. */
+  public CardRequest asOriginal(MessageKey request) {
+    return new CardRequest(type, request, first, acquirer, kind, amount, currency, authorisationCode, original.transmission(), original, acceptance, copy);
   }
 
   /** The advice that reverses all of this request. */
@@ -73,8 +82,7 @@ public record CardRequest(
         kind,
         0,
         currency,
-        "",
-        new Original(0, key.stan(), OptionalLong.empty()),
+        "", transmission, new Original(0, key.stan(), OptionalLong.empty(), transmission, Optional.of(key)),
         acceptance,
         copy);
   }

@@ -16,8 +16,10 @@ import java.util.regex.Pattern;
  *
  * @param number of the change, from 1 without gaps; of two concurrent changes, one succeeds
  * @param expiry the last month in which the card is valid, in UTC
+ * @param oldExpiry of the card that a renewal has replaced, if that stays valid until then
  */
-public record CardState(CardAccounts accounts, int number, YearMonth expiry, CardStatus status) {
+public record CardState(CardAccounts accounts, int number, YearMonth expiry, Optional<YearMonth> oldExpiry, CardStatus status) {
+  private static final String AND = "and";
   private static final int CENTURY = 2000;
   private static final Pattern EXPIRY = Pattern.compile("[0-9]{2}(0[1-9]|1[0-2])");
 
@@ -27,12 +29,12 @@ public record CardState(CardAccounts accounts, int number, YearMonth expiry, Car
   }
 
   public static CardState of(Settled change) {
-    // STATUS YYYY-MM by WHO
-    String[] words = change.note().split(" ", 3);
+    // STATUS YYYY-MM [and YYYY-MM] by WHO
+    String[] words = change.note().split(" ", 5);
     return new CardState(
         CardAccounts.of(change.movement()),
         change.data().data32(),
-        YearMonth.parse(words[1]),
+        YearMonth.parse(words[1]), words[2].equals(AND) ? Optional.of(YearMonth.parse(words[3])) : Optional.empty(),
         CardStatus.NAMES.find(words[0]).orElseThrow());
   }
 
@@ -55,14 +57,19 @@ public record CardState(CardAccounts accounts, int number, YearMonth expiry, Car
     return accounts.token();
   }
 
+  /** Whether the card, or the old one that stays valid, has an expiry. */
+  boolean hasExpiry(YearMonth stated) {
+    return stated.equals(expiry) || oldExpiry.equals(Optional.of(stated));
+  }
+
   /** The next state, with another status. */
   public CardState with(CardStatus next) {
-    return new CardState(accounts, number + 1, expiry, next);
+    return new CardState(accounts, number + 1, expiry, oldExpiry, next);
   }
 
   public Posting posting(String who, Ids ids) {
     return Posting.of(id(token(), number, ids), Code.CARD_STATE, accounts.debit(0))
         .with(new UserData(Id.ZERO, 0, number))
-        .with(WireNames.of(status) + ' ' + expiry + " by " + who);
+        .with(WireNames.of(status) + ' ' + expiry + oldExpiry.map(old -> ' ' + AND + ' ' + old).orElse("") + " by " + who);
   }
 }

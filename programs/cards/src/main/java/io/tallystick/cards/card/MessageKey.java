@@ -25,13 +25,18 @@ public record MessageKey(
 
   /** The day of a key: a local date without a year, in the year that brings it nearest to today. */
   public static String day(MonthDay local, LocalDate today) {
+    return nearestYear(local, today) + "-" + local.getMonthValue() + '-' + local.getDayOfMonth();
+  }
+
+  /** The year that brings a date nearest to today. */
+  public static int nearestYear(MonthDay local, LocalDate today) {
     int nearest = today.getYear();
     for (int year : new int[] {today.getYear() - 1, today.getYear() + 1}) {
       if (distance(local, year, today) < distance(local, nearest, today)) {
         nearest = year;
       }
     }
-    return nearest + "-" + local.getMonthValue() + '-' + local.getDayOfMonth();
+    return nearest;
   }
 
   private static long distance(MonthDay local, int year, LocalDate today) {

@@ -15,7 +15,9 @@ import java.util.Optional;
  * @param amount minor units, as in {@link CardRequest}
  * @param change minor units by which an increment, completion or reversal changed the authorised
  *     amount
- * @param reversed the id of the increment that it reverses, in hex; otherwise empty
+ * @param reference of a reversal that found its original: the id of the increment that it reverses,
+ *     in hex, or else empty. Of any other message: its {@link CardRequest#transmission}, which
+ *     earlier releases left empty
  */
 public record MessageNote(
     MessageType type,
@@ -26,7 +28,7 @@ public record MessageNote(
     long amount,
     String currency,
     long change,
-    String reversed,
+    String reference,
     int tolerancePpm,
     String authorisationCode,
     String rrn,
@@ -49,10 +51,7 @@ public record MessageNote(
         WireNames.of(request.kind()),
         request.amount(),
         request.currency(),
-        0,
-        "",
-        0,
-        authorisationCode.strip(),
+        0, request.transmission(), 0, authorisationCode.strip(),
         key.rrn().strip(),
         key.stan(),
         key.terminal().strip(),
@@ -95,9 +94,7 @@ public record MessageNote(
         kind,
         amount,
         currency,
-        by,
-        increment,
-        tolerance,
+        by, type.isReversal() ? increment : reference, tolerance,
         authorisationCode,
         rrn,
         stan,
@@ -126,9 +123,7 @@ public record MessageNote(
             kind,
             amount,
             currency,
-            change,
-            reversed,
-            tolerancePpm,
+            change, reference, tolerancePpm,
             authorisationCode,
             rrn,
             stan,

@@ -107,6 +107,20 @@ public final class MessageRows {
     return mark(id(advice.key()), found.networkId(), note);
   }
 
+  /**
+   * Adds the id of a completion to the rows that it has booked under the key of its request.
+   *
+   * @param inPlace the plan of {@link CardRequest#asOriginal}
+   */
+  public Plan beforeRequest(CardRequest completion, Plan inPlace) {
+    Id id = id(completion.key());
+    MessageNote note = MessageNote.of(completion, ResponseCode.APPROVED, inPlace.note().authorisationCode());
+    List<Posting> rows = new ArrayList<>(inPlace.rows());
+    Movement last = rows.get(rows.size() - 1).movement();
+    rows.add(message(id, inPlace.networkId(), note, new Movement(last.debit(), last.credit(), 0, last.ledger())));
+    return new Plan(id, inPlace.networkId(), note, Ops.chain(rows), inPlace.heldChange());
+  }
+
   /** Records a reversal whose amount is not that of its original. It blocks no later one. */
   public Plan refusedReversal(CardRequest reversal, Authorisation found, Id original) {
     long stated = reversal.original().amount().orElse(reversal.amount());

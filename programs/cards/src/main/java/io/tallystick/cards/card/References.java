@@ -19,12 +19,20 @@ public record References(long networkId, String code, String rrn) {
     return text.length() == NETWORK_ID_DIGITS && text.chars().allMatch(c -> c >= '0' && c <= '9');
   }
 
-  public static References of(Presentment record) {
-    String networkId = RecordNote.field(record.note(), Field.NETWORK_ID);
+  /** Reads the note of a record. */
+  public static References of(String note) {
+    String networkId = RecordNote.field(note, Field.NETWORK_ID);
     return new References(
         isNetworkId(networkId) ? Long.parseLong(networkId) : 0,
-        RecordNote.field(record.note(), Field.AUTHORISATION).strip(),
-        RecordNote.field(record.note(), Field.RRN).strip());
+        RecordNote.field(note, Field.AUTHORISATION).strip(),
+        RecordNote.field(note, Field.RRN).strip());
+  }
+
+  /** The code decides only without an RRN, since terminals give many offline sales the same one. */
+  public boolean areOf(CardRequest advice) {
+    return rrn.isEmpty()
+        ? !code.isEmpty() && code.equals(advice.authorisationCode().strip())
+        : rrn.equals(advice.key().rrn().strip());
   }
 
   public boolean isEmpty() {

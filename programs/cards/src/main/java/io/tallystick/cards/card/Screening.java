@@ -23,7 +23,8 @@ public final class Screening {
     }
     Optional<Member> issuer =
         tables.bins().find(request.first()).map(range -> tables.members().get(range.member()));
-    if (issuer.isEmpty() || issuer.get().left()) {
+    // The advice may complete a sale that was approved before the issuer left.
+ if (issuer.isEmpty() || (issuer.get().left() && !request.type().isAdvice())) {
       return ResponseCode.UNKNOWN_BIN;
     }
     if (card == null || !card.accounts().issuer().equals(issuer.get().code())) {
@@ -52,9 +53,7 @@ public final class Screening {
     if (card.status() != CardStatus.ACTIVE) {
       return card.status().response();
     }
-    boolean isValid =
-        !card.expiry().isBefore(month)
-            && CardState.expiry(request.acceptance().expiry()).equals(Optional.of(card.expiry()));
+    boolean isValid = CardState.expiry(request.acceptance().expiry()).filter(stated -> card.hasExpiry(stated) && !stated.isBefore(month)).isPresent();
     return isValid ? ResponseCode.APPROVED : ResponseCode.EXPIRED_CARD;
   }
 }

@@ -1,5 +1,7 @@
 package io.tallystick.cards.cli;
 
+import io.tallystick.cards.card.ResponseCode;
+import io.tallystick.cards.acceptor.ResponseCounts;
 import io.tallystick.cards.acceptor.Acceptor;
 import io.tallystick.cards.acceptor.CardDirectory;
 import io.tallystick.cards.token.CardKeys;
@@ -28,6 +30,9 @@ import picocli.CommandLine.Option;
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --port 8583"})
 final class AcceptorCommand extends LedgerCommand {
   private static final int ECHO_SECONDS_MAX = 3_600;
+
+  /** Failed responses are logged as totals, since an outage causes thousands a second. */
+  private static final Duration FAILURES_EVERY = Duration.ofSeconds(5);
 
   @Mixin final LinkOptions link = new LinkOptions();
   @Mixin final CardKeyOptions cardKeys = new CardKeyOptions();
@@ -74,11 +79,15 @@ final class AcceptorCommand extends LedgerCommand {
       throws InterruptedException {
     OptionalLong places = holdsMax == null ? OptionalLong.empty() : OptionalLong.of(holdsMax);
     log.log("reading the cards", log.event("starting"));
-    Acceptor.Events events = events(log);
+    ResponseCounts counts = new ResponseCounts();
+    health.counter("responses_total", "responses by their element 39", counts::byCode);
+    health.gauge("reversals_unmatched_total", "reversals that found no original", counts::unmatchedReversals);
+    Acceptor.Events events = events(log, counts);
     CardDirectory directory = new CardDirectory(ledger, context.clock(), events);
     Acceptor acceptor = new Acceptor(ledger, directory, keys, settings, context.clock(), events);
     Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
-    try (ServerTasks tasks = new ServerTasks(2, log::failure)) {
+    try (ServerTasks tasks = new ServerTasks(3, log::failure)) {
+ tasks.every(FAILURES_EVERY, () -> logFailures(counts, log));
       tasks.every(CardDirectory.REFRESH, Attempts.of(directory::refresh, log));
       tasks.every(
           CardDirectory.REFRESH, Attempts.of(() -> directory.shares().refresh(places), log));
@@ -95,8 +104,24 @@ final class AcceptorCommand extends LedgerCommand {
     }
   }
 
-  private static Acceptor.Events events(ServerLog log) {
+  private static void logFailures(ResponseCounts counts, ServerLog log) {
+    counts.newFailures().forEach((code, count) -> log.log(
+        "responses of %s in the last %d s: %d".formatted(code.text(), FAILURES_EVERY.toSeconds(), count),
+        log.event("responses").put("code", code.digits()).put("count", count)));
+  }
+
+  private static Acceptor.Events events(ServerLog log, ResponseCounts counts) {
     return new Acceptor.Events() {
+      @Override
+      public void responded(ResponseCode code) {
+        counts.add(code);
+      }
+
+      @Override
+      public void unmatchedReversal() {
+        counts.addUnmatchedReversal();
+      }
+
       @Override
       public void link(String peer, String what) {
         log.log(

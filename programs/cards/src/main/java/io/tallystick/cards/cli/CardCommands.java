@@ -1,5 +1,6 @@
 package io.tallystick.cards.cli;
 
+import io.tallystick.cards.acceptor.WrongExpiries;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cards.card.Authorisation;
@@ -47,6 +48,9 @@ final class CardCommands {
 
     final int set(Ledger ledger, CardStatus status) {
       boolean changed = new CardStates(ledger).set(token(), status, who());
+      if (status == CardStatus.ACTIVE) {
+        changed |= WrongExpiries.lift(ledger, context.clock(), token(), who());
+      }
       if (connection.isJson()) {
         print(
             JsonNodeFactory.instance
@@ -88,7 +92,7 @@ final class CardCommands {
   }
 
   @Command(
-      description = "Lift a card's block.",
+      description = "Lift a card's block, and its lock-outs for wrong expiry dates.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} TOKEN"})
   static final class Unblock extends OfCard {
     Unblock(ProgramContext context) {
@@ -128,30 +132,34 @@ final class CardCommands {
               .read(token, fromNs, row -> false).all().stream()
                   .filter(Authorisation::isOpen)
                   .toList();
-      ObjectNode json =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("token", token)
-              .put("issuer", accounts.issuer())
-              .put("currency", accounts.currency())
-              .put("expiry", CardState.text(card.expiry()))
-              .put("status", WireNames.of(card.status()));
+      Map<String, Instant> lockOuts = WrongExpiries.lockOuts(ledger, context.clock(), token);
+      ObjectNode json = describe(card, lockOuts);
       if (connection.isJson()) {
         amounts.forEach((name, amount) -> json.put(name, Long.toString(amount)));
+        ObjectNode ends = json.putObject("locked_out_until");
+        lockOuts.forEach((acquirer, until) -> ends.put(acquirer, until.toString()));
         json.putArray("holds").addAll(open.stream().map(AuthorisationView::json).toList());
         print(json);
         return DONE;
       }
       TextTable facts = TextTable.facts();
       json.properties().forEach(field -> facts.fact(field.getKey(), field.getValue().asText()));
-      amounts.forEach(
-          (name, amount) -> facts.fact(name, Money.format(amount, accounts.currency())));
+      lockOuts.forEach((acquirer, until) -> facts.fact("locked out", acquirer + " until " + until + ", for wrong expiry dates"));
+      amounts.forEach((name, amount) -> facts.fact(name, Money.format(amount, accounts.currency())));
       facts.print(context.out());
       if (!open.isEmpty()) {
         print("");
-        AuthorisationView.table(open).print(context.out());
-      }
-      return DONE;
+        AuthorisationView.table(open).print(context.out()); } return DONE; }
+
+    private static ObjectNode describe(CardState card, Map<String, Instant> lockOuts) {
+      ObjectNode json = JsonNodeFactory.instance.objectNode()
+              .put("token", card.token())
+              .put("issuer", card.accounts().issuer())
+              .put("currency", card.accounts().currency())
+              .put("expiry", CardState.text(card.expiry()));
+      card.oldExpiry().ifPresent(old -> json.put("old_expiry", CardState.text(old)));
+      boolean isLocked = card.status() == CardStatus.ACTIVE && !lockOuts.isEmpty();
+      return json.put("status", isLocked ? "locked" : WireNames.of(card.status()));
     }
   }
 }

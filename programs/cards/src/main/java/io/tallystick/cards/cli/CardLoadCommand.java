@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Open and fund cards, and list their tokens. Columns: card, currency, expiry (YYMM), amount"
-          + " (minor units; negative to withdraw), reference.",
+          + " (minor units; negative to withdraw), reference, keep_old_expiry (yes or no).",
       "If control has approvers, load the file again once it is approved. The exit code is 1 if an"
           + " amount was refused."
     },

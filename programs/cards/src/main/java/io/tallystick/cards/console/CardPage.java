@@ -1,5 +1,7 @@
 package io.tallystick.cards.console;
 
+import java.time.Instant;
+import io.tallystick.cards.acceptor.WrongExpiries;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardHistory;
@@ -62,7 +64,11 @@ record CardPage(ClearingDay day) {
         Math.max(own.size(), debt.size()) < HISTORY_ROWS
             ? ""
             : "From the card's latest " + Cell.counted(HISTORY_ROWS, "transfer");
-    return page.state(badge(card.status()))
+    Map<String, Instant> lockOuts = WrongExpiries.lockOuts(day.ledger(), day.clock()::now, token);
+    lockOuts.forEach((acquirer, until) -> elsewhere.add(acquirer + " is locked out until", day.clock().at(until)));
+    card.oldExpiry().ifPresent(old -> elsewhere.add("Old card valid through", Cell.text(old)));
+    boolean isLocked = card.status() == CardStatus.ACTIVE && !lockOuts.isEmpty();
+    return page.state(isLocked ? Cell.badge("LOCKED", Tone.BAD) : badge(card.status()))
         .row(tiles(card.accounts()))
         .row(new AuthorisationPages(day).table(authorisations).note(extent).rowsPerPage(10))
         .row(bookings(Stream.concat(own.stream(), debt.stream())).note(extent).rowsPerPage(10))

@@ -1,5 +1,8 @@
 package io.tallystick.cards.flow;
 
+import io.tallystick.cards.card.CardRequest;
+import io.tallystick.cards.card.PresentmentNote;
+import io.tallystick.cards.card.References;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardHistory;
@@ -87,16 +90,35 @@ public final class CardHistories {
 
   /** The history back to the request of the authorisation that a message began or raised. */
   public CardHistory backTo(String token, long fromNs, Id message) {
+    return backTo(token, fromNs, row -> row.data().data128().equals(message));
+  }
+
+  /** The history back to the request of the authorisation that has a certain transfer. */
+  public CardHistory backTo(String token, long fromNs, Predicate<Settled> isSought) {
     Set<Long> networkId = new HashSet<>();
     return read(
         token,
         fromNs,
         row -> {
-          if (row.data().data128().equals(message)) {
-            networkId.add(row.data().data64());
+          if (isSought.test(row)) { networkId.add(row.data().data64());
           }
           return CardHistory.isOrigin(row) && networkId.contains(row.data().data64());
         });
+  }
+
+  /**
+   * Whether the sale of an advice has cleared since a time, in nanoseconds since 1970. */
+  public boolean isPresented(CardRequest advice, CardAccounts card, long fromNs) {
+    Set<String> arns = new HashSet<>();
+    ledger.history(card.debtAccount(), fromNs, row -> {
+      if (row.code() == Code.CHARGE) {
+        PresentmentNote.of(row).ifPresent(note -> arns.add(note.arn()));
+      }
+      return true;
+    });
+    return new Originals(ledger).find(arns).values().stream()
+        .filter(sale -> sale.kind().isDebit() && sale.acquirer().equals(advice.acquirer()))
+        .anyMatch(sale -> References.of(sale.principal().note()).areOf(advice));
   }
 
   /** Searches the whole ledger for a network id. */

@@ -60,7 +60,7 @@ final class CardQueue {
     Waiting(RecordTransfers transfers, CardAccounts accounts) {
       this.transfers = transfers;
       this.accounts = accounts;
-      this.references = References.of(transfers.presentment());
+      this.references = References.of(transfers.presentment().note());
     }
 
     Presentment record() {

@@ -23,6 +23,10 @@ public final class Code {
 
   public static final int WRONG_EXPIRY = Codes.CARD_WRONG_EXPIRY;
 
+  /** The wrong expiry dates of a card no longer count. */
+  public static final int LOCK_OUT_LIFTED = Codes.CARD_LOCK_OUT_LIFTED;
+
+
   public static final int MARK = Codes.CARD_MARK;
   public static final int WINDOW_STATE = Codes.CARD_WINDOW_STATE;
   public static final int FILE_TAKEN = Codes.CARD_FILE_TAKEN;
@@ -115,6 +119,7 @@ public final class Code {
           Map.entry(REPAYMENT, "REPAYMENT"),
           Map.entry(CARD_LOAD, "CARD_LOAD"),
           Map.entry(WRONG_EXPIRY, "WRONG_EXPIRY"),
+Map.entry(LOCK_OUT_LIFTED, "LOCK_OUT_LIFTED"),
           Map.entry(MARK, "MARK"),
           Map.entry(WINDOW_STATE, "WINDOW_STATE"),
           Map.entry(FILE_TAKEN, "FILE_TAKEN"),

@@ -1,5 +1,6 @@
 package io.tallystick.program.health;
 
+import java.util.function.Supplier;
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
@@ -30,10 +31,13 @@ public final class ProgramHealth {
   private final ServerCounts counts;
   private final InstantSource clock;
   private final Map<String, Gauge> gauges = new ConcurrentSkipListMap<>();
+  private final Map<String, Counter> counters = new ConcurrentSkipListMap<>();
   private volatile boolean isStarted;
   private volatile Optional<Probe> lastProbe = Optional.empty();
 
   private record Gauge(String help, LongSupplier value) {}
+
+  private record Counter(String help, Supplier<Map<String, Long>> byCode) {}
 
   private record Probe(Instant ended, Optional<String> refusal) {}
 
@@ -58,6 +62,11 @@ public final class ProgramHealth {
    */
   public void gauge(String name, String help, LongSupplier value) {
     gauges.put(name, new Gauge(help, value));
+  }
+
+  /** The same for counts with the label {@code code}, whose values must be constants. */
+  public void counter(String name, String help, Supplier<Map<String, Long>> byCode) {
+    counters.put(name, new Counter(help, byCode));
   }
 
   /** Call it once the program does its work. */
@@ -95,21 +104,20 @@ public final class ProgramHealth {
     append(text, "info", "the build that runs", Map.of(commit, 1L));
     gauges.forEach(
         (name, gauge) -> append(text, name, gauge.help(), Map.of("", gauge.value().getAsLong())));
-    append(text, "failures_total", "failures in the log", Map.of("", counts.failures()));
-    append(text, "alarms_total", "alarms in the log", byCode(ServerCounts.Raised::count));
+    counters.forEach((name, counter) -> append(text, name, counter.help(), labelled(counter.byCode().get(), count -> count)));
+ append(text, "failures_total", "failures in the log", Map.of("", counts.failures()));
+    append(text, "alarms_total", "alarms in the log", labelled(counts.alarms(), ServerCounts.Raised::count));
     append(
         text,
         "alarm_time_seconds",
         "when an alarm was last raised, in seconds since 1970",
-        byCode(raised -> raised.last().getEpochSecond()));
+        labelled(counts.alarms(), raised -> raised.last().getEpochSecond()));
     return text.toString();
   }
 
-  private Map<String, Long> byCode(ToLongFunction<ServerCounts.Raised> value) {
+  private static <T> Map<String, Long> labelled(Map<String, T> byCode, ToLongFunction<T> value) {
     Map<String, Long> series = new TreeMap<>();
-    counts
-        .alarms()
-        .forEach((code, raised) -> series.put(",code=\"" + code + '"', value.applyAsLong(raised)));
+    byCode.forEach((code, one) -> series.put(",code=\"" + code + '"', value.applyAsLong(one)));
     return series;
   }
 

@@ -84,6 +84,7 @@ public final class Codes {
   public static final int CARD_REFUND_TOTAL = 754;
   public static final int CARD_RESOLVED = 755;
   public static final int CARD_UNBOOKED = 756;
+  public static final int CARD_LOCK_OUT_LIFTED = 775;
   public static final int CARD_SUSPENSION = 760;
   public static final int CARD_COVERED_DEBT = 761;
   public static final int CARD_WRITE_OFF = 762;
