@@ -1,6 +1,5 @@
 package io.tallystick.cards.acceptor;
 
-import io.tallystick.cards.card.ResponseCode;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -19,6 +18,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.program.ledger.Ledger;

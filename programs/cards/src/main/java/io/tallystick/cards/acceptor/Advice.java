@@ -1,10 +1,5 @@
 package io.tallystick.cards.acceptor;
 
-import io.tallystick.cards.flow.CardHistories;
-import java.time.Duration;
-import io.tallystick.cards.card.MessageKey;
-import java.util.function.Supplier;
-import io.tallystick.client.Transfer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tallystick.cards.card.Approval;
@@ -13,16 +8,20 @@ import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardHistory;
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.card.CardResponse;
+import io.tallystick.cards.card.MessageKey;
 import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.card.MessageRows;
 import io.tallystick.cards.card.MessageType;
 import io.tallystick.cards.card.ResponseCode;
-import io.tallystick.cards.table.HoldTerms;
+import io.tallystick.cards.flow.CardHistories;
 import io.tallystick.client.RowResult;
+import io.tallystick.client.Transfer;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Decides the advice of a debit that was approved elsewhere. If it names an open authorisation, it
@@ -55,7 +54,8 @@ final class Advice {
     return decide(this::beforeRequest);
   }
 
-  private CompletableFuture<CardResponse> decide(Supplier<CompletableFuture<CardResponse>> withoutOriginal) {
+  private CompletableFuture<CardResponse> decide(
+      Supplier<CompletableFuture<CardResponse>> withoutOriginal) {
     CardRequest.Original named = advice.original();
     if (named.networkId() == 0 && named.stan().isEmpty() && !isOfFuel()) {
       return hold();
@@ -95,10 +95,13 @@ final class Advice {
     MessageRows rows = new MessageRows();
     CardRequest inPlace = advice.asOriginal(key);
     MessageRows.Plan held = rows.beforeRequest(advice, holdPlan(inPlace, rows.id(key)));
-    MessageRows.Plan unheld = rows.beforeRequest(advice, rows.withoutHold(inPlace, ResponseCode.APPROVED));
+    MessageRows.Plan unheld =
+        rows.beforeRequest(advice, rows.withoutHold(inPlace, ResponseCode.APPROVED));
     return submitHold(held, () -> sender.submit(unheld.rows()))
         // The request has just arrived or was declined, or this is a repeat.
-        .thenCompose(result -> MessageSender.isTaken(result) ? decide(this::hold) : underOwnId(held, result));
+        .thenCompose(
+            result ->
+                MessageSender.isTaken(result) ? decide(this::hold) : underOwnId(held, result));
   }
 
   private CompletableFuture<CardResponse> complete(Authorisation found) {
@@ -118,7 +121,10 @@ final class Advice {
 
   private CompletableFuture<CardResponse> hold() {
     MessageRows.Plan plan = holdPlan(advice, id);
-    return submitHold(plan, () -> sender.submit(new MessageRows().withoutHold(advice, ResponseCode.APPROVED).rows()))
+    return submitHold(
+            plan,
+            () ->
+                sender.submit(new MessageRows().withoutHold(advice, ResponseCode.APPROVED).rows()))
         .thenCompose(result -> underOwnId(plan, result));
   }
 
@@ -136,12 +142,14 @@ final class Advice {
    * @param instead runs if there is nothing to hold, the issuer has left, the sale has cleared, or
    *     the acquirer has reached its share of the holds
    */
-  private CompletableFuture<RowResult> submitHold(MessageRows.Plan plan, Supplier<CompletableFuture<RowResult>> instead) {
+  private CompletableFuture<RowResult> submitHold(
+      MessageRows.Plan plan, Supplier<CompletableFuture<RowResult>> instead) {
     CardAccounts card = card();
     if (advice.holdsNothing() || directory.tables().members().get(card.issuer()).left()) {
       return instead.get();
     }
-    Supplier<CompletableFuture<RowResult>> hold = () ->
+    Supplier<CompletableFuture<RowResult>> hold =
+        () ->
             sender
                 .submit(plan.rows())
                 .thenApply(
@@ -152,7 +160,11 @@ final class Advice {
     long fromNs = sender.nowNs() - DELAY_MAX.toNanos();
     return sender
         .read(ledger -> new CardHistories(ledger).isPresented(advice, card, fromNs))
-        .thenCompose(isPresented -> isPresented ? instead.get() : directory.withinShare(advice, hold).orElseGet(instead));
+        .thenCompose(
+            isPresented ->
+                isPresented
+                    ? instead.get()
+                    : directory.withinShare(advice, hold).orElseGet(instead));
   }
 
   private CompletableFuture<CardResponse> underOwnId(MessageRows.Plan plan, RowResult result) {
@@ -229,7 +241,8 @@ final class Advice {
     MessageRows rows = new MessageRows();
     MessageRows.Plan plan = holdPlan(advice, rows.besideRequest(id));
     RowResult nothingToBook = new RowResult(RowResult.EXISTS, 0, Transfer.NO_AMOUNT, "");
-    return submitHold(plan, () -> completedFuture(nothingToBook)).thenApply(result -> besideRequest(plan, result));
+    return submitHold(plan, () -> completedFuture(nothingToBook))
+        .thenApply(result -> besideRequest(plan, result));
   }
 
   private static CardResponse besideRequest(MessageRows.Plan plan, RowResult result) {

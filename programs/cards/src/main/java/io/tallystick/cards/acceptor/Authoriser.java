@@ -22,7 +22,8 @@ final class Authoriser {
   private final InstantSource clock;
   private final Acceptor.Events events;
 
-  Authoriser(LedgerCalls calls, CardDirectory directory, InstantSource clock, Acceptor.Events events) {
+  Authoriser(
+      LedgerCalls calls, CardDirectory directory, InstantSource clock, Acceptor.Events events) {
     this.calls = calls;
     this.directory = directory;
     this.clock = clock;

@@ -7,6 +7,7 @@ import io.tallystick.cards.card.CardState;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.card.Screening;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.Suspensions;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.HoldTerms;
 import io.tallystick.cards.table.TableName;
@@ -52,6 +53,7 @@ public final class CardDirectory {
   private final Projection<KnownCards> states;
   private final KnownCards cards;
   private volatile Tables tables;
+  private volatile Set<String> suspended = Set.of();
   private volatile Instant refreshed;
   private long readToNs;
 
@@ -76,6 +78,7 @@ public final class CardDirectory {
       if (tables == null || ledger.latest(since(Code.TABLE, toNs)).isPresent()) {
         tables = catalogue.latest(TABLES);
       }
+      suspended = Suspensions.at(ledger, tables.members().keySet(), Ledger.NOW);
       states.catchUp(toNs);
       limits.refresh(tables.caps());
       wrongExpiries.read(ledger, readToNs + 1, toNs);
@@ -142,7 +145,8 @@ public final class CardDirectory {
     Instant now = clock.instant();
     CardState card = cards.get(request.key().token());
     ResponseCode code =
-        Screening.of(request, tables, card, YearMonth.from(now.atOffset(ZoneOffset.UTC)));
+        Screening.of(
+            request, tables, suspended, card, YearMonth.from(now.atOffset(ZoneOffset.UTC)));
     if (request.type().isAdvice()) {
       return code;
     }

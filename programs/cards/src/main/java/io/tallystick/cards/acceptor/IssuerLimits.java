@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps issuers within their {@code stop_at}. It reads their exposure from the ledger, and
- * adds this acceptor's own holds in between. Thread-safe.
+ * Keeps issuers within their {@code stop_at}. It reads their exposure from the ledger, and adds
+ * this acceptor's own holds in between. Thread-safe.
  */
 final class IssuerLimits {
   private final Ledger ledger;
@@ -40,7 +40,7 @@ final class IssuerLimits {
       next.put(issuer, cap.stopAt().getAsLong() + changes(issuer).get());
       funds.add(Accounts.position(cap.member(), cap.currency()));
       funds.add(Accounts.settlement(cap.member(), cap.currency()));
- funds.add(Accounts.debt(cap.member(), cap.currency()));
+      funds.add(Accounts.debt(cap.member(), cap.currency()));
     }
     // In this order a hold that clears in between counts twice, rather than not at all.
     Map<String, Balances> holds = ledger.cardholderBalances(next.keySet());
@@ -51,7 +51,7 @@ final class IssuerLimits {
           holds.getOrDefault(issuer, Balances.ZERO).creditsPending()
               + Math.max(0, -balances.get(Accounts.position(cap.member(), cap.currency())).net())
               - balances.get(Accounts.debt(cap.member(), cap.currency())).net()
- - balances.get(Accounts.settlement(cap.member(), cap.currency())).available();
+              - balances.get(Accounts.settlement(cap.member(), cap.currency())).available();
       next.merge(issuer, -exposure, Long::sum);
     }
     thresholds = next;

@@ -1,6 +1,5 @@
 package io.tallystick.cards.acceptor;
 
-import java.util.Optional;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardState;
 import io.tallystick.cards.card.CardStatus;
@@ -13,6 +12,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.time.YearMonth;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The latest state of every card. One thread applies changes; any may read. */
@@ -43,10 +43,12 @@ final class KnownCards implements Projection.State {
             new CardState(
                 new CardAccounts(in.readUTF(), in.readUTF(), in.readUTF()),
                 in.readInt(),
-                readMonth(in), in.readBoolean() ? Optional.of(readMonth(in)) : Optional.empty(),
+                readMonth(in),
+                in.readBoolean() ? Optional.of(readMonth(in)) : Optional.empty(),
                 CardStatus.valueOf(in.readUTF())));
       }
-      return cards; }
+      return cards;
+    }
 
     private static YearMonth readMonth(DataInput in) throws IOException {
       return YearMonth.of(in.readShort(), in.readByte());
@@ -63,7 +65,9 @@ final class KnownCards implements Projection.State {
     // Saves a third of the memory.
     CardAccounts shared =
         new CardAccounts(own.token(), own.issuer().intern(), own.currency().intern());
-    byToken.put(read.token(), new CardState(shared, read.number(), read.expiry(), read.oldExpiry(), read.status()));
+    byToken.put(
+        read.token(),
+        new CardState(shared, read.number(), read.expiry(), read.oldExpiry(), read.status()));
   }
 
   @Override

@@ -110,7 +110,7 @@ final class Link extends ChannelInboundHandlerAdapter {
       respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED));
     } else if (fault.isPresent()) {
       events.responded(ResponseCode.FORMAT_ERROR);
- send(context, draft.formatError(fault.getAsInt()));
+      send(context, draft.formatError(fault.getAsInt()));
     } else if (isManagement) {
       send(
           context,
@@ -162,7 +162,9 @@ final class Link extends ChannelInboundHandlerAdapter {
         request,
         response -> {
           inFlight.decrementAndGet();
-          respond(context, draft, response); }); }
+          respond(context, draft, response);
+        });
+  }
 
   private void respond(ChannelHandlerContext context, ResponseDraft draft, CardResponse response) {
     events.responded(response.code());

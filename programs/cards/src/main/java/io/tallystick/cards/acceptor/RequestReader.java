@@ -89,11 +89,13 @@ final class RequestReader {
         currency(message, tables.members().get(link.member())),
         type == MessageType.ADVICE ? printable(message, Elements.AUTHORISATION_CODE) : "",
         OriginalData.transmission(message.text(Elements.TRANSMITTED), key.bin()),
-        new OriginalData(message, today).read(key,
-            type.isReversal() && !message.has(Elements.REPLACEMENT_AMOUNTS)
-                ? OptionalLong.of(message.number(Elements.AMOUNT))
-                : OptionalLong.empty(),
-            bin -> acquirer(bin, List.of(link), tables.bins()).isPresent()),
+        new OriginalData(message, today)
+            .read(
+                key,
+                type.isReversal() && !message.has(Elements.REPLACEMENT_AMOUNTS)
+                    ? OptionalLong.of(message.number(Elements.AMOUNT))
+                    : OptionalLong.empty(),
+                bin -> acquirer(bin, List.of(link), tables.bins()).isPresent()),
         acceptance(message, link, tables.bins()),
         CardRequest.NEVER_WITHDRAWN);
   }

@@ -1,15 +1,17 @@
 package io.tallystick.cards.acceptor;
 
+import io.tallystick.cards.card.ResponseCode;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.Map;
-import io.tallystick.cards.card.ResponseCode;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+
 /** What an acceptor has answered since its start. Thread-safe. */
 public final class ResponseCounts {
   /** Responses that blame the acceptor or its ledger, not the request. */
-  private static final List<ResponseCode> FAILURES = List.of(ResponseCode.LEDGER_UNAVAILABLE, ResponseCode.SYSTEM_ERROR);
+  private static final List<ResponseCode> FAILURES =
+      List.of(ResponseCode.LEDGER_UNAVAILABLE, ResponseCode.SYSTEM_ERROR);
 
   private final Map<ResponseCode, LongAdder> responses = new EnumMap<>(ResponseCode.class);
   private final Map<ResponseCode, Long> reported = new EnumMap<>(ResponseCode.class);

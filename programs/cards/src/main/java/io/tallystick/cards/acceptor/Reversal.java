@@ -1,6 +1,5 @@
 package io.tallystick.cards.acceptor;
 
-import java.util.function.Predicate;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tallystick.cards.card.Authorisation;
@@ -16,6 +15,7 @@ import io.tallystick.protocol.Id;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Decides a message that lowers or ends a hold. */
 final class Reversal {
@@ -35,7 +35,9 @@ final class Reversal {
     NONE,
     /** The reversal means that request, which holds nothing. */
     DECLINED_REQUEST,
-    /** This reversal, in a release that ignored the time in element 90. A repeat changes nothing. */
+    /**
+     * This reversal, in a release that ignored the time in element 90. A repeat changes nothing.
+     */
     ANSWERED_WITHOUT_TIME
   }
 
@@ -65,29 +67,45 @@ final class Reversal {
 
   private CompletableFuture<ResponseCode> byKey(long fromNs) {
     Predicate<Settled> isOriginal =
-        row -> row.data().data128().equals(byKey) && MessageNote.of(row).filter(request.original()::mayBe).isPresent();
+        row ->
+            row.data().data128().equals(byKey)
+                && MessageNote.of(row).filter(request.original()::mayBe).isPresent();
     return sender
         .history(histories -> histories.backTo(request.key().token(), fromNs, isOriginal))
         .thenCompose(
-            history -> history.find(request.acquirer(), byKey).isPresent()
-                ? lower(history.original(request, byKey).orElseThrow())
-                : withOtherKey(history));
+            history ->
+                history.find(request.acquirer(), byKey).isPresent()
+                    ? lower(history.original(request, byKey).orElseThrow())
+                    : withOtherKey(history));
   }
 
   /** For a reversal with its own date, RRN or BIN. The history has all that is within reach. */
   private CompletableFuture<ResponseCode> withOtherKey(CardHistory history) {
-    Optional<CardHistory.Named> byStan = history.find(request.acquirer(), networkId)
-        .flatMap(one -> one.messageWith(stan).map(message -> new CardHistory.Named(one, message)));
+    Optional<CardHistory.Named> byStan =
+        history
+            .find(request.acquirer(), networkId)
+            .flatMap(
+                one -> one.messageWith(stan).map(message -> new CardHistory.Named(one, message)));
     Optional<CardHistory.Named> byTime = history.original(request, byKey);
-    Optional<Id> otherKey = request.original().key().map(new MessageRows()::id).filter(id -> !id.equals(byKey));
+    Optional<Id> otherKey =
+        request.original().key().map(new MessageRows()::id).filter(id -> !id.equals(byKey));
     if (byStan.isEmpty() && byTime.isEmpty() && otherKey.isEmpty()) {
       return withoutHold(byKey);
     }
-    return sender.read(this::useOfKey).thenCompose(use -> switch (use) {
-      case DECLINED_REQUEST -> withoutHold(byKey);
-      case ANSWERED_WITHOUT_TIME -> byStan.map(this::lower).orElseGet(() -> withoutHold(byKey));
-      case NONE -> byStan.or(() -> byTime).map(this::lower).orElseGet(() -> withoutHolds(otherKey.orElseThrow()));
-    });
+    return sender
+        .read(this::useOfKey)
+        .thenCompose(
+            use ->
+                switch (use) {
+                  case DECLINED_REQUEST -> withoutHold(byKey);
+                  case ANSWERED_WITHOUT_TIME ->
+                      byStan.map(this::lower).orElseGet(() -> withoutHold(byKey));
+                  case NONE ->
+                      byStan
+                          .or(() -> byTime)
+                          .map(this::lower)
+                          .orElseGet(() -> withoutHolds(otherKey.orElseThrow()));
+                });
   }
 
   private KeyUse useOfKey(Ledger ledger) {
@@ -98,7 +116,9 @@ final class Reversal {
     if (!stored.get().type().isReversal()) {
       return KeyUse.DECLINED_REQUEST;
     }
-    return stored.get().reference().isEmpty() && stored.get().stan().equals(request.key().stan()) ? KeyUse.ANSWERED_WITHOUT_TIME : KeyUse.NONE;
+    return stored.get().reference().isEmpty() && stored.get().stan().equals(request.key().stan())
+        ? KeyUse.ANSWERED_WITHOUT_TIME
+        : KeyUse.NONE;
   }
 
   private CompletableFuture<ResponseCode> lower(CardHistory.Named named) {
@@ -166,7 +186,8 @@ final class Reversal {
   /** Takes both ids that the original may have: element 13 may be its date, or the reversal's. */
   private CompletableFuture<ResponseCode> withoutHolds(Id otherKey) {
     return withoutHold(otherKey)
-        .thenCompose(code -> code == ResponseCode.NO_ORIGINAL ? withoutHold(byKey) : completedFuture(code));
+        .thenCompose(
+            code -> code == ResponseCode.NO_ORIGINAL ? withoutHold(byKey) : completedFuture(code));
   }
 
   /** Takes the original's id, so that it cannot arrive later. */

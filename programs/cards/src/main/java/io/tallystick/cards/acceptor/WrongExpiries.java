@@ -1,18 +1,14 @@
 package io.tallystick.cards.acceptor;
 
-import io.tallystick.program.projection.Feed;
-import java.util.List;
-import io.tallystick.client.RowResult;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Query;
+import io.tallystick.program.projection.Feed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,8 +16,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -57,15 +56,17 @@ public final class WrongExpiries {
   }
 
   /** By acquirer, when its lock-out from a card ends. Reads the last day's wrong dates. */
-  public static SortedMap<String, Instant> lockOuts(Ledger ledger, InstantSource clock, String token) {
+  public static SortedMap<String, Instant> lockOuts(
+      Ledger ledger, InstantSource clock, String token) {
     WrongExpiries all = new WrongExpiries(clock, (code, text) -> {});
     all.read(ledger, 0, Long.MAX_VALUE);
     SortedMap<String, Instant> ends = new TreeMap<>();
-    all.stoppedUntil.forEach((guesser, until) -> {
-      if (guesser.token().equals(token)) {
-        ends.put(guesser.acquirer(), until.truncatedTo(ChronoUnit.SECONDS));
-      }
-    });
+    all.stoppedUntil.forEach(
+        (guesser, until) -> {
+          if (guesser.token().equals(token)) {
+            ends.put(guesser.acquirer(), until.truncatedTo(ChronoUnit.SECONDS));
+          }
+        });
     return ends;
   }
 
@@ -75,8 +76,12 @@ public final class WrongExpiries {
     if (lockOuts(ledger, clock, token).isEmpty()) {
       return false;
     }
-    Posting lifted = Posting.of(new Ids().of("lock-out-lifted/" + token + '/' + asOfNs), Code.LOCK_OUT_LIFTED, Accounts.none())
-        .with(token + " by " + who);
+    Posting lifted =
+        Posting.of(
+                new Ids().of("lock-out-lifted/" + token + '/' + asOfNs),
+                Code.LOCK_OUT_LIFTED,
+                Accounts.none())
+            .with(token + " by " + who);
     RowResult result = ledger.submit(List.of(lifted)).join().get(0);
     if (!result.isSettled()) {
       throw MessageSender.unexpected(result);
@@ -110,17 +115,21 @@ public final class WrongExpiries {
     Instant oldest = clock.instant().minus(KEPT_FOR);
     long sinceNs = Math.max(fromNs, ChronoUnit.NANOS.between(Instant.EPOCH, oldest));
     Set<Guesser> changed = new HashSet<>();
-    Feed.ofCodes(Code.WRONG_EXPIRY, Code.LOCK_OUT_LIFTED).read(ledger, sinceNs, toNs,
-          row -> {
-            String[] words = row.note().split(" ", -1);
-            if (row.code() == Code.LOCK_OUT_LIFTED) {
-              forget(words[0]);
-              return;
-            }
-            Guesser guesser = new Guesser(words[0], words[1]);
-            add(guesser, words[2], row.time());
-            changed.add(guesser);
-          });
+    Feed.ofCodes(Code.WRONG_EXPIRY, Code.LOCK_OUT_LIFTED)
+        .read(
+            ledger,
+            sinceNs,
+            toNs,
+            row -> {
+              String[] words = row.note().split(" ", -1);
+              if (row.code() == Code.LOCK_OUT_LIFTED) {
+                forget(words[0]);
+                return;
+              }
+              Guesser guesser = new Guesser(words[0], words[1]);
+              add(guesser, words[2], row.time());
+              changed.add(guesser);
+            });
     prune(oldest);
     changed.forEach(this::judge);
   }

@@ -1,6 +1,5 @@
 package io.tallystick.cards.card;
 
-import java.util.stream.Stream;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Phase;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An approved request and all that followed, rebuilt from its card's history. Not thread-safe. */
 public final class Authorisation {
@@ -184,7 +184,10 @@ public final class Authorisation {
   Stream<Id> messagesNamedBy(CardRequest.Original named) {
     return approvals.values().stream()
         .filter(one -> one.note().stan().equals(named.stan()))
-        .filter(one -> !named.transmission().isEmpty() && one.note().reference().equals(named.transmission()))
+        .filter(
+            one ->
+                !named.transmission().isEmpty()
+                    && one.note().reference().equals(named.transmission()))
         .map(Approval::id);
   }
 

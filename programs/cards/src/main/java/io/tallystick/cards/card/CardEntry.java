@@ -1,6 +1,5 @@
 package io.tallystick.cards.card;
 
-import java.util.Optional;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.CardNumbers;
@@ -14,6 +13,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A row of a file of cards.
@@ -31,12 +31,20 @@ public record CardEntry(
     boolean isToken,
     String currency,
     YearMonth expiry,
-    long amount, String reference, Optional<Boolean> keepsOldExpiry) {
+    long amount,
+    String reference,
+    Optional<Boolean> keepsOldExpiry) {
   /** A row that says nothing of an old expiry. */
-  public CardEntry(long line, SealedCard card, boolean isToken, String currency, YearMonth expiry, long amount, String reference) {
+  public CardEntry(
+      long line,
+      SealedCard card,
+      boolean isToken,
+      String currency,
+      YearMonth expiry,
+      long amount,
+      String reference) {
     this(line, card, isToken, currency, expiry, amount, reference, Optional.empty());
   }
-
 
   public String token() {
     return card.token();
@@ -50,7 +58,8 @@ public record CardEntry(
   /** The text of this row that enters the file's digest. */
   public String text() {
     return String.join(
-        "|", token(), currency, String.valueOf(expiry), Long.toString(amount), reference) + keepsOldExpiry.map(keeps -> "\t" + keeps).orElse("");
+            "|", token(), currency, String.valueOf(expiry), Long.toString(amount), reference)
+        + keepsOldExpiry.map(keeps -> "\t" + keeps).orElse("");
   }
 
   /** Its chain. The first row carries the amount's digest, so its result shows any conflict. */

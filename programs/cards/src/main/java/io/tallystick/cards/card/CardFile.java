@@ -1,6 +1,5 @@
 package io.tallystick.cards.card;
 
-import java.util.Locale;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.CardSeal;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -46,7 +46,8 @@ public final class CardFile {
           Column.currency("currency"),
           Column.code("expiry"),
           Column.amount("amount", 0),
-          Column.name("reference"), Column.name(KEEP_OLD_EXPIRY));
+          Column.name("reference"),
+          Column.name(KEEP_OLD_EXPIRY).optional());
 
   private CardFile() {}
 
@@ -121,7 +122,9 @@ public final class CardFile {
         currency,
         month.orElse(null),
         minorUnits,
-        minorUnits == 0 ? "" : reference(row), keepsOldExpiry(row)); }
+        minorUnits == 0 ? "" : reference(row),
+        keepsOldExpiry(row));
+  }
 
   private static Optional<Boolean> keepsOldExpiry(Row row) {
     return switch (row.text(KEEP_OLD_EXPIRY).toLowerCase(Locale.ROOT)) {

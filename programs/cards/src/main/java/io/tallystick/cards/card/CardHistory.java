@@ -97,9 +97,10 @@ public final class CardHistory {
   }
 
   private Optional<Named> byTransmission(CardRequest message) {
-    List<Named> all = of(message.acquirer())
-        .flatMap(one -> one.messagesNamedBy(message.original()).map(id -> new Named(one, id)))
-        .toList();
+    List<Named> all =
+        of(message.acquirer())
+            .flatMap(one -> one.messagesNamedBy(message.original()).map(id -> new Named(one, id)))
+            .toList();
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
   }
 

@@ -53,7 +53,9 @@ public final class CardOpening {
             "line " + other + " has the same card and reference: use another reference");
       }
       // Of two lines that disagree, the safer one applies.
-      entry.keepsOldExpiry().ifPresent(keeps -> keepsOldExpiry.merge(entry.token(), keeps, Boolean::logicalAnd));
+      entry
+          .keepsOldExpiry()
+          .ifPresent(keeps -> keepsOldExpiry.merge(entry.token(), keeps, Boolean::logicalAnd));
       accounts.put(entry.token(), own);
     }
   }
@@ -91,14 +93,19 @@ public final class CardOpening {
    */
   public Optional<CardState> next(String token, CardState current, boolean setsExpiry) {
     if (current == null) {
-      return Optional.of(new CardState(accounts(token), 1, expiries.get(token), Optional.empty(), CardStatus.ACTIVE));
+      return Optional.of(
+          new CardState(
+              accounts(token), 1, expiries.get(token), Optional.empty(), CardStatus.ACTIVE));
     }
     YearMonth expiry =
         setsExpiry ? expiries.getOrDefault(token, current.expiry()) : current.expiry();
     Optional<YearMonth> old = setsExpiry ? oldExpiry(current, expiry) : current.oldExpiry();
-    return expiry.equals(current.expiry()) && old.equals(current.oldExpiry()) && accounts(token).equals(current.accounts())
+    return expiry.equals(current.expiry())
+            && old.equals(current.oldExpiry())
+            && accounts(token).equals(current.accounts())
         ? Optional.empty()
-        : Optional.of(new CardState(accounts(token), current.number() + 1, expiry, old, current.status()));
+        : Optional.of(
+            new CardState(accounts(token), current.number() + 1, expiry, old, current.status()));
   }
 
   /** By default a renewal ends the old card, since issuers also replace compromised cards so. */

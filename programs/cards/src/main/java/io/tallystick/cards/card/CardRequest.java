@@ -1,7 +1,7 @@
 package io.tallystick.cards.card;
 
-import java.util.Optional;
 import io.tallystick.cards.file.Kind;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -23,7 +23,9 @@ public record CardRequest(
     Kind kind,
     long amount,
     String currency,
-    String authorisationCode, String transmission, Original original,
+    String authorisationCode,
+    String transmission,
+    Original original,
     Acceptance acceptance,
     int copy) {
 
@@ -39,10 +41,17 @@ public record CardRequest(
    * @param transmission the time and acquirer in element 90; empty if they are unusable
    * @param key the original's key by all of element 90, if it has this message's RRN and terminal
    */
-  public record Original(long networkId, String stan, OptionalLong amount, String transmission, Optional<MessageKey> key) {
+  public record Original(
+      long networkId,
+      String stan,
+      OptionalLong amount,
+      String transmission,
+      Optional<MessageKey> key) {
     /** Whether element 90 does not contradict a stored message's time and acquirer. */
     public boolean mayBe(MessageNote message) {
-      return transmission.isEmpty() || message.reference().isEmpty() || transmission.equals(message.reference());
+      return transmission.isEmpty()
+          || message.reference().isEmpty()
+          || transmission.equals(message.reference());
     }
   }
 
@@ -65,11 +74,28 @@ public record CardRequest(
         kind,
         amount,
         currency,
-        authorisationCode, transmission, original, acceptance, number); }
+        authorisationCode,
+        transmission,
+        original,
+        acceptance,
+        number);
+  }
 
   /** This completion in the place of the request that its element 90 names. */
   public CardRequest asOriginal(MessageKey request) {
-    return new CardRequest(type, request, first, acquirer, kind, amount, currency, authorisationCode, original.transmission(), original, acceptance, copy);
+    return new CardRequest(
+        type,
+        request,
+        first,
+        acquirer,
+        kind,
+        amount,
+        currency,
+        authorisationCode,
+        original.transmission(),
+        original,
+        acceptance,
+        copy);
   }
 
   /** The advice that reverses all of this request. */
@@ -82,7 +108,9 @@ public record CardRequest(
         kind,
         0,
         currency,
-        "", transmission, new Original(0, key.stan(), OptionalLong.empty(), transmission, Optional.of(key)),
+        "",
+        transmission,
+        new Original(0, key.stan(), OptionalLong.empty(), transmission, Optional.of(key)),
         acceptance,
         copy);
   }

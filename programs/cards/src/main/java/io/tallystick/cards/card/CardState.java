@@ -18,7 +18,12 @@ import java.util.regex.Pattern;
  * @param expiry the last month in which the card is valid, in UTC
  * @param oldExpiry of the card that a renewal has replaced, if that stays valid until then
  */
-public record CardState(CardAccounts accounts, int number, YearMonth expiry, Optional<YearMonth> oldExpiry, CardStatus status) {
+public record CardState(
+    CardAccounts accounts,
+    int number,
+    YearMonth expiry,
+    Optional<YearMonth> oldExpiry,
+    CardStatus status) {
   private static final String AND = "and";
   private static final int CENTURY = 2000;
   private static final Pattern EXPIRY = Pattern.compile("[0-9]{2}(0[1-9]|1[0-2])");
@@ -34,7 +39,8 @@ public record CardState(CardAccounts accounts, int number, YearMonth expiry, Opt
     return new CardState(
         CardAccounts.of(change.movement()),
         change.data().data32(),
-        YearMonth.parse(words[1]), words[2].equals(AND) ? Optional.of(YearMonth.parse(words[3])) : Optional.empty(),
+        YearMonth.parse(words[1]),
+        words[2].equals(AND) ? Optional.of(YearMonth.parse(words[3])) : Optional.empty(),
         CardStatus.NAMES.find(words[0]).orElseThrow());
   }
 
@@ -70,6 +76,12 @@ public record CardState(CardAccounts accounts, int number, YearMonth expiry, Opt
   public Posting posting(String who, Ids ids) {
     return Posting.of(id(token(), number, ids), Code.CARD_STATE, accounts.debit(0))
         .with(new UserData(Id.ZERO, 0, number))
-        .with(WireNames.of(status) + ' ' + expiry + oldExpiry.map(old -> ' ' + AND + ' ' + old).orElse("") + " by " + who);
+        .with(
+            WireNames.of(status)
+                + ' '
+                + expiry
+                + oldExpiry.map(old -> ' ' + AND + ' ' + old).orElse("")
+                + " by "
+                + who);
   }
 }

@@ -114,10 +114,16 @@ public final class MessageRows {
    */
   public Plan beforeRequest(CardRequest completion, Plan inPlace) {
     Id id = id(completion.key());
-    MessageNote note = MessageNote.of(completion, ResponseCode.APPROVED, inPlace.note().authorisationCode());
+    MessageNote note =
+        MessageNote.of(completion, ResponseCode.APPROVED, inPlace.note().authorisationCode());
     List<Posting> rows = new ArrayList<>(inPlace.rows());
     Movement last = rows.get(rows.size() - 1).movement();
-    rows.add(message(id, inPlace.networkId(), note, new Movement(last.debit(), last.credit(), 0, last.ledger())));
+    rows.add(
+        message(
+            id,
+            inPlace.networkId(),
+            note,
+            new Movement(last.debit(), last.credit(), 0, last.ledger())));
     return new Plan(id, inPlace.networkId(), note, Ops.chain(rows), inPlace.heldChange());
   }
 

@@ -1,7 +1,6 @@
 package io.tallystick.cards.card;
 
 import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.RecordNote;
 
 /**

@@ -4,6 +4,7 @@ import io.tallystick.cards.table.Member;
 import io.tallystick.cards.table.Tables;
 import java.time.YearMonth;
 import java.util.Optional;
+import java.util.Set;
 
 /** The checks of a request that need no balance, in their order. */
 public final class Screening {
@@ -13,18 +14,19 @@ public final class Screening {
    * The first reason to decline a request; {@code APPROVED} if there is none. An advice is checked
    * only for what a hold on the ledger requires.
    *
+   * @param suspended members that get no new approvals
    * @param card null if it is unknown
    * @param month the current one in UTC
    */
   public static ResponseCode of(
-      CardRequest request, Tables tables, CardState card, YearMonth month) {
+      CardRequest request, Tables tables, Set<String> suspended, CardState card, YearMonth month) {
     if (request.first().isEmpty()) {
       return ResponseCode.UNKNOWN_CARD;
     }
     Optional<Member> issuer =
         tables.bins().find(request.first()).map(range -> tables.members().get(range.member()));
     // The advice may complete a sale that was approved before the issuer left.
- if (issuer.isEmpty() || (issuer.get().left() && !request.type().isAdvice())) {
+    if (issuer.isEmpty() || (issuer.get().left() && !request.type().isAdvice())) {
       return ResponseCode.UNKNOWN_BIN;
     }
     if (card == null || !card.accounts().issuer().equals(issuer.get().code())) {
@@ -34,6 +36,12 @@ public final class Screening {
     Member acquirer = tables.members().get(request.acquirer());
     if (acquirer.left() || acquirer.code().equals(issuer.get().code())) {
       return ResponseCode.ACQUIRER_NOT_PERMITTED;
+    }
+    if (!request.type().isAdvice() && suspended.contains(acquirer.code())) {
+      return ResponseCode.ACQUIRER_NOT_PERMITTED;
+    }
+    if (!request.type().isAdvice() && suspended.contains(issuer.get().code())) {
+      return ResponseCode.ISSUER_OVER_LIMIT;
     }
     ResponseCode usable =
         request.type().isAdvice() ? ResponseCode.APPROVED : usable(request, card, month);
@@ -53,7 +61,10 @@ public final class Screening {
     if (card.status() != CardStatus.ACTIVE) {
       return card.status().response();
     }
-    boolean isValid = CardState.expiry(request.acceptance().expiry()).filter(stated -> card.hasExpiry(stated) && !stated.isBefore(month)).isPresent();
+    boolean isValid =
+        CardState.expiry(request.acceptance().expiry())
+            .filter(stated -> card.hasExpiry(stated) && !stated.isBefore(month))
+            .isPresent();
     return isValid ? ResponseCode.APPROVED : ResponseCode.EXPIRED_CARD;
   }
 }

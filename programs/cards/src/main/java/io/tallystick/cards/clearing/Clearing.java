@@ -14,12 +14,16 @@ import io.tallystick.cards.table.Transaction;
 import io.tallystick.program.ledger.Movement;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides on a file's records by the tables in force when the file was accepted. */
 public final class Clearing {
   private final TakenFile file;
   private final Tables tables;
+  private final Set<String> suspended;
   private final Interchange interchange;
 
   /** The sender's {@code arn_digits}. */
@@ -33,7 +37,11 @@ public final class Clearing {
   /** Only a file with disputes is accepted from a member that has left. */
   private final boolean hasSenderLeft;
 
-  public Clearing(TakenFile file, Tables tables) {
+  /**
+   * @param suspended the members that were suspended when the file was accepted
+   */
+  public Clearing(TakenFile file, Tables tables, Set<String> suspended) {
+    this.suspended = suspended;
     this.file = file;
     this.tables = tables;
     this.ownDigits = tables.members().get(file.member()).arnDigits();
@@ -57,8 +65,13 @@ public final class Clearing {
     if (issuer.equals(file.member())) {
       return rejected(record, Field.CARD, "on_us", "on-us transaction: not cleared");
     }
-    if (tables.members().get(issuer).left()) {
+    boolean isRefund = !record.kind().isDebit();
+    if (tables.members().get(issuer).left() && (isRefund || file.hasFirstRules())) {
       return rejected(record, Field.CARD, "issuer_left", "the issuer has left the scheme");
+    }
+    if (isRefund && suspended.contains(file.member())) {
+      return rejected(
+          record, Field.KIND, "member_suspended", "a suspended member sends no refunds");
     }
     if (!clears(issuer, record.currency()) || !clears(file.member(), record.currency())) {
       return rejected(
@@ -77,19 +90,46 @@ public final class Clearing {
   }
 
   /**
+   * The rejection of an accepted sale or cash withdrawal in case it presents no approval; empty if
+   * it clears without one. Thread-safe.
+   */
+  public Optional<Rejection> unlessApproved(RecordTransfers sale) {
+    Presentment record = sale.presentment();
+    if (record.reversal() || !record.kind().isDebit()) {
+      return Optional.empty();
+    }
+    String rule = ": only a presentment of an open hold clears, within its tolerance";
+    if (tables.members().get(sale.issuer()).left()) {
+      return Optional.of(
+          Rejection.of(record, Field.CARD, "issuer_left", "the issuer has left the scheme" + rule));
+    }
+    return Stream.of(sale.acquirer(), sale.issuer())
+        .filter(suspended::contains)
+        .findFirst()
+        .map(
+            member ->
+                Rejection.of(
+                    record, Field.CARD, "member_suspended", member + " is suspended" + rule));
+  }
+
+  /**
    * Decides on a reversal.
    *
-   * @param original the cleared record with the reversed ARN
+   * @param cleared by ARN, what was cleared under its own and its original ARN
    */
-  public Decision judgeReversal(Presentment record, Optional<Original> original) {
+  public Decision judgeReversal(Presentment sent, Map<String, Original> cleared) {
+    // The reversal of a refund may repeat all of its fields, including the sale that it names.
+    boolean hasArnOfRefund =
+        !file.hasFirstRules()
+            && ofSender(cleared, sent.arn()).filter(own -> !own.kind().isDebit()).isPresent();
+    Presentment record = hasArnOfRefund ? sent.withoutOriginalArn() : sent;
+    Optional<Original> original = ofSender(cleared, record.reversedArn());
     // A member with digits of its own may reverse sales from before it was given them.
     Rejection refused = refuseSender(record, ownDigits.isPresent() || isOwn(record.reversedArn()));
     if (refused != null) {
       return Decision.of(refused);
     }
-    if (original.isEmpty()
-        || !original.get().isKnownTo(file)
-        || !original.get().acquirer().equals(file.member())) {
+    if (original.isEmpty()) {
       return rejected(
           record, Field.ORIGINAL_ARN, "original_not_found", "nothing was cleared under this ARN");
     }
@@ -109,6 +149,11 @@ public final class Clearing {
             null,
             moved.principal().movement().back(),
             moved.interchange().movement().back()));
+  }
+
+  private Optional<Original> ofSender(Map<String, Original> cleared, String arn) {
+    return Optional.ofNullable(cleared.get(arn))
+        .filter(one -> one.isKnownTo(file) && one.acquirer().equals(file.member()));
   }
 
   private RecordTransfers chain(

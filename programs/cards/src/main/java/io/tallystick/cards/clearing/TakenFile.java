@@ -23,9 +23,20 @@ import java.util.HexFormat;
  * @param takenNs when it was accepted, in nanoseconds since 1970
  * @param hasDisputes whether it has records of disputes
  * @param isNew whether the ledger lacked it until now
+ * @param hasFirstRules whether a release up to 0.5.0 accepted it. Those did not store the
+ *     rejections that later rules have lifted, so such a file keeps them to keep its result
  */
 public record TakenFile(
-    String member, int sequence, Id id, long takenNs, boolean hasDisputes, boolean isNew) {
+    String member,
+    int sequence,
+    Id id,
+    long takenNs,
+    boolean hasDisputes,
+    boolean isNew,
+    boolean hasFirstRules) {
+  /** In the note of all files but those that have the first rules. */
+  private static final String SECOND_RULES = " rules 2";
+
   /** End of the note of files that get a {@linkplain FinishedFile mark} when they are finished. */
   private static final String MARKED = " marked when finished";
 
@@ -49,7 +60,13 @@ public record TakenFile(
                 + file.records()
                 + " sha256 "
                 + file.digest()
+                + SECOND_RULES
                 + MARKED);
+  }
+
+  /** Reads {@link #hasFirstRules} from the transfer that recorded a file. */
+  public static boolean isOfFirstRules(Settled taken) {
+    return !taken.note().endsWith(SECOND_RULES + MARKED);
   }
 
   /** Whether the file is marked when it is finished; earlier releases set no mark. */

@@ -1,9 +1,9 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.cards.card.ResponseCode;
-import io.tallystick.cards.acceptor.ResponseCounts;
 import io.tallystick.cards.acceptor.Acceptor;
 import io.tallystick.cards.acceptor.CardDirectory;
+import io.tallystick.cards.acceptor.ResponseCounts;
+import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
@@ -81,13 +81,16 @@ final class AcceptorCommand extends LedgerCommand {
     log.log("reading the cards", log.event("starting"));
     ResponseCounts counts = new ResponseCounts();
     health.counter("responses_total", "responses by their element 39", counts::byCode);
-    health.gauge("reversals_unmatched_total", "reversals that found no original", counts::unmatchedReversals);
+    health.gauge(
+        "reversals_unmatched_total",
+        "reversals that found no original",
+        counts::unmatchedReversals);
     Acceptor.Events events = events(log, counts);
     CardDirectory directory = new CardDirectory(ledger, context.clock(), events);
     Acceptor acceptor = new Acceptor(ledger, directory, keys, settings, context.clock(), events);
     Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
     try (ServerTasks tasks = new ServerTasks(3, log::failure)) {
- tasks.every(FAILURES_EVERY, () -> logFailures(counts, log));
+      tasks.every(FAILURES_EVERY, () -> logFailures(counts, log));
       tasks.every(CardDirectory.REFRESH, Attempts.of(directory::refresh, log));
       tasks.every(
           CardDirectory.REFRESH, Attempts.of(() -> directory.shares().refresh(places), log));
@@ -105,9 +108,14 @@ final class AcceptorCommand extends LedgerCommand {
   }
 
   private static void logFailures(ResponseCounts counts, ServerLog log) {
-    counts.newFailures().forEach((code, count) -> log.log(
-        "responses of %s in the last %d s: %d".formatted(code.text(), FAILURES_EVERY.toSeconds(), count),
-        log.event("responses").put("code", code.digits()).put("count", count)));
+    counts
+        .newFailures()
+        .forEach(
+            (code, count) ->
+                log.log(
+                    "responses of %s in the last %d s: %d"
+                        .formatted(code.text(), FAILURES_EVERY.toSeconds(), count),
+                    log.event("responses").put("code", code.digits()).put("count", count)));
   }
 
   private static Acceptor.Events events(ServerLog log, ResponseCounts counts) {

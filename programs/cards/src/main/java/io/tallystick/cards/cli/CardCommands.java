@@ -1,8 +1,8 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.cards.acceptor.WrongExpiries;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cards.acceptor.WrongExpiries;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardState;
@@ -144,15 +144,23 @@ final class CardCommands {
       }
       TextTable facts = TextTable.facts();
       json.properties().forEach(field -> facts.fact(field.getKey(), field.getValue().asText()));
-      lockOuts.forEach((acquirer, until) -> facts.fact("locked out", acquirer + " until " + until + ", for wrong expiry dates"));
-      amounts.forEach((name, amount) -> facts.fact(name, Money.format(amount, accounts.currency())));
+      lockOuts.forEach(
+          (acquirer, until) ->
+              facts.fact("locked out", acquirer + " until " + until + ", for wrong expiry dates"));
+      amounts.forEach(
+          (name, amount) -> facts.fact(name, Money.format(amount, accounts.currency())));
       facts.print(context.out());
       if (!open.isEmpty()) {
         print("");
-        AuthorisationView.table(open).print(context.out()); } return DONE; }
+        AuthorisationView.table(open).print(context.out());
+      }
+      return DONE;
+    }
 
     private static ObjectNode describe(CardState card, Map<String, Instant> lockOuts) {
-      ObjectNode json = JsonNodeFactory.instance.objectNode()
+      ObjectNode json =
+          JsonNodeFactory.instance
+              .objectNode()
               .put("token", card.token())
               .put("issuer", card.accounts().issuer())
               .put("currency", card.accounts().currency())

@@ -1,6 +1,5 @@
 package io.tallystick.cards.console;
 
-import java.time.Instant;
 import io.tallystick.cards.acceptor.WrongExpiries;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardAccounts;
@@ -21,6 +20,7 @@ import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Settled;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -65,7 +65,9 @@ record CardPage(ClearingDay day) {
             ? ""
             : "From the card's latest " + Cell.counted(HISTORY_ROWS, "transfer");
     Map<String, Instant> lockOuts = WrongExpiries.lockOuts(day.ledger(), day.clock()::now, token);
-    lockOuts.forEach((acquirer, until) -> elsewhere.add(acquirer + " is locked out until", day.clock().at(until)));
+    lockOuts.forEach(
+        (acquirer, until) ->
+            elsewhere.add(acquirer + " is locked out until", day.clock().at(until)));
     card.oldExpiry().ifPresent(old -> elsewhere.add("Old card valid through", Cell.text(old)));
     boolean isLocked = card.status() == CardStatus.ACTIVE && !lockOuts.isEmpty();
     return page.state(isLocked ? Cell.badge("LOCKED", Tone.BAD) : badge(card.status()))

@@ -46,6 +46,12 @@ public record CaseState(DisputeStep step, long bookedNs) {
     return isInArbitration() || lastDay().filter(last -> !day.isAfter(last)).isPresent();
   }
 
+  /** Minor units that the issuer keeps, whatever follows after a day. */
+  long finallyWithIssuer(LocalDate day) {
+    // From the representment on, the contested part is with the acquirer.
+    return step.stage() == Stage.CHARGEBACK && isOpen(day) ? 0 : step.withIssuer();
+  }
+
   /** The member that sends the next stage, or the network. */
   public String waitsFor() {
     return switch (step.stage()) {

@@ -3,11 +3,14 @@ package io.tallystick.cards.dispute;
 import io.tallystick.base.Checks;
 import io.tallystick.cards.clearing.Original;
 import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.file.CardNumbers;
+import io.tallystick.cards.file.CardRanges;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.table.ReasonRow;
 import io.tallystick.cards.table.Reasons;
+import io.tallystick.cards.table.Tables;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -21,14 +24,16 @@ public final class DisputeRules {
 
   private final TakenFile file;
   private final Reasons reasons;
+  private final CardRanges cards;
   private final LocalDate day;
 
   /**
-   * @param reasons in force when the file was accepted
+   * @param tables in force when the file was accepted
    */
-  public DisputeRules(TakenFile file, Reasons reasons) {
+  public DisputeRules(TakenFile file, Tables tables) {
     this.file = file;
-    this.reasons = reasons;
+    this.reasons = tables.reasons();
+    this.cards = tables.bins();
     this.day = CaseState.day(file.taken());
   }
 
@@ -92,6 +97,13 @@ public final class DisputeRules {
     if (before == null) {
       if (record.stage() != Stage.CHARGEBACK || !sale.original().issuer().equals(file.member())) {
         return outOfOrder(record, "a case begins with the issuer's chargeback");
+      }
+      if (CardNumbers.hasIssued(record.reference(), cards)) {
+        return rejected(
+            record,
+            "case",
+            "card_number_repeated",
+            "a case may not be a card number: choose another reference");
       }
       return sale.cases().size() < CASES_MAX
           ? Optional.empty()

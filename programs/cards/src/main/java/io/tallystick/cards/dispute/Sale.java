@@ -7,6 +7,7 @@ import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,11 @@ public record Sale(
   /** Minor units that no case has claimed. A case that the issuer has lost keeps its part. */
   public long remainder() {
     return amount() - cases().values().stream().mapToLong(one -> one.step().chargeback()).sum();
+  }
+
+  /** Minor units of its chargebacks that the acquirer can no longer contest on a day. */
+  public long finallyChargedBack(LocalDate day) {
+    return cases().values().stream().mapToLong(one -> one.finallyWithIssuer(day)).sum();
   }
 
   /** The step that a line of a file has booked. */

@@ -7,6 +7,7 @@ import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileSummary;
 import io.tallystick.cards.file.FileWriter;
+import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.ResultWriter;
 import io.tallystick.cards.file.SealedCard;
@@ -90,12 +91,21 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
     result.accepted(step.record().arn(), transfer.toReference(), window, fees);
     writer(parties, step.otherParty()).add(step.record());
     if (step.stage() == Stage.CHARGEBACK && step.refunded() > 0) {
-      for (String party : List.of(step.issuer(), step.acquirer())) {
-        if (!refunded.containsKey(party)) {
-          refunded.put(party, RecordSpool.ofRefunded(out));
-        }
-        refunded.get(party).add(step);
+      markRefunded(step, step.refunded());
+    }
+  }
+
+  @Override
+  public void refundedInDispute(Presentment refund, DisputeStep step) throws IOException {
+    markRefunded(step, refund.amount());
+  }
+
+  private void markRefunded(DisputeStep step, long amount) throws IOException {
+    for (String party : List.of(step.issuer(), step.acquirer())) {
+      if (!refunded.containsKey(party)) {
+        refunded.put(party, RecordSpool.ofRefunded(out));
       }
+      refunded.get(party).add(step, amount);
     }
   }
 

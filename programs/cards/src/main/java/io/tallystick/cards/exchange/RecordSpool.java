@@ -47,7 +47,7 @@ final class RecordSpool implements Closeable {
     return ofTable(folder, MATCH_COLUMNS);
   }
 
-  /** A CSV file that marks the chargebacks of refunded sales. */
+  /** A CSV file that marks the sales that are both refunded and charged back. */
   static RecordSpool ofRefunded(Path folder) throws IOException {
     return ofTable(folder, REFUNDED_COLUMNS);
   }
@@ -92,15 +92,15 @@ final class RecordSpool implements Closeable {
     out.write((line + '\n').getBytes(StandardCharsets.US_ASCII));
   }
 
-  void add(DisputeStep chargeback) throws IOException {
-    DisputeRecord record = chargeback.record();
+  void add(DisputeStep step, long refunded) throws IOException {
+    DisputeRecord record = step.record();
     String line =
         String.join(
             ",",
             record.arn(),
             record.reference(),
-            Long.toString(record.amount()),
-            Long.toString(chargeback.refunded()),
+            Long.toString(step.chargeback()),
+            Long.toString(refunded),
             record.currency());
     out.write((line + '\n').getBytes(StandardCharsets.US_ASCII));
   }

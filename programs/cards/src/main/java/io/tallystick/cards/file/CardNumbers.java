@@ -1,8 +1,10 @@
 package io.tallystick.cards.file;
 
 import io.tallystick.iso8583.Luhn;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Finds card numbers outside their field. */
@@ -77,6 +79,31 @@ public final class CardNumbers {
    */
   public static String maskAll(String text, CardRanges ranges) {
     return withIssuedMasked(text, maskAll(text), ranges);
+  }
+
+  /**
+   * Whether whole groups of a text's digits form a card number in these ranges. Stricter than the
+   * masks, which also hit about half of all long references that merely contain a BIN.
+   */
+  public static boolean hasIssued(String text, CardRanges ranges) {
+    for (String withoutLetters : text.split("\\p{L}+", -1)) {
+      List<String> groups = List.of(withoutLetters.split("[^0-9]+", -1));
+      for (int from = 0; from < groups.size(); from++) {
+        for (int to = from + 1; to <= groups.size(); to++) {
+          if (isIssued(String.join("", groups.subList(from, to)), ranges)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isIssued(String digits, CardRanges ranges) {
+    return digits.length() >= Tcf.CARD_DIGITS_MIN
+        && digits.length() <= Tcf.CARD_DIGITS_MAX
+        && Luhn.holds(digits.getBytes(StandardCharsets.US_ASCII), 0, digits.length())
+        && ranges.hasCards(Integer.parseInt(digits.substring(0, CardRanges.FIRST_DIGITS)));
   }
 
   /** Masks only the cards of these ranges. A text that was masked with them stays as it is. */

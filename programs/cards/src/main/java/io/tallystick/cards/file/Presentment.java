@@ -43,4 +43,23 @@ public record Presentment(
   public String reversedArn() {
     return originalArn.isEmpty() ? arn : originalArn;
   }
+
+  /** The same record with an empty {@code original arn}, also in its note. */
+  public Presentment withoutOriginalArn() {
+    return new Presentment(
+        line,
+        arn,
+        kind,
+        reversal,
+        card,
+        amount,
+        currency,
+        date,
+        mcc,
+        country,
+        entry,
+        product,
+        "",
+        RecordNote.with(note, Field.ORIGINAL_ARN, any -> ""));
+  }
 }

@@ -4,11 +4,14 @@ import io.tallystick.cards.card.CardHistory;
 import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.card.RecordRows;
 import io.tallystick.cards.clearing.ChainOutcome;
+import io.tallystick.cards.clearing.Clearing;
 import io.tallystick.cards.clearing.Decision;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.refund.RefundMarks;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
@@ -16,6 +19,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -28,19 +32,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Clears the records of cards whose balances are on the ledger, and passes all decisions on to a
  * {@link ChainSender} in their order. It works on a few thousand records at a time, in rounds.
+ *
+ * <p>It also decides the sales that clear only {@linkplain Clearing#unlessApproved with an
+ * approval}. Holds change, so either their chain or their rejection takes the id of their line, and
+ * every run of the file has the same result.
  */
 final class CardClearing {
   private static final int TOGETHER_MAX = 4_096;
 
   private final Ledger ledger;
   private final TakenFile file;
+  private final Clearing clearing;
   private final KeptCards kept;
+  private final RefundMarks marks;
   private final ChainSender next;
   private final CardHistories histories;
   private final Ids ids = new Ids();
@@ -48,6 +59,9 @@ final class CardClearing {
 
   /** By line. */
   private final Map<Integer, ChainSender.Done> done = new HashMap<>();
+
+  /** By line. */
+  private final Map<Integer, Rejection> rejected = new HashMap<>();
 
   private final ReadAhead<Group> ahead = new ReadAhead<>();
 
@@ -57,16 +71,18 @@ final class CardClearing {
   /** Consecutive records, and the queues of their cards. */
   private record Group(List<Decision> decisions, List<CardQueue> queues) {}
 
-  CardClearing(Ledger ledger, TakenFile file, KeptCards kept, ChainSender next) {
+  CardClearing(Ledger ledger, TakenFile file, Clearing clearing, KeptCards kept, ChainSender next) {
     this.ledger = ledger;
     this.file = file;
+    this.clearing = clearing;
     this.kept = kept;
+    this.marks = new RefundMarks(file);
     this.next = next;
     this.histories = new CardHistories(ledger);
   }
 
   void add(Decision decision) throws IOException {
-    if (decisions.isEmpty() && ahead.isIdle() && !mayBeKept(decision)) {
+    if (decisions.isEmpty() && ahead.isIdle() && !mayNeedCard(decision)) {
       next.add(decision);
       return;
     }
@@ -93,8 +109,10 @@ final class CardClearing {
     next.finish();
   }
 
-  private boolean mayBeKept(Decision decision) {
-    return decision.isAccepted() && kept.hasIssuer(decision.chain().issuer());
+  private boolean mayNeedCard(Decision decision) {
+    return decision.isAccepted()
+        && (kept.hasIssuer(decision.chain().issuer())
+            || clearing.unlessApproved(decision.chain()).isPresent());
   }
 
   /** Runs on any thread. */
@@ -117,15 +135,18 @@ final class CardClearing {
       queues.removeIf(CardQueue::isEmpty);
     }
     for (Decision decision : group.decisions()) {
-      ChainSender.Done cleared =
-          decision.isAccepted() ? done.get(decision.chain().presentment().line()) : null;
-      if (cleared == null) {
-        next.add(decision);
+      int line =
+          decision.isAccepted()
+              ? decision.chain().presentment().line()
+              : decision.rejection().line();
+      if (done.containsKey(line)) {
+        next.add(decision, done.get(line));
       } else {
-        next.add(decision, cleared);
+        next.add(rejected.containsKey(line) ? Decision.of(rejected.get(line)) : decision);
       }
     }
     done.clear();
+    rejected.clear();
   }
 
   private void readHistories(List<CardQueue> all) {
@@ -137,7 +158,18 @@ final class CardClearing {
 
   private List<CardQueue> queues(List<RecordTransfers> records) {
     Map<String, CardQueue> queues = new LinkedHashMap<>();
-    for (CardQueue.Waiting one : kept.waiting(records)) {
+    Map<Integer, CardQueue.Waiting> byLine = new TreeMap<>();
+    kept.waiting(records).forEach(one -> byLine.put(one.record().line(), one));
+    for (RecordTransfers record : records) {
+      Optional<Rejection> rejection = clearing.unlessApproved(record);
+      if (rejection.isPresent()) {
+        byLine.computeIfAbsent(
+                    record.presentment().line(), any -> new CardQueue.Waiting(record, null))
+                .unlessApproved =
+            rejection;
+      }
+    }
+    for (CardQueue.Waiting one : byLine.values()) {
       String token = one.accounts == null ? one.record().card().token() : one.accounts.token();
       queues.computeIfAbsent(token, CardQueue::new).add(one);
     }
@@ -150,24 +182,58 @@ final class CardClearing {
     Body.of(chains).forEach(body -> results.addAll(ledger.submit(body.rows()).join()));
     Deque<CardQueue.Planned> refused = new ArrayDeque<>();
     List<Presentment> repeated = new ArrayList<>();
+    List<CardQueue.Waiting> decidedBefore = new ArrayList<>();
     int from = 0;
     for (int at = 0; at < round.size(); at++) {
       List<RowResult> own = results.subList(from, from + chains.get(at).size());
       from += own.size();
-      if (!take(round.get(at), chains.get(at), own)) {
-        refused.push(round.get(at));
+      CardQueue.Planned planned = round.get(at);
+      Presentment record = planned.waiting().record();
+      RowResult last = own.get(own.size() - 1);
+      if (planned.waiting().unlessApproved.isPresent() && last.result().equals(RowResult.EXISTS)) {
+        decidedBefore.add(planned.waiting());
+        refused.push(planned);
+      } else if (planned.rejection().isPresent()) {
+        Answers.allSettled(own);
+        rejected.put(record.line(), planned.rejection().get());
+      } else if (!take(planned, chains.get(at), own)) {
+        refused.push(planned);
       } else if (own.get(0).result().equals(RowResult.EXISTS)) {
-        repeated.add(round.get(at).waiting().record());
+        repeated.add(record);
       }
     }
+    readDecisions(decidedBefore);
+    refused.removeIf(planned -> rejected.containsKey(planned.waiting().record().line()));
     refused.forEach(planned -> planned.queue().retry(planned.waiting()));
     readNotes(repeated);
   }
 
+  /** Takes the results that another run of the file has stored under the ids of these lines. */
+  private void readDecisions(List<CardQueue.Waiting> records) {
+    Iterator<Lookup> found =
+        ledger
+            .findAll(records.stream().map(one -> marks.lineId(one.record().line())).toList())
+            .iterator();
+    for (CardQueue.Waiting one : records) {
+      Settled line = found.next().transfer().orElseThrow();
+      if (line.note().isEmpty()) {
+        one.unlessApproved = Optional.empty();
+      } else {
+        rejected.put(one.record().line(), RefundMarks.rejection(one.record(), line));
+      }
+    }
+  }
+
   private List<Posting> chain(CardQueue.Planned planned) {
+    if (planned.rejection().isPresent()) {
+      return List.of(marks.of(planned.rejection().get()));
+    }
     CardQueue.Waiting record = planned.waiting();
     List<Posting> rows = new ArrayList<>(record.transfers.postings(file, ids, record.attempt));
     rows.addAll(planned.onCard().rows());
+    if (record.unlessApproved.isPresent()) {
+      rows.add(RefundMarks.mark(marks.lineId(record.record().line())));
+    }
     return Ops.chain(rows);
   }
 

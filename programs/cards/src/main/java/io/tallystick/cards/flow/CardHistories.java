@@ -1,11 +1,11 @@
 package io.tallystick.cards.flow;
 
-import io.tallystick.cards.card.CardRequest;
-import io.tallystick.cards.card.PresentmentNote;
-import io.tallystick.cards.card.References;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardHistory;
+import io.tallystick.cards.card.CardRequest;
+import io.tallystick.cards.card.PresentmentNote;
+import io.tallystick.cards.card.References;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.HistoryRead;
 import io.tallystick.program.ledger.Ledger;
@@ -100,25 +100,29 @@ public final class CardHistories {
         token,
         fromNs,
         row -> {
-          if (isSought.test(row)) { networkId.add(row.data().data64());
+          if (isSought.test(row)) {
+            networkId.add(row.data().data64());
           }
           return CardHistory.isOrigin(row) && networkId.contains(row.data().data64());
         });
   }
 
-  /**
-   * Whether the sale of an advice has cleared since a time, in nanoseconds since 1970. */
+  /** Whether the sale of an advice has cleared since a time, in nanoseconds since 1970. */
   public boolean isPresented(CardRequest advice, CardAccounts card, long fromNs) {
     Set<String> arns = new HashSet<>();
-    ledger.history(card.debtAccount(), fromNs, row -> {
-      if (row.code() == Code.CHARGE) {
-        PresentmentNote.of(row).ifPresent(note -> arns.add(note.arn()));
-      }
-      return true;
-    });
-    return new Originals(ledger).find(arns).values().stream()
-        .filter(sale -> sale.kind().isDebit() && sale.acquirer().equals(advice.acquirer()))
-        .anyMatch(sale -> References.of(sale.principal().note()).areOf(advice));
+    ledger.history(
+        card.debtAccount(),
+        fromNs,
+        row -> {
+          if (row.code() == Code.CHARGE) {
+            PresentmentNote.of(row).ifPresent(note -> arns.add(note.arn()));
+          }
+          return true;
+        });
+    return new Originals(ledger)
+        .find(arns).values().stream()
+            .filter(sale -> sale.kind().isDebit() && sale.acquirer().equals(advice.acquirer()))
+            .anyMatch(sale -> References.of(sale.principal().note()).areOf(advice));
   }
 
   /** Searches the whole ledger for a network id. */

@@ -187,7 +187,7 @@ public final class CardPayments {
     if (stopAt.isEmpty()) {
       return;
     }
-    long unfunded = UnfundedDebits.read(ledger, member, List.of(currency)).get(currency);
+    long unfunded = UnfundedDebits.beforePayOut(ledger, member, currency);
     if (unfunded + payment.amount() > stopAt.getAsLong()) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,

@@ -12,6 +12,7 @@ import io.tallystick.cards.card.References;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Phase;
@@ -50,6 +51,9 @@ final class CardQueue {
     /** Null if the record clears without rows on the card. */
     CardAccounts accounts;
 
+    /** Applies unless the record presents an approval. Empty once it is known to have cleared. */
+    Optional<Rejection> unlessApproved = Optional.empty();
+
     int attempt;
     boolean mayRenew = true;
     private boolean isUnbooked;
@@ -73,7 +77,14 @@ final class CardQueue {
   }
 
   /** A record's rows on the card in one round. */
-  record Planned(CardQueue queue, Waiting waiting, RecordRows onCard) {}
+  record Planned(CardQueue queue, Waiting waiting, RecordRows onCard) {
+    /** A record is {@code UNBOOKED} only after a round in which it was not rejected. */
+    Optional<Rejection> rejection() {
+      PresentmentNote.Match match = onCard.note().match();
+      return waiting.unlessApproved.filter(
+          any -> match != PresentmentNote.Match.MATCHED && match != PresentmentNote.Match.UNBOOKED);
+    }
+  }
 
   CardQueue(String token) {
     this.token = token;

@@ -3,6 +3,7 @@ package io.tallystick.cards.flow;
 import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.dispute.DisputeStep;
+import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.program.ledger.PublicId;
 import java.io.IOException;
@@ -31,6 +32,9 @@ public interface ClearedRecords {
    * @param fees interchange and fee in minor units; negative if the sender pays
    */
   void disputed(DisputeStep step, PublicId transfer, int window, long fees) throws IOException;
+
+  /** A refund that has cleared while a case of its sale was open, with that case's latest step. */
+  default void refundedInDispute(Presentment refund, DisputeStep step) throws IOException {}
 
   /** A record that was rejected. */
   void rejected(Rejection rejection) throws IOException;

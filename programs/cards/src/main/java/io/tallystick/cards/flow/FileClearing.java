@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Clears files. After an interruption a file is cleared again from the beginning. Records already
@@ -56,6 +57,7 @@ public final class FileClearing {
   private final WindowClock windows;
   private final Originals originals;
   private final RefundTotals refunded;
+  private final UnbackedSales unbacked;
   private final Ids ids = new Ids();
 
   /** Opens a file's content from the beginning, repeatedly. */
@@ -72,6 +74,7 @@ public final class FileClearing {
     this.windows = new WindowClock(ledger);
     this.originals = new Originals(ledger);
     this.refunded = new RefundTotals(ledger);
+    this.unbacked = new UnbackedSales(ledger);
   }
 
   /** The first pass. Refuses a file that does not match its trailer. */
@@ -83,7 +86,9 @@ public final class FileClearing {
   /** Clears the records of an accepted file, also after a crash. */
   public void clear(TakenFile file, Source source, ClearedRecords results) throws IOException {
     Tables tables = catalogue.asOf(file.takenNs());
-    Clearing clearing = new Clearing(file, tables);
+    Clearing clearing =
+        new Clearing(
+            file, tables, Suspensions.at(ledger, tables.members().keySet(), file.takenNs()));
     SchemeFees fees =
         new SchemeFees(tables.schemeFees(), file.taken().atZone(ZoneOffset.UTC).toLocalDate());
     Collector collector = new Collector(results, fees);
@@ -98,19 +103,24 @@ public final class FileClearing {
             file,
             limits,
             refunded,
+            unbacked,
             line -> {
               try (SecondPass pass = new SecondPass(source.open(), rules, Part.PRESENTMENTS)) {
                 clearSales(pass, line, clearing, file, kept);
               }
             });
-    RefundSender refunds = new RefundSender(ledger, file, kept, reads);
+    RefundSender refunds = new RefundSender(ledger, file, kept, reads, results);
     for (Part part : List.of(Part.PRESENTMENTS, Part.REVERSALS)) {
       try (SecondPass pass = new SecondPass(source.open(), rules, part)) {
         OrderedResults ordered = new OrderedResults(collector);
         ChainSender chains = new ChainSender(ledger, file, bodiesInFlightMax, ordered);
         RefundClearing sender =
             new RefundClearing(
-                limits, refunds, ordered, chains, new CardClearing(ledger, file, kept, chains));
+                limits,
+                refunds,
+                ordered,
+                chains,
+                new CardClearing(ledger, file, clearing, kept, chains));
         if (part == Part.REVERSALS) {
           reverse(pass, clearing, sender);
         } else {
@@ -121,12 +131,15 @@ public final class FileClearing {
     }
     if (file.hasDisputes()) {
       try (SecondPass pass = new SecondPass(source.open(), rules, Part.DISPUTES)) {
-        dispute(pass, file, kept, new DisputeRules(file, tables.reasons()), collector);
+        dispute(pass, file, kept, new DisputeRules(file, tables), collector);
       }
     }
+    finish(file, fees, collector.tally);
+  }
+
+  private void finish(TakenFile file, SchemeFees fees, FileTally tally) {
     new FeeSender(ledger, catalogue).send(file, fees.total());
-    Posting finished = collector.tally.total().posting(file, ids);
-    Answers.allSettled(ledger.submit(List.of(finished)).join());
+    Answers.allSettled(ledger.submit(List.of(tally.total().posting(file, ids))).join());
     intake.finished(file);
   }
 
@@ -145,7 +158,7 @@ public final class FileClearing {
       throws IOException {
     ChainSender chains =
         new ChainSender(ledger, file, bodiesInFlightMax, ChainSender.Results.IGNORED);
-    CardClearing sender = new CardClearing(ledger, file, kept, chains);
+    CardClearing sender = new CardClearing(ledger, file, clearing, kept, chains);
     for (Judged next = pass.next(); next != null; next = pass.next()) {
       if (next.line() > line && next instanceof Presentment sale && sale.kind().isDebit()) {
         sender.add(clearing.judge(sale));
@@ -166,12 +179,11 @@ public final class FileClearing {
   private void reverse(SecondPass pass, Clearing clearing, RefundClearing sender)
       throws IOException {
     for (List<Judged> some = some(pass); !some.isEmpty(); some = some(pass)) {
-      Map<String, Original> found = originals.find(reversedArns(some));
+      Map<String, Original> found = originals.find(arns(some));
       for (Judged next : some) {
         sender.add(
             next instanceof Presentment reversal
-                ? clearing.judgeReversal(
-                    reversal, Optional.ofNullable(found.get(reversal.reversedArn())))
+                ? clearing.judgeReversal(reversal, found)
                 : Decision.of((Rejection) next));
       }
     }
@@ -213,10 +225,12 @@ public final class FileClearing {
     return some;
   }
 
-  private static List<String> reversedArns(List<Judged> records) {
+  private static List<String> arns(List<Judged> records) {
     return records.stream()
         .filter(Presentment.class::isInstance)
-        .map(record -> ((Presentment) record).reversedArn())
+        .map(Presentment.class::cast)
+        .flatMap(record -> Stream.of(record.arn(), record.reversedArn()))
+        .distinct()
         .toList();
   }
 

@@ -12,6 +12,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import java.util.HashMap;
 import java.util.List;
@@ -56,17 +57,18 @@ public final class FileIntake {
               + " was already accepted with different content");
     }
     Answers.allSettled(List.of(result));
-    long takenNs =
-        result.timestampNs() > 0
-            ? result.timestampNs()
-            : ledger.find(posting.id()).orElseThrow().timestampNs();
+    Settled taken =
+        result.isCreated() && result.timestampNs() > 0
+            ? Settled.of(posting, PublicId.NONE, result.timestampNs())
+            : ledger.find(posting.id()).orElseThrow();
     return new TakenFile(
         header.member(),
         header.sequence(),
         posting.id(),
-        takenNs,
+        taken.timestampNs(),
         summary.disputes() > 0,
-        result.isCreated());
+        result.isCreated(),
+        TakenFile.isOfFirstRules(taken));
   }
 
   /**

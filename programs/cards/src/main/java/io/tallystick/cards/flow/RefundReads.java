@@ -1,17 +1,25 @@
 package io.tallystick.cards.flow;
 
+import io.tallystick.cards.card.RecordRows;
 import io.tallystick.cards.clearing.Original;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.refund.NamedSale;
 import io.tallystick.cards.refund.RefundBook;
+import io.tallystick.cards.refund.RefundRoom;
 import io.tallystick.cards.refund.RefundRules;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,6 +29,7 @@ final class RefundReads {
   private final TakenFile file;
   private final RefundRules rules;
   private final RefundTotals totals;
+  private final UnbackedSales unbacked;
   private final LaterSales laterSales;
   private boolean areSalesCleared;
 
@@ -34,21 +43,75 @@ final class RefundReads {
       TakenFile file,
       RefundRules rules,
       RefundTotals totals,
+      UnbackedSales unbacked,
       LaterSales laterSales) {
     this.ledger = ledger;
     this.file = file;
     this.rules = rules;
     this.totals = totals;
+    this.unbacked = unbacked;
     this.laterSales = laterSales;
   }
 
-  /** The current state of all that the records concern. */
-  RefundBook book(List<RecordTransfers> refunds) throws IOException {
+  /**
+   * The current state of all that the records concern.
+   *
+   * @param onKeptCards those of them that credit or charge a kept card
+   */
+  RefundBook book(List<RecordTransfers> refunds, List<RecordTransfers> onKeptCards)
+      throws IOException {
     List<Presentment> records = refunds.stream().map(RecordTransfers::presentment).toList();
     Map<String, Sale> named = named(records);
     List<NamedSale> sales =
         refunds.stream().flatMap(refund -> RefundBook.saleOf(refund, named).stream()).toList();
-    return new RefundBook(rules, named, totals.read(sales), unfunded(records));
+    Map<String, RefundRoom> rooms = new HashMap<>();
+    Map<Integer, Long> toKeptCards = new HashMap<>();
+    // In this order, a sale that clears in between makes no room.
+    unfunded(records)
+        .forEach(
+            (currency, unfunded) -> {
+              List<RecordTransfers> credits =
+                  onKeptCards.stream()
+                      .filter(one -> one.presentment().currency().equals(currency))
+                      .filter(
+                          one -> one.presentment().kind().isDebit() == one.presentment().reversal())
+                      .toList();
+              if (credits.isEmpty()) {
+                rooms.put(currency, new RefundRoom(unfunded, 0));
+              } else {
+                UnbackedSales.Unsettled unsettled = unbacked.read(file.member(), currency);
+                rooms.put(currency, new RefundRoom(unfunded, unsettled.unbacked()));
+                toKeptCards.putAll(reversedParts(credits, unsettled));
+              }
+            });
+    return new RefundBook(rules, named, totals.read(sales), rooms, toKeptCards);
+  }
+
+  /** By line, the unbacked part of the unsettled sale that a record reverses; otherwise 0. */
+  private Map<Integer, Long> reversedParts(
+      List<RecordTransfers> credits, UnbackedSales.Unsettled unsettled) {
+    Map<Integer, Long> parts = new HashMap<>();
+    credits.forEach(one -> parts.put(one.presentment().line(), 0L));
+    List<RecordTransfers> reversals =
+        credits.stream().filter(one -> one.presentment().reversal()).toList();
+    Ids ids = new Ids();
+    Iterator<Lookup> charges =
+        ledger
+            .findAll(
+                reversals.stream()
+                    .map(one -> RecordRows.originalId(one.presentment(), ids))
+                    .toList())
+            .iterator();
+    for (RecordTransfers one : reversals) {
+      Optional<Settled> charge = charges.next().transfer();
+      if (charge.filter(row -> unsettled.includes().test(row.timestampNs())).isPresent()) {
+        long amount = one.presentment().amount();
+        parts.put(
+            one.presentment().line(),
+            RefundRoom.unbackedPart(amount - one.feeOfSender(), amount, charge));
+      }
+    }
+    return parts;
   }
 
   private Map<String, Sale> named(List<Presentment> records) throws IOException {

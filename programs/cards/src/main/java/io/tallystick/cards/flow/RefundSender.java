@@ -9,6 +9,7 @@ import io.tallystick.cards.clearing.Decision;
 import io.tallystick.cards.clearing.Original;
 import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -56,6 +58,7 @@ final class RefundSender {
   private final TakenFile file;
   private final KeptCards kept;
   private final RefundReads reads;
+  private final ClearedRecords cleared;
   private final RefundMarks marks;
   private final NumberedTransfers turns;
   private final Ids ids = new Ids();
@@ -74,6 +77,9 @@ final class RefundSender {
     boolean mustMark;
 
     boolean wasCleared;
+
+    /** In nanoseconds since 1970; empty unless the record has cleared. */
+    OptionalLong clearedNs = OptionalLong.empty();
 
     /** A refusal of its accounts, which the next chain stores. */
     Optional<Rejection> refusal = Optional.empty();
@@ -103,11 +109,13 @@ final class RefundSender {
   /** The rows of a record, from their index in the chain on. */
   private record Planned(Item item, int from, List<Posting> rows, Optional<Rejection> rejection) {}
 
-  RefundSender(Ledger ledger, TakenFile file, KeptCards kept, RefundReads reads) {
+  RefundSender(
+      Ledger ledger, TakenFile file, KeptCards kept, RefundReads reads, ClearedRecords cleared) {
     this.ledger = ledger;
     this.file = file;
     this.kept = kept;
     this.reads = reads;
+    this.cleared = cleared;
     this.marks = new RefundMarks(file);
     this.turns =
         new NumberedTransfers(ledger, number -> RefundMarks.turnId(file.member(), number, ids));
@@ -132,6 +140,35 @@ final class RefundSender {
     readUnbooked(items.stream().filter(item -> item.isOfKeptCard && item.wasCleared).toList());
     for (Item item : items) {
       item.outcome.orElseThrow().report(results);
+    }
+    if (!file.hasFirstRules()) {
+      reportDisputed(items);
+    }
+  }
+
+  /** Later steps do not count, so every run of the file reports the same cases. */
+  private void reportDisputed(List<Item> items) throws IOException {
+    List<Item> refunds =
+        items.stream()
+            .filter(
+                item ->
+                    item.clearedNs.isPresent()
+                        && !item.record().reversal()
+                        && !item.record().originalArn().isEmpty())
+            .toList();
+    Map<String, List<CaseState>> steps =
+        new Sales(ledger)
+            .steps(refunds.stream().map(item -> item.record().originalArn()).distinct().toList());
+    for (Item refund : refunds) {
+      Map<String, CaseState> cases = new LinkedHashMap<>();
+      steps.getOrDefault(refund.record().originalArn(), List.of()).stream()
+          .filter(one -> one.bookedNs() < refund.clearedNs.getAsLong())
+          .forEach(one -> cases.put(one.step().record().reference(), one));
+      for (CaseState state : cases.values()) {
+        if (state.isOpen(CaseState.day(file.taken()))) {
+          cleared.refundedInDispute(refund.record(), state.step());
+        }
+      }
     }
   }
 
@@ -168,7 +205,7 @@ final class RefundSender {
   }
 
   private void readRejections(List<Item> items) {
-    List<Id> wanted = items.stream().map(item -> marks.rejectionId(item.record().line())).toList();
+    List<Id> wanted = items.stream().map(item -> marks.lineId(item.record().line())).toList();
     Iterator<Lookup> found = ledger.findAll(wanted).iterator();
     for (Item item : items) {
       found
@@ -205,7 +242,10 @@ final class RefundSender {
   }
 
   private void book(int turn, List<Item> items) throws IOException {
-    RefundBook book = reads.book(items.stream().map(item -> item.refund).toList());
+    RefundBook book =
+        reads.book(
+            items.stream().map(item -> item.refund).toList(),
+            items.stream().filter(item -> item.card.isPresent()).map(item -> item.refund).toList());
     List<Posting> chain = new ArrayList<>(List.of(marks.turn(turn)));
     List<Planned> plan = new ArrayList<>();
     Set<String> taken = new HashSet<>();
@@ -287,6 +327,7 @@ final class RefundSender {
   }
 
   private void accept(Item item, RowResult result) {
+    item.clearedNs = OptionalLong.of(result.timestampNs());
     item.outcome =
         Optional.of(results -> results.add(new Decision(item.refund, null), done(item, result)));
   }

@@ -102,7 +102,7 @@ final class Sales {
   }
 
   /** Each request reads the next step of all of the records. */
-  private Map<String, List<CaseState>> steps(List<String> arns) {
+  Map<String, List<CaseState>> steps(List<String> arns) {
     Map<String, List<CaseState>> steps = new HashMap<>();
     List<String> open = arns;
     for (int number = 1; !open.isEmpty(); number++) {

@@ -32,4 +32,17 @@ final class UnfundedDebits {
     }
     return unfunded;
   }
+
+  /**
+   * The figure that limits a pay-out. Unbacked sales must not free the funds behind a refund that a
+   * kept card may have spent, so they do not count while such a refund is unsettled.
+   */
+  static long beforePayOut(Ledger ledger, String member, String currency) {
+    long unfunded = read(ledger, member, List.of(currency)).get(currency);
+    if (new KeptCards(ledger, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE)).isEmpty()) {
+      return unfunded;
+    }
+    UnbackedSales.Unsettled unsettled = new UnbackedSales(ledger).read(member, currency);
+    return unfunded + (unsettled.toKeptCards() > 0 ? Math.max(0, unsettled.unbacked()) : 0);
+  }
 }

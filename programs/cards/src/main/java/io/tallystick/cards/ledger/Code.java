@@ -26,7 +26,6 @@ public final class Code {
   /** The wrong expiry dates of a card no longer count. */
   public static final int LOCK_OUT_LIFTED = Codes.CARD_LOCK_OUT_LIFTED;
 
-
   public static final int MARK = Codes.CARD_MARK;
   public static final int WINDOW_STATE = Codes.CARD_WINDOW_STATE;
   public static final int FILE_TAKEN = Codes.CARD_FILE_TAKEN;
@@ -83,7 +82,7 @@ public final class Code {
   /** An automatic pay-out was ordered, or never will be. */
   public static final int PAY_OUT_ENDED = Codes.CARD_PAY_OUT_ENDED;
 
-  /** Numbers the chains of an acquirer's refunds, or stores the rejection of one. */
+  /** Numbers the chains of an acquirer's refunds, or stores the decision on a record. */
   public static final int REFUND_MARK = Codes.CARD_REFUND_MARK;
 
   /** The sum of the refunds that name a sale, after a change. */
@@ -119,7 +118,7 @@ public final class Code {
           Map.entry(REPAYMENT, "REPAYMENT"),
           Map.entry(CARD_LOAD, "CARD_LOAD"),
           Map.entry(WRONG_EXPIRY, "WRONG_EXPIRY"),
-Map.entry(LOCK_OUT_LIFTED, "LOCK_OUT_LIFTED"),
+          Map.entry(LOCK_OUT_LIFTED, "LOCK_OUT_LIFTED"),
           Map.entry(MARK, "MARK"),
           Map.entry(WINDOW_STATE, "WINDOW_STATE"),
           Map.entry(FILE_TAKEN, "FILE_TAKEN"),

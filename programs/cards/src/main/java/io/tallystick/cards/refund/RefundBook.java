@@ -18,23 +18,28 @@ public final class RefundBook {
   private final RefundRules rules;
   private final Map<String, Sale> named;
   private final Map<NamedSale, RefundTotal> totals;
-  private final Map<String, Long> unfunded;
+  private final Map<String, RefundRoom> rooms;
+  private final Map<Integer, Long> toKeptCards;
   private final Map<NamedSale, Long> changes = new LinkedHashMap<>();
 
   /**
    * @param named by ARN, the cleared records that the refunds and reversals name
    * @param totals of every sale that they concern
-   * @param unfunded by currency with a {@code stop_at}, the sender's net debit less its funds
+   * @param rooms of the sender, by currency with a {@code stop_at}
+   * @param toKeptCards by line, the records that credit a kept card, each with the minor units of
+   *     unbacked credit that it reverses
    */
   public RefundBook(
       RefundRules rules,
       Map<String, Sale> named,
       Map<NamedSale, RefundTotal> totals,
-      Map<String, Long> unfunded) {
+      Map<String, RefundRoom> rooms,
+      Map<Integer, Long> toKeptCards) {
     this.rules = rules;
     this.named = named;
     this.totals = totals;
-    this.unfunded = new HashMap<>(unfunded);
+    this.rooms = new HashMap<>(rooms);
+    this.toKeptCards = toKeptCards;
   }
 
   /** The sale whose total a record changes or depends on. */
@@ -55,16 +60,18 @@ public final class RefundBook {
     boolean isOfSale = record.kind().isDebit();
     long amount = record.reversal() && !isOfSale ? -record.amount() : record.amount();
     long debit = amount - refund.feeOfSender();
+    long setOff = toKeptCards.getOrDefault(record.line(), debit);
     Optional<NamedSale> sale = saleOf(refund, named);
     Optional<Rejection> rejection =
         record.reversal() && !isOfSale
             ? rules.refuseLate(record, named.get(record.reversedArn()).original())
-            : sale.flatMap(one -> refuseBySale(record, one)).or(() -> refuseByLimit(record, debit));
+            : sale.flatMap(one -> refuseBySale(record, one))
+                .or(() -> refuseByLimit(record, debit, setOff));
     if (rejection.isEmpty()) {
       if (!isOfSale) {
         sale.ifPresent(one -> changes.merge(one, amount, Long::sum));
       }
-      unfunded.computeIfPresent(record.currency(), (currency, before) -> before + debit);
+      rooms.computeIfPresent(record.currency(), (currency, room) -> room.after(debit, setOff));
     }
     return rejection;
   }
@@ -76,9 +83,14 @@ public final class RefundBook {
         : rules.refuseBySale(record, Optional.ofNullable(named.get(sale.arn())), refunded);
   }
 
-  private Optional<Rejection> refuseByLimit(Presentment record, long debit) {
-    return Optional.ofNullable(unfunded.get(record.currency()))
-        .flatMap(before -> rules.refuseByLimit(record, before + debit));
+  /** A record that is set off in full uses no backed credit, so it may use any. */
+  private Optional<Rejection> refuseByLimit(Presentment record, long debit, long setOff) {
+    return Optional.ofNullable(rooms.get(record.currency()))
+        .map(room -> room.after(debit, setOff))
+        .flatMap(
+            room ->
+                rules.refuseByLimit(
+                    record, room.unfunded(), debit > setOff ? Math.max(0, room.unbacked()) : 0));
   }
 
   /** Stores the totals that have changed. */

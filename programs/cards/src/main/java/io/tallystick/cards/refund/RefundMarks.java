@@ -10,7 +10,10 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 
-/** The transfers of 0 that order a file's refunds and store their rejections. Not thread-safe. */
+/**
+ * The transfers of 0 that order a file's refunds, and store the rejections that depend on more than
+ * the file and its tables. Not thread-safe.
+ */
 public final class RefundMarks {
   private final TakenFile file;
   private final Ids ids = new Ids();
@@ -29,13 +32,14 @@ public final class RefundMarks {
     return mark(turnId(file.member(), number, ids));
   }
 
-  public Id rejectionId(int line) {
+  /** The id that the stored decision on a line takes. */
+  public Id lineId(int line) {
     return ids.of("refund-line/" + file.name() + '/' + line);
   }
 
   /** Stores a rejection, since the same record could be in order later. */
   public Posting of(Rejection rejection) {
-    return mark(rejectionId(rejection.line()))
+    return mark(lineId(rejection.line()))
         .with(String.join("|", rejection.field(), rejection.code(), rejection.text()));
   }
 

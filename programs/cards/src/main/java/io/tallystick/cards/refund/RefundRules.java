@@ -71,7 +71,7 @@ public final class RefundRules {
     return named.flatMap(sale -> refuseBySale(refund, sale, refunded));
   }
 
-  private static Optional<Rejection> refuseBySale(Presentment refund, Sale sale, long refunded) {
+  private Optional<Rejection> refuseBySale(Presentment refund, Sale sale, long refunded) {
     if (!sale.original().kind().isDebit() || !sale.currency().equals(refund.currency())) {
       return rejected(
           refund,
@@ -92,31 +92,41 @@ public final class RefundRules {
           "original_differs",
           "the sale was on another card: correct the card, or leave original arn empty");
     }
-    long remainder = Math.max(0, sale.amount() - refunded);
+    long chargedBack = sale.finallyChargedBack(CaseState.day(file.taken()));
+    long remainder = Math.max(0, sale.amount() - refunded - chargedBack);
     return refund.amount() <= remainder
         ? Optional.empty()
         : rejected(
             refund,
             Field.AMOUNT,
             "amount_exceeds_original",
-            "refunds cannot exceed their sale: the remainder is " + remainder + " minor units");
+            (chargedBack == 0 ? "refunds" : "refunds and final chargebacks")
+                + " cannot exceed their sale: the remainder is "
+                + remainder
+                + " minor units");
   }
 
   /**
    * Judges a refund, or the reversal of a sale, by the sender's {@code stop_at}.
    *
    * @param unfunded the sender's net debit with this record, less its funds, in minor units
+   * @param unbacked minor units of the credits in that figure that make no room for this record
    */
-  public Optional<Rejection> refuseByLimit(Presentment refund, long unfunded) {
+  public Optional<Rejection> refuseByLimit(Presentment refund, long unfunded, long unbacked) {
     long stopAt = stopAt(refund.currency()).orElseThrow();
-    return unfunded <= stopAt
+    long debit = unfunded + unbacked;
+    return debit <= stopAt
         ? Optional.empty()
         : rejected(
             refund,
             Field.AMOUNT,
             "acquirer_over_limit",
-            "the sender's unfunded net debit would be %d minor units, and its stop_at is %d: pay in %d, then send the record again in a new file"
-                .formatted(unfunded, stopAt, unfunded - stopAt));
+            "the sender's unfunded net debit would be %d minor units%s, and its stop_at is %d: pay in %d, then send the record again in a new file"
+                .formatted(
+                    debit,
+                    unbacked == 0 ? "" : " without its unsettled sales that posted no hold",
+                    stopAt,
+                    debit - stopAt));
   }
 
   /**

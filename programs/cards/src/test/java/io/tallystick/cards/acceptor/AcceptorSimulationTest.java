@@ -148,6 +148,9 @@ class AcceptorSimulationTest {
             "increment 91 00",
             "increment 00 91",
             "increment 91 91",
-            "stand-in after 91");
+            "stand-in after 91",
+            "request 94",
+            "named after midnight",
+            "advice after its presentment");
   }
 }

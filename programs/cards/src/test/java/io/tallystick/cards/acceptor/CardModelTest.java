@@ -76,7 +76,7 @@ class CardModelTest {
       String name = "m" + number;
       Hold hold =
           holds.isEmpty() ? null : holds.get(Math.max(0, holds.size() - 1 - random.nextInt(4)));
-      return switch (hold == null ? 0 : random.nextInt(13)) {
+      return switch (hold == null ? 0 : random.nextInt(15)) {
         case 0, 1, 2 -> request(name, amount);
         case 3, 4 -> increment(name, hold, amount);
         case 5, 6 -> reverse(name, hold, random.nextBoolean() ? 0 : amount);
@@ -84,6 +84,8 @@ class CardModelTest {
         case 9 -> repeats.get(random.nextInt(repeats.size())).get();
         case 10 -> credit(number, 2 * amount);
         case 11 -> complete(name, hold, amount);
+        case 12 -> overtake(name, amount);
+        case 13 -> adviseLate(number, amount);
         default -> pass();
       };
     }
@@ -144,11 +146,37 @@ class CardModelTest {
       return line;
     }
 
+    /** A completion, and then its request. */
+    String overtake(String name, long amount) {
+      String line =
+          "%1$s 0120 %2$d 38=A of=late%1$s -> 00; late%1$s 0100 7500 -> 94".formatted(name, amount);
+      repeats.add(() -> line);
+      repay();
+      holds.add(new Hold(name, Math.min(amount, spendable()), amount));
+      return line;
+    }
+
+    /** A presentment, and then its advice. */
+    String adviseLate(int arn, long amount) {
+      owed += amount;
+      repay();
+      return "present %1$d %2$d RRN=LATE%1$d -> unmatched; m%1$d 0120 %2$d 38=A 37=LATE%1$d -> 00"
+          .formatted(arn, amount);
+    }
+
     String reverse(String name, Hold hold, long remains) {
       Optional<String> increment =
           hold.increments.keySet().stream().sorted().findFirst().filter(any -> remains == 0);
+      String nextDay =
+          random.nextBoolean() ? " sent=1221180000 7=1221230010 12=000010 13=1222" : "";
       String line =
-          name + " 0420 1 of=" + increment.orElse(hold.name) + " 95=" + remains + " -> 00";
+          name
+              + " 0420 1 of="
+              + increment.orElse(hold.name)
+              + nextDay
+              + " 95="
+              + remains
+              + " -> 00";
       repeats.add(() -> line);
       if (!hold.isOpen()) {
         return line;

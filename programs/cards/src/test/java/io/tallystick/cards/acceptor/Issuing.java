@@ -5,16 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.tallystick.cards.card.CardEntry;
 import io.tallystick.cards.card.CardStatus;
+import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.file.SealedCard;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.flow.CardLoading;
+import io.tallystick.cards.flow.CardPayments;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.CardPayments.Purpose;
 import io.tallystick.cards.flow.CardStates;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.flow.Suspensions;
+import io.tallystick.cards.flow.WindowClosing;
+import io.tallystick.cards.flow.WindowDesk;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.table.TableSamples;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.Ledger;
@@ -36,19 +44,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * B issues one card with 90.00, and A and C acquire. It plays scripts of these lines:
  *
  * <pre>
- * NAME TYPE AMOUNT [DE=VALUE] [raises=NAME] [of=NAME] [id=NAME] [code=NAME] -> CODE [DE=VALUE]
+ * NAME TYPE AMOUNT [DE=VALUE] [raises=NAME] [of=NAME] [id=NAME] [code=NAME] [sent=TIME[:BIN]] -> CODE [DE=VALUE]
  * present|refund|undo ARN AMOUNT [id=NAME] [code=NAME] [rrn=NAME] [more] [FIELD=VALUE] -> MARK
  * card BALANCE HELD OWED | alarm CODE
  * fund AMOUNT | pass DURATION | block STATUS | table NAME ROW
+ * suspend MEMBER | reinstate MEMBER | leave | pay MEMBER AMOUNT | close | settle WINDOW | carry WINDOW
  * </pre>
  *
  * Messages with the same name have the same key. A line {@code alarm} takes the oldest alarm.
+ * {@code sent} completes element 90, and {@code leave} concerns B.
  */
 public final class Issuing implements AutoCloseable, Acceptor.Events {
   public final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
   public final String token = token(Samples.CARD);
   public final List<String> log = new CopyOnWriteArrayList<>();
   final List<String> alarms = new CopyOnWriteArrayList<>();
+  final ResponseCounts counts = new ResponseCounts();
   final InstantSource clock = () -> Instant.ofEpochSecond(0, ledger.newestNs());
   final CardDirectory directory;
 
@@ -138,9 +149,34 @@ public final class Issuing implements AutoCloseable, Acceptor.Events {
             assertThat(String.join(" ", clear(ledger, file(record(sides[0])))))
                 .as(line)
                 .isEqualTo(sides[1]);
+        case "suspend", "reinstate", "leave", "pay", "close", "settle", "carry" -> operate(words);
         default -> check(line, send(words), sides[1].split(" ", -1));
       }
     }
+  }
+
+  private void operate(List<String> words) {
+    String subject = words.get(Math.min(1, words.size() - 1));
+    switch (words.get(0)) {
+      case "suspend" -> new Suspensions(ledger).suspend(subject, "overdue", "test");
+      case "reinstate" -> new Suspensions(ledger).reinstate(subject, "paid", "test");
+      case "leave" ->
+          Clearer.load(
+              ledger,
+              Map.of(
+                  TableName.MEMBERS,
+                  TableSamples.MEMBERS.replace("BBBBATWW,EUR USD", "BBBBATWW,EUR USD,left")));
+      case "pay" ->
+          new CardPayments(ledger)
+              .payIn(
+                  new Payment(subject, "EUR", Long.parseLong(words.get(2)), "r" + ledger.size()),
+                  Purpose.SETTLEMENT,
+                  "test");
+      case "close" -> new WindowClosing(ledger).close("test");
+      case "settle" -> new WindowDesk(ledger).settle(Integer.parseInt(subject), "EUR", "test");
+      default -> new WindowDesk(ledger).carry(Integer.parseInt(subject), "EUR", "test");
+    }
+    assertThat(ledger.approveAll()).allMatch("created"::equals);
   }
 
   /** Balance, held and owed. */
@@ -169,6 +205,14 @@ public final class Issuing implements AutoCloseable, Acceptor.Events {
           request.put(90, "0100%06d%032d".formatted(original, 0));
         }
         case "code" -> request.put(38, approvals.get(pair[1]).get(38));
+        case "sent" -> {
+          String[] named = (pair[1] + ":541333").split(":", -1);
+          request.put(
+              90,
+              request.get(90).substring(0, 10)
+                  + named[0]
+                  + "%011d%011d".formatted(Long.parseLong(named[1]), 0));
+        }
         case "95" -> request.put(95, "%012d%030d".formatted(Long.parseLong(pair[1]), 0));
         default ->
             request.compute(
@@ -254,6 +298,16 @@ public final class Issuing implements AutoCloseable, Acceptor.Events {
   @Override
   public void alarm(String code, String text) {
     alarms.add(code + ": " + text);
+  }
+
+  @Override
+  public void responded(ResponseCode code) {
+    counts.add(code);
+  }
+
+  @Override
+  public void unmatchedReversal() {
+    counts.addUnmatchedReversal();
   }
 
   @Override

@@ -2,14 +2,19 @@ package io.tallystick.cards.acceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.exchange.Statements;
 import io.tallystick.cards.file.RecordDraft;
+import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Arbitrations;
+import io.tallystick.cards.flow.Audit;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.statement.Entry;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.client.RowResult;
@@ -33,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The posts, charges and credits of each record on its card. */
 class PresentmentRulesTest {
@@ -58,6 +64,9 @@ class PresentmentRulesTest {
       a reversal concerns its original's card: present 1 50 -> unmatched; undo 1 50 CARD=4111111111111129 -> unmatched; card 9000 0 0
       another currency: a 0100 10 -> 00; present 1 10 id=a CURRENCY=USD -> unmatched; undo 1 10 CURRENCY=USD -> unmatched; card 9000 10 0
       a duplicate charges nothing: present 1 10 -> unmatched; present 1 11 -> arn_duplicate; card 8990 0 0
+      an issuer that has left: a 0100 80 -> 00; b 0100 7 -> 00; leave; present 1 81 id=a -> issuer_left; present 2 50 id=a more -> matched; present 3 30 code=a -> matched; present 4 1 id=a -> issuer_left; present 5 1 -> issuer_left; refund 6 1 -> issuer_left; pass P8D; present 7 7 id=b -> issuer_left; undo 3 30 -> unmatched; card 8950 0 0
+      a suspended issuer: a 0100 80 -> 00; suspend B; present 1 80 id=a -> matched; present 2 5 -> member_suspended; present 3 5 CARD=4111111111111129 AUTHORISATION=X -> member_suspended; refund 4 7 -> unmatched; card 8927 0 0; reinstate B; present 2 5 -> unmatched
+      a suspended acquirer: a 0100 80 -> 00; refund 1 7 -> unmatched; suspend A; present 2 80 id=a -> matched; present 3 5 CARD=378282246310005 -> member_suspended; refund 4 7 -> member_suspended; undo 1 7 -> unmatched; undo 2 80 -> unmatched; card 9000 0 0
       a block stops no record: block stolen; present 1 10 -> unmatched; card 8990 0 0
       """;
 
@@ -117,6 +126,47 @@ class PresentmentRulesTest {
     assertThat(issuing.card()).isEqualTo("8876 0 0");
     assertThat(Issuing.clear(issuing.ledger, file)).isEqualTo(marks);
     assertThat(issuing.card()).isEqualTo("8876 0 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4})
+  void aSuspendedMembersFileKeepsItsResultWhenHoldsChange(int requestsBeforeKill)
+      throws IOException {
+    issuing.play("a 0100 100 -> 00; b 0100 50 -> 00; suspend A");
+    byte[] file =
+        file(
+            "present 1 30 id=a more",
+            "present 2 71 id=a",
+            "present 3 50 id=b",
+            "present 4 9 RRN=LATER");
+    issuing.ledger.loseAnswerAfter(requestsBeforeKill);
+    assertThatThrownBy(() -> Issuing.clear(issuing.ledger, file))
+        .isInstanceOf(InMemoryLedger.AnswerLostException.class);
+    issuing.play("reinstate A");
+
+    List<String> marks = Issuing.clear(issuing.ledger, file);
+
+    assertThat(marks).containsExactly("matched", "matched", "member_suspended", "member_suspended");
+    issuing.play("card 8920 70 0; c 0100 5 raises=a -> 00; d 0120 9 38=A 37=LATER -> 00");
+    int transfers = issuing.ledger.size();
+    assertThat(Issuing.clear(issuing.ledger, file)).isEqualTo(marks);
+    assertThat(issuing.ledger.size()).isEqualTo(transfers);
+    assertThat(new Audit(issuing.ledger).unbacked()).isEmpty();
+  }
+
+  @Test
+  void aFileOfAnEarlierReleaseKeepsTheRejectionsThatItDidNotStore() throws IOException {
+    String refund = "2 5 ORIGINAL_ARN=" + Disputes.arn(1);
+    issuing.play(
+        "present 1 10 -> unmatched; refund " + refund + " -> unmatched; a 0100 80 -> 00; leave");
+    byte[] file = file("present 3 80 id=a", "undo " + refund);
+    Posting taken = TakenFile.posting(Samples.firstPass(Samples.stream(file)), new Ids());
+    issuing.ledger.submit(List.of(taken.with(taken.note().replace(" rules 2", "")))).join();
+
+    assertThat(Issuing.clear(issuing.ledger, file))
+        .containsExactly("issuer_left", "original_differs");
+    issuing.play("present 3 80 id=a -> matched; undo " + refund + " -> unmatched; card 8910 0 0");
+    assertThat(new Audit(issuing.ledger).unbacked()).isEmpty();
   }
 
   @Test

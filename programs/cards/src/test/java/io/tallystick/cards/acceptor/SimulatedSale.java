@@ -3,9 +3,12 @@ package io.tallystick.cards.acceptor;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -14,7 +17,8 @@ import java.util.function.Consumer;
 
 /**
  * One sale as its acquirer sees it: the messages that it sends, and the hold that their responses
- * entitle it to. All its messages have the same RRN, except for some reversals.
+ * entitle it to. All its messages have the same RRN, except for some reversals. Midnight passes at
+ * its terminal during the run.
  */
 final class SimulatedSale {
   /** The table {@code holds} lets this merchant category expire during a run. */
@@ -23,6 +27,9 @@ final class SimulatedSale {
   static final int SHORT_SECONDS = 20;
 
   private static final long ADVICE_RETRY_MS = 6_000;
+  private static final LocalDateTime LOCAL_START = LocalDateTime.parse("2026-12-21T23:59:45");
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("MMddHHmmss", Locale.ROOT);
 
   final String rrn;
   final List<String> story = new ArrayList<>();
@@ -33,6 +40,7 @@ final class SimulatedSale {
   private final Set<String> seen;
   private final int number;
   private final boolean isShort;
+  private final int zoneHours;
   private final Key first;
   private final List<Key> increments = new ArrayList<>();
   private int stans;
@@ -48,8 +56,21 @@ final class SimulatedSale {
     final String stan = "%04d%02d".formatted(number, ++stans);
     final long amount = 1L + random.nextInt(3_000);
     final List<SimulatedNetwork.Instance> acceptors = new ArrayList<>();
+    LocalDateTime local = localNow();
     long approved;
     boolean isReversed;
+
+    String transmitted() {
+      return TIME.format(local.minusHours(zoneHours));
+    }
+
+    /** Element 90 of a later message. */
+    String named() {
+      if (local.getDayOfMonth() != localNow().getDayOfMonth()) {
+        seen.add("named after midnight");
+      }
+      return "0100" + stan + transmitted() + "00000541333" + "0".repeat(11);
+    }
 
     long backed() {
       return isReversed ? 0 : approved;
@@ -75,13 +96,30 @@ final class SimulatedSale {
     this.seen = seen;
     this.rrn = "SALE" + number;
     this.isShort = random.nextInt(8) == 0;
+    this.zoneHours = random.nextInt(21) - 10;
     this.first = new Key();
+  }
+
+  private LocalDateTime localNow() {
+    return LOCAL_START.plusSeconds(network.nowMs() / 1_000);
   }
 
   void begin() {
     beganMs = network.nowMs();
-    switch (random.nextInt(6)) {
+    first.local = localNow();
+    switch (random.nextInt(8)) {
       case 0 -> advise();
+      case 6 -> {
+        // The request takes a slower route than its completion, so either may arrive first.
+        isAdvised = true;
+        network.schedule(random.nextInt(300), () -> request(first, Map.of()));
+        complete(Elements.ORIGINAL, first.named());
+      }
+      case 7 -> {
+        seen.add("advice after its presentment");
+        present(first.amount + " RRN=" + rrn);
+        advise();
+      }
       case 1, 2 -> request(first, Map.of(Elements.PRIVATE_DATA, "PA"));
       default -> request(first, Map.of());
     }
@@ -89,7 +127,7 @@ final class SimulatedSale {
 
   /** Its copies are sent without waiting for each other, so they cross. */
   private void request(Key key, Map<Integer, String> more) {
-    Map<Integer, String> elements = elements(key.stan, key.amount, more);
+    Map<Integer, String> elements = elements(key, key.amount, more);
     List<String> codes = new ArrayList<>();
     for (int copy = random.nextInt(3); copy >= 0; copy--) {
       int type = copy == 0 ? 100 : 101;
@@ -133,8 +171,9 @@ final class SimulatedSale {
         later(this::goOn);
       }
       case 4 -> reverse(first);
-      case 5 -> complete();
-      case 6 -> present();
+      case 5 -> complete(Elements.NETWORK_ID, networkId);
+      case 6 -> present(first.approved + " NETWORK_ID=" + networkId);
+      case 7 -> complete(Elements.ORIGINAL, first.named());
       default -> {}
     }
   }
@@ -144,20 +183,18 @@ final class SimulatedSale {
     isAdvised = true;
     untilAcknowledged(
         120,
-        elements(first.stan, first.amount, Map.of(Elements.AUTHORISATION_CODE, "STANDI")),
+        elements(first, first.amount, Map.of(Elements.AUTHORISATION_CODE, "STANDI")),
         () -> first.approved = first.amount);
   }
 
-  private void complete() {
+  private void complete(int element, String request) {
     if (increments.isEmpty()) {
       Key advice = new Key();
       completed = OptionalLong.of(advice.amount);
       untilAcknowledged(
           120,
           elements(
-              advice.stan,
-              advice.amount,
-              Map.of(Elements.AUTHORISATION_CODE, "PUMP", Elements.NETWORK_ID, networkId)),
+              advice, advice.amount, Map.of(Elements.AUTHORISATION_CODE, "PUMP", element, request)),
           () -> isCompletionAcknowledged = true);
     }
   }
@@ -165,21 +202,22 @@ final class SimulatedSale {
   private void reverse(Key key) {
     key.isReversed = true;
     Map<Integer, String> more = new HashMap<>();
-    more.put(Elements.ORIGINAL, "0100" + key.stan + "0".repeat(32));
+    more.put(Elements.ORIGINAL, key.named());
     if (key.approved > 0 && random.nextBoolean()) {
-      more.putAll(Map.of(Elements.RRN, "OWN", Elements.NETWORK_ID, networkId));
+      more.put(Elements.RRN, "OWN");
+      if (random.nextBoolean()) {
+        more.put(Elements.NETWORK_ID, networkId);
+      }
     }
-    untilAcknowledged(420, elements(new Key().stan, key.amount, more), () -> {});
+    untilAcknowledged(420, elements(new Key(), key.amount, more), () -> {});
   }
 
-  private void present() {
+  private void present(String amountAndReference) {
     isPresented = true;
     story.add(network.nowMs() + " ms: presented");
     Issuing.clear(
         issuing.ledger,
-        issuing.file(
-            issuing.record(
-                "present %d %d NETWORK_ID=%s".formatted(number, first.approved, networkId))));
+        issuing.file(issuing.record("present " + number + " " + amountAndReference)));
   }
 
   private void untilAcknowledged(int type, Map<Integer, String> elements, Runnable then) {
@@ -220,10 +258,13 @@ final class SimulatedSale {
         });
   }
 
-  private Map<Integer, String> elements(String stan, long amount, Map<Integer, String> more) {
+  private Map<Integer, String> elements(Key key, long amount, Map<Integer, String> more) {
     Map<Integer, String> elements = Switch.purchase(number, amount);
     elements.put(Elements.AMOUNT, MessageDraft.digits(amount, RequestRules.AMOUNT_DIGITS));
-    elements.putAll(Map.of(Elements.STAN, stan, Elements.RRN, rrn));
+    elements.putAll(Map.of(Elements.STAN, key.stan, Elements.RRN, rrn));
+    elements.put(Elements.TRANSMITTED, key.transmitted());
+    elements.put(Elements.LOCAL_DATE, TIME.format(key.local).substring(0, 4));
+    elements.put(Elements.LOCAL_TIME, TIME.format(key.local).substring(4));
     elements.put(Elements.MCC, isShort ? SHORT_MCC : "5411");
     elements.putAll(more);
     return elements;

@@ -40,6 +40,19 @@ class WrongExpiriesTest {
   }
 
   @Test
+  void liftingALockOutStartsTheCountAgainOnEveryAcceptor() throws IOException {
+    issuing.play(FOUR_GUESSES + FIFTH + "; a 0100 1 -> 59");
+    assertThat(WrongExpiries.lockOuts(issuing.ledger, issuing.clock, issuing.token))
+        .containsOnlyKeys("A");
+
+    assertThat(WrongExpiries.lift(issuing.ledger, issuing.clock, issuing.token, "anna")).isTrue();
+
+    assertThat(WrongExpiries.lift(issuing.ledger, issuing.clock, issuing.token, "anna")).isFalse();
+    issuing.play("b 0100 1 14=3006 -> 54; c 0100 1 -> 00");
+    assertThat(ask(directory(issuing.alarms), "2912")).isEqualTo("00");
+  }
+
+  @Test
   void datesCountForADay() throws IOException {
     issuing.play(FOUR_GUESSES + "pass PT23H; " + FIFTH + "; pass PT61M");
     issuing.play("h 0100 1 14=3006 -> 54; a 0100 1 -> 00");

@@ -124,6 +124,40 @@ class CardCommandsTest {
   }
 
   @Test
+  void aRenewalEndsTheOldCardUnlessItsRowKeepsIt() throws IOException {
+    String header = "card,currency,expiry,amount,reference,keep_old_expiry\n";
+    assertThat(load(header + "CARD,EUR,3212,,,yes\n")).isZero();
+    assertThat(load(HEADER + "CARD,EUR,3212,,\n")).isZero();
+    issuing.play(
+        "a 0100 1 -> 00; b 0100 1 14=3212 -> 00; block frozen; block active; c 0100 1 raises=a -> 00");
+    assertThat(run("card", "show", issuing.token, "--json")).isZero();
+    assertThat(text.toString()).contains("\"old_expiry\" : \"2912\"");
+    issuing.play("pass P1107D; d 0100 1 -> 54");
+
+    assertThat(load(header + "CARD,EUR,3512,,,yes\n")).isZero();
+    issuing.play("e 0100 1 14=3212 -> 00");
+    assertThat(load(header + "CARD,EUR,,,,no\n")).isZero();
+    issuing.play("f 0100 1 14=3212 -> 54");
+    assertThat(load(HEADER + "CARD,EUR,3812,,\n")).isZero();
+    issuing.play("g 0100 1 14=3512 -> 54; h 0100 1 14=3812 -> 00");
+    assertThat(load(header + "CARD,EUR,,,,maybe\n")).isEqualTo(1);
+  }
+
+  @Test
+  void aLockOutIsShownAndLifted() throws IOException {
+    for (int month = 1; month <= 5; month++) {
+      issuing.play("g" + month + " 0100 1 14=300" + month + " -> 54");
+    }
+    assertThat(run("card", "show", issuing.token)).isZero();
+    assertThat(text.toString())
+        .containsPattern("status +locked")
+        .containsPattern("locked out +A until 2026-");
+    assertThat(run("card", "unblock", issuing.token)).isZero();
+    assertThat(text.toString()).contains("is now active");
+    issuing.play("a 0100 1 -> 00");
+  }
+
+  @Test
   void aFileWithAWrongRowChangesNothing() throws IOException {
     String cases =
         """

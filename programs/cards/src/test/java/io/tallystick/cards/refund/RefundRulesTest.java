@@ -79,6 +79,16 @@ class RefundRulesTest {
       sale 1 1000, refund 2 1 of=1 in=USD; ok original_differs; 1000
       refund 1 1000, refund 2 1 of=1; ok original_differs; -990
       C: sale 9001 1000, refund 2 1 of=9001 + refund 3 1 of=9002; ok original_not_found original_not_found; 0
+      # The reversal of a refund may repeat the sale that the refund names.
+      sale 1 1000, refund 2 1000 of=1, refund 2 1000 of=1 reversed, refund 3 1000 of=1; ok ok ok ok; 10
+      sale 1 1000 + refund 2 500 of=1 + refund 3 500 + refund 2 500 of=3 reversed, refund 3 500 reversed; ok ok ok ok ok; 1000
+      sale 1 1000 + sale 2 1000, sale 2 1000 of=1 reversed, sale 1 1000 reversed; ok ok ok arn_duplicate; 1000
+      # Only final chargebacks lower what can be refunded.
+      sale 1 1000, dispute B 1 c chargeback 600, dispute A 1 c acceptance 600, refund 2 401 of=1 + refund 3 400 of=1; ok ok ok amount_exceeds_original ok; 4
+      sale 1 1000, dispute B 1 c chargeback 600, days 46, refund 2 401 of=1; ok ok amount_exceeds_original; 400
+      sale 1 1000, dispute B 1 c chargeback 600, refund 2 1000 of=1; ok ok ok; -590
+      sale 1 1000, dispute B 1 c chargeback 600, dispute A 1 c representment 500, refund 2 901 of=1 + refund 3 900 of=1; ok ok ok amount_exceeds_original ok; 9
+      sale 1 1000, dispute B 1 c chargeback 600, dispute B 1 c acceptance 600, refund 2 1000 of=1; ok ok ok ok; 10
       # A sale from before the scheme sets no limit.
       refund 2 1000 of=1; ok; -990
 

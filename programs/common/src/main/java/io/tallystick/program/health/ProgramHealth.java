@@ -1,6 +1,5 @@
 package io.tallystick.program.health;
 
-import java.util.function.Supplier;
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -104,9 +104,15 @@ public final class ProgramHealth {
     append(text, "info", "the build that runs", Map.of(commit, 1L));
     gauges.forEach(
         (name, gauge) -> append(text, name, gauge.help(), Map.of("", gauge.value().getAsLong())));
-    counters.forEach((name, counter) -> append(text, name, counter.help(), labelled(counter.byCode().get(), count -> count)));
- append(text, "failures_total", "failures in the log", Map.of("", counts.failures()));
-    append(text, "alarms_total", "alarms in the log", labelled(counts.alarms(), ServerCounts.Raised::count));
+    counters.forEach(
+        (name, counter) ->
+            append(text, name, counter.help(), labelled(counter.byCode().get(), count -> count)));
+    append(text, "failures_total", "failures in the log", Map.of("", counts.failures()));
+    append(
+        text,
+        "alarms_total",
+        "alarms in the log",
+        labelled(counts.alarms(), ServerCounts.Raised::count));
     append(
         text,
         "alarm_time_seconds",
