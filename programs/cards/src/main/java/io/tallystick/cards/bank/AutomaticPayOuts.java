@@ -38,7 +38,7 @@ import java.util.Set;
  * from the settlements, and one member's failure delays no other. Not thread-safe.
  */
 public final class AutomaticPayOuts {
-  /** A request for approval expires, so it is renewed. */
+  /** Between checks of a pay-out that waits for approval. Another task pays it once approved. */
   private static final Duration BETWEEN_REQUESTS = Duration.ofHours(1);
 
   /** After this time without a file, the copy that booked a pay-out is taken to have ended. */

@@ -8,6 +8,7 @@ import io.tallystick.cards.flow.CardPayments.Purpose;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.window.FourEyes;
 import io.tallystick.cards.window.Netting;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
@@ -22,6 +23,8 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.RequestingLedger;
+import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -127,6 +130,43 @@ class WindowsTest {
     move("ext:NETWORK:EUR", "set:NETWORK:EUR", 15_000);
     assertThat(desk.settle(1, "EUR", "anna").state().state()).isEqualTo(WindowState.SETTLED);
     assertBalances("set", 0, 60_000, 15_000);
+  }
+
+  private WindowDesk deskOf(Requester requester) {
+    return new WindowDesk(new RequestingLedger(ledger, requester));
+  }
+
+  @Test
+  void aDeclinedCoverLeavesEveryRemedyOpenAndOneOfThemSettles() {
+    WindowDesk plain = deskOf(Requester.PERSON);
+    plain.settle(1, "EUR", "anna");
+    plain.cover(1, "EUR", "anna");
+    ledger.declineAll();
+
+    assertThatThrownBy(() -> plain.cover(1, "EUR", "anna")).hasMessageContaining("--again");
+    plain.draw(1, "EUR", "A", "anna");
+    plain.carry(1, "EUR", "anna");
+    deskOf(Requester.PERSON_AGAIN).cover(1, "EUR", "anna");
+
+    assertThat(ledger.approveAll()).hasSize(3).containsOnlyOnce("created").startsWith("created");
+    assertThat(ledger.net("col:A:EUR")).isZero();
+    assertThat(state().covered()).isFalse();
+  }
+
+  @Test
+  void aRequestWhoseIdNamesNoStepStillWaitsAndStaysDeclined() {
+    WindowDesk plain = deskOf(Requester.PERSON);
+    plain.settle(1, "EUR", "anna");
+    StateChange carried = state().next(WindowState.CARRIED, "carried by anna");
+    ledger.submit(FourEyes.change(carried, "", ids, 0)).join();
+    plain.carry(1, "EUR", "anna");
+    assertThat(ledger.waiting()).hasSize(1);
+
+    ledger.declineAll();
+    assertThatThrownBy(() -> plain.carry(1, "EUR", "anna")).hasMessageContaining("--again");
+    deskOf(Requester.PERSON_AGAIN).carry(1, "EUR", "anna");
+    ledger.approveAll();
+    assertThat(state().state()).isEqualTo(WindowState.CARRIED);
   }
 
   @Test

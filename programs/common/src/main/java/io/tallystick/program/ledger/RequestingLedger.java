@@ -72,7 +72,7 @@ public final class RequestingLedger extends ForwardingLedger {
     if (rows.stream().noneMatch(Ops::isApproval)) {
       return submit.apply(rows);
     }
-    Round round = current(this, rows);
+    Round round = current(rows);
     if (isDeclined(round) && requester != Requester.PERSON_AGAIN) {
       throw refused(
           DECLINED,
@@ -89,21 +89,15 @@ public final class RequestingLedger extends ForwardingLedger {
     return submit.apply(round.chain());
   }
 
-  /** The state of a step's latest round. */
-  public static RequestState state(Ledger ledger, List<Posting> chain) {
-    Round round = current(ledger, chain);
-    return isDeclined(round) ? RequestState.DECLINED : round.state();
-  }
-
   private static boolean isDeclined(Round current) {
     return current.number() > 0 && current.state() == RequestState.UNKNOWN;
   }
 
   /** The first round that was not declined. */
-  private static Round current(Ledger ledger, List<Posting> rows) {
+  private Round current(List<Posting> rows) {
     for (int number = 0; number < ROUNDS_MAX; number++) {
       List<Posting> chain = inRound(rows, number);
-      RequestState state = ledger.requestState(chain);
+      RequestState state = requestState(chain);
       if (state != RequestState.DECLINED) {
         return new Round(number, chain, state);
       }

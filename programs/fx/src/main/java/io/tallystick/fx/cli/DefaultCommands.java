@@ -169,7 +169,7 @@ final class DefaultCommands {
     @Option(
         names = "--reference",
         paramLabel = "TEXT",
-        description = "Only to ask again after a second person has declined the request.")
+        description = "Your own reference, for the note of the order.")
     String reference = "";
 
     Repeatable(ProgramContext context) {

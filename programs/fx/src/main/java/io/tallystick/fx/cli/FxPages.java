@@ -1,5 +1,6 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.fx.bank.AnnouncedPayOuts;
 import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.console.DeskDay;
@@ -103,7 +104,14 @@ final class FxPages {
         place.folder.equals(Path.of(DeskFolder.USUAL))
             ? List.of()
             : List.of("--folder", place.folder.toAbsolutePath().normalize().toString());
-    return new DeskDay(ledger, open, nostros, clock.instant(), folder, downloads());
+    return new DeskDay(
+        ledger,
+        open,
+        nostros,
+        clock.instant(),
+        folder,
+        downloads(),
+        AnnouncedPayOuts.beside(place.payments()));
   }
 
   private PageContent queue() {

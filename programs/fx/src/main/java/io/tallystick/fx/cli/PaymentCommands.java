@@ -144,13 +144,9 @@ final class PaymentCommands {
       if (paid.isPresent() && !open.desk().isPaidOut(payment)) {
         return paid.get().report();
       }
-      // After an order this only finds the transfer.
-      PaymentResult result = open.desk().payOut(payment);
-      PaymentReport report =
-          paid.isPresent()
-              ? paid.get().report()
-              : PaymentReport.of(result.outcome()).withFile(payOuts.write(payment, result));
-      return withTransfer(report, ledger, result);
+      PaymentReport report = paid.isPresent() ? paid.get().report() : payOuts.payAtOnce(payment);
+      // This only finds the transfer.
+      return withTransfer(report, ledger, open.desk().payOut(payment));
     }
   }
 }

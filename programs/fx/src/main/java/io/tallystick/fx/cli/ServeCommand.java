@@ -156,6 +156,7 @@ final class ServeCommand extends LedgerCommand {
       Attempts files = Attempts.part(this::takeFiles, log);
       Attempts settlement = Attempts.part(this::settle, log);
       Attempts reports = Attempts.part(() -> service.reports.writeIfChanged(), log);
+      Attempts orders = Attempts.part(() -> service.day.finishPayOuts(), log);
       Attempts day = Attempts.part(() -> service.day.run(tradeFilesRead), log);
       tasks.every(
           PAUSE,
@@ -165,6 +166,7 @@ final class ServeCommand extends LedgerCommand {
                   catchUp(ledger);
                   files.run();
                   settlement.run();
+                  orders.run();
                   day.run();
                   reports.run();
                 } while (service.folders.hasMore());

@@ -137,16 +137,13 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
    * @param note of the order, before its number
    */
   private Action order(Action action, String note) {
-    action.asks(
-        Field.text("reference", "Reference, to ask again after a decline", "")
-            .as("--reference")
-            .optional());
     return actions
         .atDesk(action)
         .concerns(bank())
         .books(
             Term.marker(Code.DEFAULT_ORDER, note + " as order ", ""),
-            Term.approval(Code.DEFAULT_APPROVAL, Accounts.TURNED));
+            Term.approval(Code.DEFAULT_APPROVAL, Accounts.TURNED),
+            Term.routine(Code.DEFAULT_APPROVAL));
   }
 
   private Action cover(Offer offer) {

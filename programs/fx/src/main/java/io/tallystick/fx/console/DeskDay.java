@@ -1,10 +1,12 @@
 package io.tallystick.fx.console;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bank.AnnouncedPayOuts;
 import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.position.PositionReader;
 import io.tallystick.fx.desk.settle.Settlement;
 import io.tallystick.fx.desk.settle.Waiting;
@@ -34,6 +36,7 @@ public final class DeskDay {
   private final PageClock clock;
   private final List<String> folderOption;
   private final Downloads downloads;
+  private final AnnouncedPayOuts announced;
   private Funding funding;
   private List<Waiting> waiting;
   private List<Defaulter> defaulters;
@@ -49,7 +52,9 @@ public final class DeskDay {
       NostroAccounts nostros,
       Instant now,
       List<String> folderOption,
-      Downloads downloads) {
+      Downloads downloads,
+      AnnouncedPayOuts announced) {
+    this.announced = announced;
     this.downloads = downloads;
     this.ledger = ledger;
     this.desk = open.desk();
@@ -85,6 +90,10 @@ public final class DeskDay {
 
   List<String> folderOption() {
     return folderOption;
+  }
+
+  List<Payment> payOutsWithoutOrder() {
+    return announced.withoutOrder(desk);
   }
 
   Downloads downloads() {

@@ -3,6 +3,7 @@ package io.tallystick.fx.console;
 import io.tallystick.fx.day.ScheduledDay;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
 import io.tallystick.fx.desk.money.RecordedFunds;
+import io.tallystick.fx.desk.money.Payment;
 import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.load.Member;
 import io.tallystick.fx.trade.NearMiss;
@@ -49,6 +50,11 @@ record DeskTasks(DeskDay day, DeskActions actions) {
     tasks.addAll(closes());
     tasks.addAll(cash());
     tasks.addAll(new ManualDay(day, actions).tasks());
+    for (Payment one : day.payOutsWithoutOrder()) {
+      tasks.add(
+          BankTasks.withoutOrder(
+              one.reference(), day.money(one.amount(), one.currency()), one.bank()));
+    }
     tasks.addAll(unmatched());
     tasks.addAll(new BankTasks(day.nostros()).all(Links.BANKS, this::addDebt));
     return tasks;

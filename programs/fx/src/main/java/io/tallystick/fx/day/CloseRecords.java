@@ -25,7 +25,15 @@ public final class CloseRecords {
       records.schedule(valueDate);
     }
     DayClose close = desk.closeDay(valueDate);
-    if (isOpen && desk.defaults().lastEnded().equals(Optional.of(valueDate))) {
+    if (isOpen) {
+      keepBack(desk, valueDate);
+    }
+    return close;
+  }
+
+  /** Records what the latest close keeps back. The first record stands. */
+  void keepBack(Desk desk, LocalDate valueDate) {
+    if (desk.defaults().lastEnded().equals(Optional.of(valueDate))) {
       List<LongBalance> kept =
           desk.defaults().payOuts().payable().stream()
               .filter(one -> one.keptBack() > 0)
@@ -35,7 +43,6 @@ public final class CloseRecords {
         records.keepBack(valueDate, kept);
       }
     }
-    return close;
   }
 
   /** Whether a server pays out after this close. Only the latest close has pay-outs. */

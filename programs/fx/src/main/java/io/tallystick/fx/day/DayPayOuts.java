@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
  * delays no other. Not thread-safe.
  */
 final class DayPayOuts {
-  /** A request for approval expires, so it is renewed. */
+  /** Between checks of a pay-out that waits for approval. Another task pays it once approved. */
   private static final Duration BETWEEN_REQUESTS = Duration.ofHours(1);
 
   /** After this time without a file, the server that booked a pay-out is taken to have ended. */
@@ -96,6 +96,11 @@ final class DayPayOuts {
         attempt(payment);
       }
     }
+  }
+
+  /** Writes the orders of manual pay-outs whose command ended after the booking. */
+  void finishManual() throws IOException {
+    payOuts.finish(day.events()::ordered);
   }
 
   private void begin(Round next) {

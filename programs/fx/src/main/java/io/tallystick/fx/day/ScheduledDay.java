@@ -95,6 +95,11 @@ public final class ScheduledDay {
     }
   }
 
+  /** Writes the orders that manual pay-outs still lack, with or without the table {@code day}. */
+  public void finishPayOuts() throws IOException {
+    payOuts.finishManual();
+  }
+
   /** Whether a close is so late that it waits for an operator. */
   public static boolean isOverdue(Instant closing, Instant now) {
     return CloseTiming.of(closing, closing, closing, now) == CloseTiming.TOO_LATE;
@@ -232,6 +237,8 @@ public final class ScheduledDay {
       if (scheduled.computeIfAbsent(valueDate, records::isScheduled)
           && reported.add(valueDate)
           && records.fixed(records.lastRound(valueDate)).isEmpty()) {
+        // The command of a manual close may have ended before this record.
+        closes.keepBack(desk, valueDate);
         report(valueDate);
       }
     }

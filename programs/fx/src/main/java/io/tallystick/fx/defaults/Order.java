@@ -23,11 +23,14 @@ public sealed interface Order {
     return note();
   }
 
+  /** Equal for rival requests, which differ only in their amount or reference. */
+  String matter();
+
   /**
    * Distinguishes orders with equal terms.
    *
    * @param number from {@link DefaultBook#nextOrder}
-   * @param reference the operator's, to ask again after a request was declined; may be empty
+   * @param reference the operator's; may be empty
    */
   record Serial(int number, String reference) {
     @Override
@@ -41,12 +44,22 @@ public sealed interface Order {
     public String note() {
       return "suspend " + bank + " as " + serial;
     }
+
+    @Override
+    public String matter() {
+      return "suspend " + bank + ' ' + serial.number();
+    }
   }
 
   record Reinstate(String bank, Serial serial) implements Order {
     @Override
     public String note() {
       return "reinstate " + bank + " as " + serial;
+    }
+
+    @Override
+    public String matter() {
+      return "reinstate " + bank + ' ' + serial.number();
     }
   }
 
@@ -58,6 +71,11 @@ public sealed interface Order {
     @Override
     public String note() {
       return "share-loss " + bank + ' ' + currency + ' ' + amount.toPlainString() + " as " + serial;
+    }
+
+    @Override
+    public String matter() {
+      return "share-loss " + bank + ' ' + currency + ' ' + serial.number();
     }
   }
 
@@ -90,6 +108,11 @@ public sealed interface Order {
         left.put(words[at + 1], new BigDecimal(words[at + 2]));
       }
       return new WriteOff(words[1], words[2], new BigDecimal(words[3]), left, serial);
+    }
+
+    @Override
+    public String matter() {
+      return "write-off " + bank + ' ' + currency + ' ' + serial.number();
     }
   }
 
@@ -129,6 +152,11 @@ public sealed interface Order {
     @Override
     public String key() {
       return key(bank, reference);
+    }
+
+    @Override
+    public String matter() {
+      return key();
     }
 
     public static String key(String bank, String reference) {

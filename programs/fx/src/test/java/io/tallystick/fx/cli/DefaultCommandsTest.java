@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.bank.DeskPayOuts;
+import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PressedButton;
@@ -150,6 +154,44 @@ class DefaultCommandsTest {
     run("value-date open 2026-11-12");
     assertThat(run("value-date close 2026-11-12")).isOne();
     now = now.plusSeconds(3_600);
+  }
+
+  @Test
+  void aDeclinedStepIsRequestedAgainAndOnlyOneOfItsRequestsSettles() {
+    run("default suspend D");
+    ledger.declineAll();
+    assertThat(run("default suspend D")).isEqualTo(1);
+    assertThat(text).contains("request_declined", "--again");
+
+    assertThat(run("default suspend D --again --fail-if-waiting")).as(text).isEqualTo(4);
+    run("default suspend D --reference second");
+
+    assertThat(ledger.waiting().stream().map(ledger::approve))
+        .containsExactly("created", "exists_with_different_user_data_128");
+  }
+
+  @Test
+  void aPayOutWhoseCommandEndedIsATaskUntilTheServerHasWrittenItsOrder() throws IOException {
+    DeskFolder place = new DeskFolder(folder.resolve("fx"));
+    Files.writeString(place.payments(), "a file in place of the folder");
+    assertThat(run("pay-out A USD 20 --reference out")).as(text).isNotZero();
+    assertThat(run("pay-out A USD 20000 --reference refused")).isEqualTo(1);
+    assertThat(page("now")).containsOnlyOnce("lacks its order").contains("pay-out out of");
+    Files.delete(place.payments());
+
+    DeskRules rules = place.rules(ledger);
+    OpenDesk open = new OpenDesk(Desk.open(ledger, rules, place.snapshot(), () -> now), rules);
+    OrderFolder orders = OrderFolder.ofServer(place.bank(), rules.calendars());
+    DeskPayOuts server =
+        new DeskPayOuts(ledger, open, new DeskBank(open), orders, place.payments());
+    List<Path> written = new ArrayList<>();
+    server.finish((payment, file) -> written.add(file));
+    server.finish((payment, file) -> written.add(file));
+
+    assertThat(written)
+        .singleElement()
+        .satisfies(one -> assertThat(one).content().contains(">20.00<"));
+    assertThat(page("now")).doesNotContain("lacks its order");
   }
 
   @Test

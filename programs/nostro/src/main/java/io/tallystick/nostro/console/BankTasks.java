@@ -49,6 +49,7 @@ public final class BankTasks {
       }
     }
     debts.forEach(debt -> tasks.add(debt(debt, memberPage, payIn)));
+    tasks.addAll(new OrderSteps(accounts).unsent());
     if (orders > 0) {
       tasks.add(
           new Task(
@@ -58,6 +59,14 @@ public final class BankTasks {
               .see("Orders", Address.of(TreasuryPages.NAME, "orders.state", "Ordered")));
     }
     return tasks;
+  }
+
+  /** The task of a pay-out that is booked, and whose order is not written yet. */
+  public static Task withoutOrder(String reference, Cell amount, String payee) {
+    return new Task(
+        Tone.WARN,
+        "The pay-out %s of %s to %s lacks its order".formatted(reference, amount.phrase(), payee),
+        "The money is booked, and the server writes the order within seconds. If this task stays, the server's log has the cause. Do not pay again.");
   }
 
   /** The task of a member's debt. The parameters are those of {@link #all}. */

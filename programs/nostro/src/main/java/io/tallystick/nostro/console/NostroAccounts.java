@@ -9,6 +9,7 @@ import io.tallystick.nostro.ledger.ManualPayIn;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.ledger.Registers;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.reconcile.Reconciler;
@@ -74,6 +75,11 @@ public final class NostroAccounts {
     return tables.nostros();
   }
 
+  /** The first word of the program's commands. */
+  String program() {
+    return money.program();
+  }
+
   /** The arguments of a command below {@code bank}. */
   List<String> command(String... words) {
     return Stream.concat(Stream.of(money.program(), "bank"), Stream.of(words)).toList();
@@ -98,6 +104,16 @@ public final class NostroAccounts {
   /** The notes of the transfers that wait for approval. */
   List<String> waitingNotes() {
     return ledger.awaitingApproval().stream().map(WaitingRow::note).toList();
+  }
+
+  /** The orders whose money has not moved. */
+  List<OrderLine> unpaid() {
+    return OrderLine.unpaid(ledger, new OrderRequests(ledger, money, orders));
+  }
+
+  /** The order of a pay-out whose money has moved. */
+  Optional<OrderBook.Placed> placed(String payOut) {
+    return orders.find(payOut);
   }
 
   /** An order that was sent, by its name. */

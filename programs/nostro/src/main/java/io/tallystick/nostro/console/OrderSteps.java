@@ -4,12 +4,16 @@ import io.tallystick.nostro.desk.OrderLine;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.console.action.Action;
+import io.tallystick.program.file.Announcements;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Ends payment orders that the bank's messages leave open. */
 record OrderSteps(NostroAccounts accounts) {
@@ -22,12 +26,7 @@ record OrderSteps(NostroAccounts accounts) {
       OrderLine line = newestFirst.get(at);
       PaymentOrder order = line.order();
       if (line.state().equals(OrderLine.NOT_APPROVED)) {
-        tasks.add(
-            new Task(
-                    Tone.WARN,
-                    "The order " + name(order) + " was not approved",
-                    "It was declined, or has expired. No money has moved.")
-                .step("If it is not to be paid", withdraw(order)));
+        tasks.add(notApproved(order));
       } else if (line.state().equals(OrderState.ORDERED.text()) && line.remark().isEmpty()) {
         tasks.add(
             new Task(
@@ -40,6 +39,53 @@ record OrderSteps(NostroAccounts accounts) {
     return tasks;
   }
 
+  /** The tasks of orders that the bank lacks: their file is not written, or was not approved. */
+  List<Task> unsent() {
+    Stream<Task> unwritten =
+        new Announcements(accounts.orderFolder())
+            .payOuts().stream()
+                .flatMap(payOut -> accounts.placed(payOut).stream())
+                .filter(placed -> placed.progress().mayBeUnsent())
+                .map(Placed::order)
+                .map(one -> BankTasks.withoutOrder(one.reference(), amount(one), payee(one)));
+    Stream<Task> notApproved =
+        accounts.unpaid().stream()
+            .filter(line -> line.state().equals(OrderLine.NOT_APPROVED))
+            .map(line -> notApproved(line.order()));
+    return Stream.concat(unwritten, notApproved).limit(TASKS_MAX).toList();
+  }
+
+  /** A return is requested again from its open item. */
+  private Task notApproved(PaymentOrder order) {
+    Task task =
+        new Task(
+            Tone.WARN,
+            "The order " + name(order) + " was not approved",
+            "It was declined, or has expired. No money has moved, and the server does not request it again.");
+    if (!order.isToPayer()) {
+      task.step("If it is to be paid after all", requestAgain(order));
+    }
+    return task.step("If it is not to be paid", withdraw(order));
+  }
+
+  private Action requestAgain(PaymentOrder order) {
+    List<String> words =
+        List.of(
+            accounts.program(),
+            "member",
+            "pay-out",
+            order.payee().member(),
+            order.payee().currency(),
+            amount(order).number().toPlainString(),
+            "--reference=" + order.reference(),
+            RequestOptions.AGAIN);
+    return new Action(
+            "Request again", "Asks the approvers again for the order " + name(order) + '.', words)
+        .then(order.nostro().use() == Nostro.Use.COLLATERAL ? List.of("--collateral") : List.of())
+        .concerns(order.payOut())
+        .previewed();
+  }
+
   /** Adds the one decision that fits an order whose fate is in doubt. */
   Task inDoubt(Task task, Placed placed) {
     return placed.progress().isDebited()
@@ -48,11 +94,15 @@ record OrderSteps(NostroAccounts accounts) {
   }
 
   private static String name(PaymentOrder order) {
-    return order.reference()
-        + " of "
-        + Cell.money(order.amount(), order.payee().currency(), order.scale()).phrase()
-        + " to "
-        + (order.isToPayer() ? "its payer" : order.payee().member());
+    return order.reference() + " of " + amount(order).phrase() + " to " + payee(order);
+  }
+
+  private static Cell amount(PaymentOrder order) {
+    return Cell.money(order.amount(), order.payee().currency(), order.scale());
+  }
+
+  private static String payee(PaymentOrder order) {
+    return order.isToPayer() ? "its payer" : order.payee().member();
   }
 
   private Action reject(PaymentOrder order) {

@@ -63,7 +63,8 @@ public record OrderLine(
     return Instant.ofEpochSecond(0, timeNs).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  private static List<OrderLine> unpaid(Ledger ledger, OrderRequests requests) {
+  /** The orders whose money has not moved, oldest first. */
+  public static List<OrderLine> unpaid(Ledger ledger, OrderRequests requests) {
     List<Unpaid> before = requests.unpaid();
     if (before.stream().noneMatch(one -> one.stage() == Stage.AWAITING_APPROVAL)) {
       return before.stream().map(OrderLine::line).toList();

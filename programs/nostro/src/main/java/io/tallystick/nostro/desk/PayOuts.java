@@ -238,7 +238,7 @@ public final class PayOuts {
   private Optional<Paid> book(
       PaymentOrder order, MemberPayment payment, List<Posting> rows, long writer)
       throws IOException {
-    Closeable announced = folder.announce(order.payOut(), writer);
+    Closeable announced = folder.announcements().announce(order.payOut(), writer);
     try (announced) {
       try {
         payment.move(rows);
@@ -252,7 +252,7 @@ public final class PayOuts {
         return Optional.of(
             new Paid(PaymentOutcome.DONE, Optional.of(file), Optional.of(placed.progress())));
       }
-      folder.retract(order.payOut(), writer);
+      folder.announcements().retract(order.payOut(), writer);
     }
     return repeat(PayOut.of(order));
   }

@@ -119,7 +119,7 @@ public final class DefaultProcedure {
   /**
    * Stops a bank's trades from settling, and turns its short positions into debts.
    *
-   * @param reference empty, except to ask again after a request was declined
+   * @param reference the operator's, for the note; may be empty
    */
   public PaymentOutcome suspend(String bank, String reference) {
     List<Ended> ended = begin(bank);
@@ -215,6 +215,7 @@ public final class DefaultProcedure {
                         ids.of("default/order/" + order.key()), Code.DEFAULT_ORDER, Accounts.none())
                     .with(new UserData(ids.digest(order.note()), 0, 0))
                     .with(order.note()),
+Posting.of(ids.of("default/matter/" + order.matter()), Code.DEFAULT_APPROVAL, Accounts.none()).with(new UserData(ids.digest(order.note()), 0, 0)),
                 Posting.of(
                     ids.of("control/default/" + order.key()),
                     Code.DEFAULT_APPROVAL,
@@ -228,7 +229,7 @@ public final class DefaultProcedure {
       return PaymentOutcome.WAITING;
     }
     if (result.isTakenOtherwise()) {
-      throw referenceUsed("a cover with other terms");
+      throw referenceUsed("the same step with other terms");
     }
     if (!result.isSettled()) {
       throw Refusals.error("order", result);

@@ -71,7 +71,7 @@ public final class PaymentRows {
   }
 
   /** The first row of a pay-out. Its digest distinguishes pay-outs with the same reference. */
-  Posting reservation(Payment payment) {
+  public Posting reservation(Payment payment) {
     Id digest = ids.digest("out/" + key(payment) + '/' + payment.amount());
     return Posting.of(outId(payment), Code.PAY_OUT, Accounts.none())
         .with(new UserData(digest, 0, 0))
