@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Seeds;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
@@ -25,6 +26,7 @@ import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.protocol.policy.Approval;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ class InMemoryLedgerTest {
   private static final int REQUESTS = 120;
   private static final String APPROVALS = "/v1/accounts/" + Ops.CONTROL + "/approvals";
   private static final Set<String> LIMITED = Set.of("debits_must_not_exceed_credits");
+  private static final String DECLINES = "/v1/accounts/" + Ops.CONTROL + "/declines";
   private static final Predicate<Settled> IS_OURS = one -> one.code() != Codes.CARD_CORRECTION;
   private static final List<AccountDraft> ACCOUNTS =
       List.of(
@@ -81,30 +84,51 @@ class InMemoryLedgerTest {
       Set<String> seen = new HashSet<>();
       for (int request = 1; request <= REQUESTS; request++) {
         List<Posting> rows = nextBody();
-        List<RowResult> expected = remote.submitForAmounts(rows);
-        assertThat(withoutTimes(memory.submitForAmounts(rows)))
-            .as("request %d: %s", request, rows)
-            .isEqualTo(withoutTimes(expected));
-        expected.forEach(row -> seen.add(row.result()));
+        List<?> expected = submit(remote, rows);
+        assertThat(submit(memory, rows)).as("request %d: %s", request, rows).isEqualTo(expected);
+        expected.forEach(
+            row -> seen.add(row instanceof RowResult result ? result.result() : row.toString()));
+        if (rows.stream().anyMatch(Ops::isApproval) && Ops.chain(rows).equals(rows)) {
+          assertThat(memory.requestState(rows))
+              .as("state of %s", rows)
+              .isEqualTo(remote.requestState(rows));
+        }
         if (request % 10 == 0) {
           assertThat(memory.awaitingApproval()).isEqualTo(remote.awaitingApproval());
-          memory.approveAll();
-          approveAll(second);
+          boolean declines = request % 20 == 0;
+          memory.waiting().forEach(declines ? memory::decline : memory::approve);
+          decideAll(second, declines);
         }
       }
       assertThat(reads(memory)).containsExactlyElementsOf(reads(remote));
       assertThat(seen)
-          .contains("created", "exists", "waiting", "id_already_failed", "authorisation_required");
+          .contains(
+              "created",
+              "exists",
+              "waiting",
+              "id_already_failed",
+              "authorisation_required",
+              "request_declined");
     }
   }
 
-  private void approveAll(LedgerClient client) throws IOException {
+  /** The rows' results, or the code of the error. */
+  private static List<?> submit(Ledger ledger, List<Posting> rows) {
+    try {
+      return withoutTimes(ledger.submitForAmounts(rows));
+    } catch (TallystickException e) {
+      return List.of(e.code());
+    }
+  }
+
+  private void decideAll(LedgerClient client, boolean declines) throws IOException {
     for (JsonNode request : client.api().get(APPROVALS).path("waiting")) {
       ApprovalStatement statement = ApprovalStatement.of(request);
-      String signature = Base64.getEncoder().encodeToString(approver.sign(statement.bytes()));
+      byte[] signed = declines ? Approval.decline(statement.bytes()) : statement.bytes();
+      String signature = Base64.getEncoder().encodeToString(approver.sign(signed));
       SignedDesk.post(
           client,
-          APPROVALS + "/" + statement.id().toHex(),
+          (declines ? DECLINES : APPROVALS) + "/" + statement.id().toHex(),
           "{\"key\":\"%s\",\"signature\":\"%s\"}".formatted(KeyIds.text(approver.id()), signature));
     }
   }

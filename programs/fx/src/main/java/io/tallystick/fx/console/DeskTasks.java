@@ -2,8 +2,8 @@ package io.tallystick.fx.console;
 
 import io.tallystick.fx.day.ScheduledDay;
 import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.money.RecordedFunds;
 import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.desk.money.RecordedFunds;
 import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.load.Member;
 import io.tallystick.fx.trade.NearMiss;

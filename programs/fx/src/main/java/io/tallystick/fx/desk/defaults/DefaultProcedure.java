@@ -215,7 +215,11 @@ public final class DefaultProcedure {
                         ids.of("default/order/" + order.key()), Code.DEFAULT_ORDER, Accounts.none())
                     .with(new UserData(ids.digest(order.note()), 0, 0))
                     .with(order.note()),
-Posting.of(ids.of("default/matter/" + order.matter()), Code.DEFAULT_APPROVAL, Accounts.none()).with(new UserData(ids.digest(order.note()), 0, 0)),
+                Posting.of(
+                        ids.of("default/matter/" + order.matter()),
+                        Code.DEFAULT_APPROVAL,
+                        Accounts.none())
+                    .with(new UserData(ids.digest(order.note()), 0, 0)),
                 Posting.of(
                     ids.of("control/default/" + order.key()),
                     Code.DEFAULT_APPROVAL,
