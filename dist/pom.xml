@@ -72,6 +72,22 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- The desk's FIX dictionary, for the banks' engines. The desk derives it from QuickFIX/J's. -->
+            <id>fix-dictionary</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <java classname="io.tallystick.fx.fix.FixDictionary" fork="true" failonerror="true">
+                  <classpath>
+                    <fileset dir="${root}/programs/fx/target" includes="tallystick-fx-${project.version}.jar,lib/*.jar"/>
+                  </classpath>
+                  <arg value="${project.build.directory}/fix"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -101,6 +101,11 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>${project.build.directory}/fix</directory>
+      <outputDirectory>conf/fix</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>${root}/cluster-config/src/main/resources</directory>
       <includes><include>*.conf</include><include>*.yml</include><include>*.yaml</include><include>*.json</include></includes>
       <outputDirectory>conf</outputDirectory>
