@@ -243,7 +243,7 @@ groups:
       - alert: TallystickProgramUrgentAlarm
         expr: |
           time() - tallystick_program_alarm_time_seconds{
-            code=~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95|control_policy_unsafe"
+            code=~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95|window_held|control_policy_unsafe"
           } < 3600
         labels: {severity: critical}
         annotations:
@@ -251,7 +251,7 @@ groups:
       - alert: TallystickProgramAlarm
         expr: |
           time() - tallystick_program_alarm_time_seconds{
-            code!~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95|control_policy_unsafe"
+            code!~"bank_short|close_overdue|currency_short|pay_out_refused|bank_entry|holds_share_reached|cap_95|window_held|control_policy_unsafe"
           } < 3600
         labels: {severity: warning}
         annotations:

@@ -1,5 +1,7 @@
 package io.tallystick.cards.audit;
 
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.card.FileApproval;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
@@ -122,9 +124,14 @@ public final class ChainAudit {
 
   private static boolean isRepayment(Movement moved) {
     return moved.credit().equals(CardholderAccounts.debt(moved.debit()))
+        || (Accounts.isCovered(moved.debit()) && moved.credit().equals(network(moved)))
         || (Target.isFunds(moved.debit())
             && Target.isDebt(moved.credit())
             && owner(moved.debit()).equals(owner(moved.credit())));
+  }
+
+  private static String network(Movement moved) {
+    return Accounts.settlement(MemberName.NETWORK, moved.ledger());
   }
 
   /** The member and currency in the name of an account. */
@@ -138,20 +145,39 @@ public final class ChainAudit {
       return false;
     }
     Map<String, BigInteger> collected = new HashMap<>();
-    for (ChainRow row : chain.subList(1, chain.size())) {
+    for (int at = 1; at < chain.size(); at++) {
+      ChainRow row = chain.get(at);
       Movement moved = row.transfer().movement();
+      if (isClaim(chain.get(at - 1), row)) {
+        continue;
+      }
       boolean pays = AccountKind.SETTLEMENT.includes(moved.debit());
       Movement in = pays ? moved : moved.back();
       if (!row.isOwn()
           || !AccountKind.SETTLEMENT.includes(in.debit())
           || !AccountKind.POSITION.includes(in.credit())
-          || !owner(in.debit()).equals(owner(in.credit()))) {
+          || !(owner(in.debit()).equals(owner(in.credit()))
+              || (at + 1 < chain.size() && isClaim(row, chain.get(at + 1))))) {
         return false;
       }
       collected.merge(
           moved.ledger(), BigInteger.valueOf(pays ? in.amount() : -in.amount()), BigInteger::add);
     }
     return collected.values().stream().allMatch(sum -> sum.signum() == 0);
+  }
+
+  /** Whether the network pays a member's position, and the next row makes that the member's debt. */
+  private static boolean isClaim(ChainRow cover, ChainRow claim) {
+    Movement paid = cover.transfer().movement();
+    if (!claim.isOwn()
+        || !paid.debit().equals(network(paid))
+        || !AccountKind.POSITION.includes(paid.credit())) {
+      return false;
+    }
+    String member = Accounts.memberOf(paid.credit());
+    String currency = paid.ledger();
+    return claim.transfer().movement().equals(
+        new Movement(Accounts.debt(member, currency), Accounts.covered(member, currency), paid.amount(), currency));
   }
 
   private static Optional<Id> funding(List<ChainRow> chain, int at) {

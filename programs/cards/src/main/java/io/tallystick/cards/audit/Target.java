@@ -1,5 +1,6 @@
 package io.tallystick.cards.audit;
 
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Movement;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** The accounts whose credits give a member or a cardholder money. */
 public enum Target {
-  /** A settlement account, collateral, or a member's debt. */
+  /** A settlement account, collateral, a member's debt, or the network's claim on a member. */
   FUNDS("pay-in", "an approval or a bank entry"),
   POSITION("correction", "an approval or a clearing record"),
   /** A card, or its debt. */
@@ -43,7 +44,7 @@ public enum Target {
     if (AccountKind.POSITION.includes(account)) {
       return Optional.of(POSITION);
     }
-    return isFunds(account) || isDebt(account) ? Optional.of(FUNDS) : Optional.empty();
+    return isFunds(account) || isDebt(account) || Accounts.isCovered(account) ? Optional.of(FUNDS) : Optional.empty();
   }
 
   static boolean isFunds(String account) {

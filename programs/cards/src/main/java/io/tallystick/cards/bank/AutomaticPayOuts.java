@@ -1,12 +1,20 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.cards.flow.CardPayments.Purpose;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.nostro.ledger.OrderBook;
+import java.util.function.Supplier;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.program.forgotten.Due;
+import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.exchange.PaymentFile;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.DuePayOuts;
-import io.tallystick.cards.flow.DuePayOuts.Withheld;
+
 import io.tallystick.cards.table.TableName;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
@@ -34,7 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Pays creditors out after each settlement, where the table {@code funding} says so. It runs apart
+ * Pays creditors out after each settlement, where the table {@code funding} says so, and returns collateral once that is approved. It runs apart
  * from the settlements, and one member's failure delays no other. Not thread-safe.
  */
 public final class AutomaticPayOuts {
@@ -44,6 +52,9 @@ public final class AutomaticPayOuts {
   /** After this time without a file, the copy that booked a pay-out is taken to have ended. */
   private static final Duration TO_WRITE = Duration.ofMinutes(1);
 
+  /** A pay-out that the gate refuses for so long is withheld again, well before it is given up. */
+  private static final Duration AT_GATE_MAX = Duration.ofDays(4);
+
   private final Ledger ledger;
   private final CardBank bank;
   private final Path folder;
@@ -51,14 +62,26 @@ public final class AutomaticPayOuts {
   private final Results results;
   private final Catalogue catalogue;
   private final DuePayOuts payOuts;
+  private final PayOutPlan plan;
   private final CardPayments payments;
   private final Retries<Payment> retries;
   private final Map<Payment, Instant> requested = new HashMap<>();
+
+  /** By member and currency, the withheld amount that was reported last. */
+  private Map<List<String>, Long> reported = Map.of();
 
   /** By currency, since when it is paid out without a break, as of {@link #version}. */
   private Map<String, Long> sinceNs = Map.of();
 
   private int version;
+
+  /**
+   * Nets that are not paid out now.
+   *
+   * @param payment all that is withheld from a member in a currency
+   * @param owes its minor units in closed windows of that currency
+   */
+  public record Withheld(Payment payment, long owes, String reason) {}
 
   /** Receives what happens to each pay-out. */
   public interface Results {
@@ -84,6 +107,7 @@ public final class AutomaticPayOuts {
     this.results = results;
     this.catalogue = new Catalogue(ledger);
     this.payOuts = new DuePayOuts(ledger);
+    this.plan = new PayOutPlan(ledger, bank, payOuts);
     this.payments = new CardPayments(ledger);
     this.retries = new Retries<>(clock);
   }
@@ -91,10 +115,13 @@ public final class AutomaticPayOuts {
   /** Orders what is due. A pay-out that is refused is tried again in later rounds. */
   public void run(String who) throws IOException {
     catalogue.inForce(TableName.FUNDING, Long.MAX_VALUE).ifPresent(this::readSince);
-    if (sinceNs.isEmpty()) {
-      return;
+    if (!sinceNs.isEmpty()) {
+      if (payOuts.fix(sinceNs)) {
+// A net first repays its member's debt.
+bank.collectDebts(ledger);
+}
+      release();
     }
-    payOuts.fix(sinceNs, this::withheld);
     List<Payment> due = payOuts.due();
     requested.keySet().retainAll(new HashSet<>(due));
     List<Payment> now = due.stream().filter(this::isDue).toList();
@@ -111,21 +138,37 @@ public final class AutomaticPayOuts {
         pay(payment, tables, orders, who);
         retries.succeeded(payment);
       } catch (TallystickException e) {
-        refused(payment, e);
+        refused(payment, e, who);
       }
     }
   }
 
-  private void withheld(Withheld part) {
-    results.withheld(part);
-    Payment rest = part.payment();
+  private void release() {
+    Map<List<String>, Long> rests = new HashMap<>();
+    for (PayOutPlan.Plan currency : plan.read(sinceNs.keySet())) {
+      for (PayOutPlan.Line line : currency.lines()) {
+        if (line.spent() + line.share() > 0) {
+          payOuts.release(line.account(), line.spent(), line.share()).forEach(this::setOff);
+        }
+        List<String> key = List.of(line.account().member(), currency.currency());
+        rests.put(key, line.rest());
+        if (line.rest() > reported.getOrDefault(key, 0L)) {
+          results.withheld(new Withheld(payOuts.next(line.account(), line.rest()), line.owes(), line.reason()));
+        }
+      }
+    }
+    reported = rests;
+  }
+
+  /** A net that is never paid out counts against a pay-out that a recovery has forgotten. */
+  private void setOff(Payment spent) {
     bank.money(ledger)
         .orders()
         .forgotten()
         .payOuts()
         .withheld(
             new PayOutTerms(
-                rest.member(), rest.currency(), rest.reference(), rest.amount(), List.of()));
+                spent.member(), spent.currency(), spent.reference(), spent.amount(), List.of()));
   }
 
   private void readSince(Settled latest) {
@@ -151,14 +194,19 @@ public final class AutomaticPayOuts {
 
   private boolean isDue(Payment payment) {
     Instant last = requested.get(payment);
-    return sinceNs.containsKey(payment.currency())
-        && retries.isDue(payment)
-        && (last == null || !clock.instant().isBefore(last.plus(BETWEEN_REQUESTS)));
+    return retries.isDue(payment)
+        && (last == null || !clock.instant().isBefore(last.plus(BETWEEN_REQUESTS)))
+        && (sinceNs.containsKey(payment.currency()) || use(payment) == Use.COLLATERAL);
+  }
+
+  private Use use(Payment payment) {
+    return payments.purpose(payment) == Purpose.COLLATERAL ? Use.COLLATERAL : Use.SETTLEMENT;
   }
 
   private void pay(Payment payment, BankTables tables, PayOuts orders, String who)
       throws IOException {
-    boolean hasNostro = tables.payingFrom(payment.currency(), Use.SETTLEMENT).isPresent();
+    Use use = use(payment);
+    boolean hasNostro = tables.payingFrom(payment.currency(), use).isPresent();
     if (hasNostro && payments.isPaidOut(payment)) {
       // Repeating it would send the order again, as a possible duplicate.
       payOuts.end(payment);
@@ -166,12 +214,13 @@ public final class AutomaticPayOuts {
     }
     PayOut payOut =
         new PayOut(payment.member(), payment.currency(), payment.amount(), payment.reference());
-    if (!payments.isPaidOut(payment)
-        && orders.isPaidByBank(payOut, Use.SETTLEMENT, () -> payOuts.since(payment))) {
+    Supplier<Due> since =
+        () -> use == Use.COLLATERAL ? Due.at(payOuts.fixedNs(payment)) : payOuts.since(payment);
+    if (!payments.isPaidOut(payment) && orders.isPaidByBank(payOut, use, since)) {
       payOuts.end(payment);
       return;
     }
-    Optional<Paid> paid = orders.payByOrder(payOut, Use.SETTLEMENT, who);
+    Optional<Paid> paid = orders.payByOrder(payOut, use, who);
     if (paid.isEmpty()) {
       payAtOnce(payment, who);
     } else if (paid.get().outcome() != PaymentOutcome.WAITING) {
@@ -183,9 +232,6 @@ public final class AutomaticPayOuts {
   }
 
   private void payAtOnce(Payment payment, String who) throws IOException {
-    if (!payments.isPaidOut(payment)) {
-      payOuts.refuseShortfall(payment);
-    }
     boolean isOwn = payments.payOut(payment, who) == PaymentOutcome.DONE;
     Settled paid = payments.paidOut(payment);
     if (!isOwn && PayOuts.leavesFileToOperator(ledger, paid, payment.reference())) {
@@ -198,19 +244,44 @@ public final class AutomaticPayOuts {
     }
   }
 
-  private void refused(Payment payment, TallystickException reason) {
+  private void refused(Payment payment, TallystickException reason, String who) {
     if (Failures.isOutage(reason)) {
       throw reason;
     }
+    String code = reason.code();
+    boolean lacksMoney = Set.of(Treasury.FUNDS_MISSING, "nostro_short").contains(code);
+    boolean isAtGate = PayOutGate.CODES.contains(code);
     boolean isOvertaken =
-        Set.of("funds_missing", "window_unfunded", CardPayments.OVER_LIMIT).contains(reason.code())
+        (lacksMoney || isAtGate || Set.of(CardPayments.OVER_LIMIT, "collateral_needed").contains(code))
             && payments.isPaidOut(payment);
-    if (!isOvertaken && retries.failed(payment, reason.code())) {
+    if (isOvertaken) {
+      return;
+    }
+    if (retries.failed(payment, code)) {
       results.refused(payment, reason);
+    }
+    boolean isOld = ledger.newestNs() - payOuts.fixedNs(payment) > AT_GATE_MAX.toNanos();
+    if ((lacksMoney || (isAtGate && isOld)) && use(payment) == Use.SETTLEMENT) {
+      withholdAgain(payment, who);
     }
     if (Set.of("order_withdrawn", "reference_used").contains(reason.code())) {
       payOuts.end(payment);
       retries.succeeded(payment);
+    }
+  }
+
+  /** The withdrawal keeps an order that was approved meanwhile from paying the amount too. */
+  private void withholdAgain(Payment payment, String who) {
+    MemberMoney money = bank.money(ledger);
+    String key = OrderBook.payOut(payment.member(), payment.currency(), payment.reference());
+    try {
+      new OrderRequests(ledger, money, money.orders()).withdraw(key, who, payOuts.withholding(payment));
+      retries.succeeded(payment);
+    } catch (TallystickException e) {
+      // Otherwise another program has made or ended the pay-out, as the next round reads.
+      if (Failures.isOutage(e)) {
+        throw e;
+      }
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.cards.flow.MemberDebts;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
@@ -108,6 +111,23 @@ public final class CardBank implements BankProgram {
         .repaymentOfTyped(member, currency, account, payment.amount(), payment.reference());
   }
 
+  /** The network also gets back what members have repaid of its cover. */
+  @Override
+  public void collectDebts(Ledger ledger) {
+    BankProgram.super.collectDebts(ledger);
+    new MemberDebts(ledger).releaseClaims(new Catalogue(ledger).membersAsOf(Long.MAX_VALUE));
+  }
+
+  @Override
+  public void requirePayable(Ledger ledger, String member) {
+    collectDebts(ledger);
+    Optional<TallystickException> refusal =
+        new PayOutGate(ledger).read(List.of(member)).refusal(member);
+    if (refusal.isPresent()) {
+      throw refusal.get();
+    }
+  }
+
   @Override
   public MemberPayment payment(Ledger ledger, PayOut payOut, String who) {
     CardPayments payments = new CardPayments(ledger);
@@ -124,7 +144,6 @@ public final class CardBank implements BankProgram {
       @Override
       public void refuseUnfunded() {
         payments.requireFunds(payment);
-        new DuePayOuts(ledger).refuseShortfall(payment);
       }
 
       @Override

@@ -1,5 +1,7 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.nostro.ledger.MemberMoney.Typed;
+import java.util.stream.Stream;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.ledger.Accounts;
@@ -183,7 +185,13 @@ final class CardMoney implements MemberMoney {
   public List<String> accounts(Nostro nostro) {
     return members.stream()
         .filter(member -> member.currencies().contains(nostro.currency()))
-        .map(member -> account(member.code(), nostro))
+        .map(Member::code)
+        // The network's claims offset the debts that it has covered with its own money.
+        .flatMap(
+            member ->
+                nostro.use() == Use.COLLATERAL
+                    ? Stream.of(account(member, nostro))
+                    : Stream.of(account(member, nostro), Accounts.covered(member, nostro.currency())))
         .toList();
   }
 }

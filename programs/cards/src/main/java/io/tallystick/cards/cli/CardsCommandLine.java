@@ -161,11 +161,15 @@ public final class CardsCommandLine {
   private Noun member() {
     return noun(
         "member",
-        "Record a member's funding, and pay out its balance.",
+        "Record a member's funding, pay it out, and handle its default.",
         verb("pay-in", () -> new MoneyCommands.PayIn(context)).alias("pay-in"),
         verb("pay-out", () -> new MoneyCommands.PayOut(context))
             .alias("pay-out")
-            .optionAlias("--payments", "--out"));
+            .optionAlias("--payments", "--out"),
+        verb("suspend", () -> new MemberCommands.Suspend(context)),
+        verb("reinstate", () -> new MemberCommands.Reinstate(context)),
+        verb("draw", () -> new MemberCommands.Draw(context)),
+        verb("write-off", () -> new MemberCommands.WriteOff(context)));
   }
 
   private Noun posting() {

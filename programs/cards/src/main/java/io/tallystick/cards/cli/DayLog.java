@@ -6,7 +6,7 @@ import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.exchange.Statements.Written;
 import io.tallystick.cards.exchange.WindowReports;
 import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.DuePayOuts.Withheld;
+import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;
@@ -47,21 +47,13 @@ final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
   @Override
   public void withheld(Withheld part) {
     Payment rest = part.payment();
-    String currency = rest.currency();
     log.log(
-        ("pay-out %s: %s %s is withheld, since %s has %s and owes %s in unsettled windows. It stays"
-                + " on the settlement account: ./tallystick cards member pay-out orders it")
-            .formatted(
-                rest.reference(),
-                Money.format(rest.amount(), currency),
-                currency,
-                rest.member(),
-                Money.format(part.has(), currency),
-                Money.format(part.owes(), currency)),
+        text(rest) + " is withheld: " + part.reason(),
         event(rest)
             .put("alarm", "pay_out_withheld")
             .put("withheld", true)
-            .put("owes", Long.toString(part.owes())));
+            .put("owes", Long.toString(part.owes()))
+            .put("reason", part.reason()));
   }
 
   @Override

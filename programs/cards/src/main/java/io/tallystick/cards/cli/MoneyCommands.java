@@ -1,5 +1,9 @@
 package io.tallystick.cards.cli;
 
+import io.tallystick.cards.flow.CollateralReturns;
+import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.program.forgotten.Due;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.exchange.PaymentFile;
 import io.tallystick.cards.flow.CardPayments;
@@ -37,7 +41,7 @@ import picocli.CommandLine.Parameters;
 final class MoneyCommands {
   private MoneyCommands() {}
 
-  private abstract static class Move extends PaymentCommand {
+  abstract static class Move extends PaymentCommand {
     @Parameters(index = "0", paramLabel = "MEMBER", description = "The member's short name.")
     String member;
 
@@ -115,6 +119,11 @@ final class MoneyCommands {
         })
     Path payments;
 
+    @Option(
+        names = "--collateral",
+        description = "Return collateral that nothing needs. A second person approves it.")
+    boolean collateral;
+
     PayOut(ProgramContext context) {
       super(context);
     }
@@ -131,6 +140,10 @@ final class MoneyCommands {
       CardBank bank = new CardBank();
       BankTables tables = bank.tables(ledger);
       new ForwardCredits(ledger, context.clock()).bookDue(bank.money(ledger), tables);
+      if (new CollateralReturns(ledger).isApproved(payment) != collateral
+          && requestReturn(ledger, bank, payment).isWaiting()) {
+        return PaymentReport.of(PaymentOutcome.WAITING);
+      }
       Path folder =
           Objects.requireNonNullElse(
               payments, context.invocation().folder().resolve(ServeCommand.ORDERS));
@@ -139,9 +152,25 @@ final class MoneyCommands {
               .payByOrder(
                   new io.tallystick.nostro.desk.PayOut(
                       payment.member(), payment.currency(), payment.amount(), payment.reference()),
-                  Use.SETTLEMENT,
+                  collateral ? Use.COLLATERAL : Use.SETTLEMENT,
                   who());
-      return paid.isPresent() ? paid.get().report() : payAtOnce(ledger, payment);
+      PaymentReport report = paid.isPresent() ? paid.get().report() : payAtOnce(ledger, payment);
+      if (collateral && !report.outcome().isWaiting()) {
+        new DuePayOuts(ledger).end(payment);
+      }
+      return report;
+    }
+
+    /** A reference belongs either to a pay-out of funds or to a return of collateral. */
+    private PaymentOutcome requestReturn(Ledger ledger, CardBank bank, Payment payment) {
+      String key = OrderBook.payOut(payment.member(), payment.currency(), payment.reference());
+      if (!collateral
+          || new CardPayments(ledger).isPaidOut(payment)
+          || !bank.money(ledger).orders().due(key).equals(Due.NOW)) {
+        throw CardPayments.referenceUsed();
+      }
+      bank.requirePayable(ledger, payment.member());
+      return new CollateralReturns(ledger).request(payment, context.clock().instant(), who());
     }
 
     private PaymentReport payAtOnce(Ledger ledger, Payment payment) throws IOException {

@@ -186,6 +186,7 @@ final class ServeCommand extends LedgerCommand {
         Attempts.of(
             () -> {
               windows.advance(context.clock().instant(), this::log);
+ windows.newlyHeld().forEach(this::alarm);
               Tables tables = catalogue.asOf(Long.MAX_VALUE);
               alarms.risen(tables).forEach(this::log);
               requireFolder();
@@ -243,6 +244,16 @@ final class ServeCommand extends LedgerCommand {
             .put("currency", state.currency())
             .put("state", state.state().name())
             .put("reason", state.reason()));
+  }
+
+  private void alarm(StateChange held) {
+    log.log(
+        "alarm: window %d is held in %s: %s".formatted(held.window(), held.currency(), held.reason()),
+        log.event("alarm")
+            .put("code", "window_held")
+            .put("window", held.window())
+            .put("currency", held.currency())
+            .put("reason", held.reason()));
   }
 
   private void log(CapAlarms.Alarm alarm) {

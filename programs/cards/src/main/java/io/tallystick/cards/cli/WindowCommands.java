@@ -170,6 +170,7 @@ final class WindowCommands {
       }
       CardBank bank = new CardBank();
       new ForwardCredits(ledger, context.clock()).bookDue(bank.money(ledger), bank.tables(ledger));
+      bank.collectDebts(ledger);
       WindowDesk desk = new WindowDesk(ledger);
       boolean refused = false;
       boolean isWaiting = false;

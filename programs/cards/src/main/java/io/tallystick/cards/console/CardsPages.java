@@ -1,5 +1,7 @@
 package io.tallystick.cards.console;
 
+import io.tallystick.cards.bank.PayOutPlan;
+import io.tallystick.cards.flow.DuePayOuts;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.ledger.Code;
@@ -39,6 +41,7 @@ public final class CardsPages {
   private final WindowLog windows;
   private final FileLog files;
   private final OpenCases cases;
+  private final PayOutPlan payOuts;
   private final AuthorisationCounts authorisations;
   private final ReferenceSearch references;
   private Tables tables;
@@ -58,6 +61,7 @@ public final class CardsPages {
     this.orders = BankFolder.orders(folder.resolve("bank"));
     this.windows = new WindowLog(ledger);
     this.files = new FileLog(ledger, out);
+    this.payOuts = new PayOutPlan(ledger, bank, new DuePayOuts(ledger));
     this.cases = new OpenCases(ledger);
     this.authorisations = new AuthorisationCounts(ledger);
     this.references = new ReferenceSearch(ledger, ReferenceSearch.STEP_ROWS);
@@ -146,6 +150,6 @@ public final class CardsPages {
     files.readTo(newestNs);
     PageClock now = new PageClock(clock.instant(), tables.zone());
     return content.apply(
-        new ClearingDay(ledger, newestNs, now, tables, out, windows, files, cases, nostros));
+        new ClearingDay(ledger, newestNs, now, tables, out, windows, files, cases, nostros, payOuts));
   }
 }

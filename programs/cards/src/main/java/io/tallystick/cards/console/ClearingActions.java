@@ -91,15 +91,34 @@ final class ClearingActions {
    * @param waiting from {@link #takeWaiting}
    */
   void addPayIn(Task task, CardPayments.Payment due, long waiting) {
-    String member = due.member();
     String currency = due.currency();
     long rest = due.amount() - waiting;
     if (waiting > 0) {
       task.awaitsApproval("A pay-in of " + Cell.money(waiting, currency).phrase());
     }
-    if (rest == 0) {
-      return;
+    if (rest > 0) {
+      task.step("Once the money has arrived", payIn("Record a pay-in", due, rest));
     }
+  }
+
+  /** Adds the pay-in that the network needs before it can cover a window. */
+  void addNetworkPayIn(Task task, CardPayments.Payment due) {
+    String account = Accounts.settlement(due.member(), due.currency());
+    // Each short member's task shows the same step, so none may use up a waiting pay-in.
+    long rest = due.amount() - new PayInTasks(requested(), Code.PAY_IN).takeWaiting(account, due.amount());
+    if (rest > 0) {
+      task.or(
+          "To cover it, the network lacks %s. Once that has arrived"
+              .formatted(Cell.money(rest, due.currency()).phrase()),
+          payIn("Record the network's pay-in", due, rest));
+    } else {
+      task.awaitsApproval("The network's pay-in");
+    }
+  }
+
+  private Action payIn(String button, CardPayments.Payment due, long rest) {
+    String member = due.member();
+    String currency = due.currency();
     String account = Accounts.settlement(member, currency);
     CardPayments payments = new CardPayments(day.ledger());
     String reference =
@@ -112,10 +131,8 @@ final class ClearingActions {
                         .paidIn(new CardPayments.Payment(member, currency, rest, text))
                         .isPresent());
     Action payIn =
-        PayInTasks.payIn("Record a pay-in", member, List.of("cards", "member", "pay-in", member));
-    task.step(
-        "Once the money has arrived",
-        PayInTasks.withAmount(payIn, Cell.money(rest, currency), reference)
+        PayInTasks.payIn(button, member, List.of("cards", "member", "pay-in", member));
+    return PayInTasks.withAmount(payIn, Cell.money(rest, currency), reference)
             .concerns(account)
             .mayRepeat(
                 earlierPayIns()
@@ -123,7 +140,7 @@ final class ClearingActions {
             .books(
                 PayInTasks.credit(
                     Code.PAY_IN, Accounts.outside(member, currency), account, currency),
-                APPROVAL));
+                APPROVAL);
   }
 
   static Action draw(WindowLog.Window window, Shortfall one) {
@@ -155,7 +172,7 @@ final class ClearingActions {
     long missing = window.shortfalls().stream().mapToLong(Shortfall::missing).sum();
     return change(
             "Request network cover",
-            "The network pays all shortfalls of window %d, now %s, when it settles. The short members owe them in the next window."
+            "The network pays all shortfalls of window %d, now %s, when it settles. The short members then owe them to the network."
                 .formatted(window.number(), Cell.money(missing, window.currency()).phrase()),
             "cover",
             window)

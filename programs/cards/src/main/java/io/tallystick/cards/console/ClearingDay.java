@@ -1,5 +1,7 @@
 package io.tallystick.cards.console;
 
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.bank.PayOutPlan;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.console.NostroAccounts;
@@ -24,7 +26,13 @@ record ClearingDay(
     WindowLog windows,
     FileLog files,
     OpenCases cases,
-    NostroAccounts nostros) {
+    NostroAccounts nostros,
+    PayOutPlan payOuts) {
+
+  /** Whether the network has accounts in a currency. */
+  boolean networkClears(String currency) {
+    return tables.members().get(MemberName.NETWORK).currencies().contains(currency);
+  }
 
   /** The date by which disputes' deadlines count. */
   LocalDate disputeDay() {

@@ -1,5 +1,11 @@
 package io.tallystick.cards.console;
 
+import java.util.stream.Collectors;
+import io.tallystick.nostro.table.Nostro;
+import java.util.Set;
+import java.util.Map;
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.exchange.RefusalNotices;
@@ -33,8 +39,22 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
     List<Task> tasks = new ArrayList<>(shortfalls((window, member) -> true));
     day.tables().members().keySet().forEach(member -> tasks.addAll(refusal(member)));
     tasks.addAll(arbitrations());
+    tasks.addAll(members().all());
+    tasks.addAll(debts(debtsWithoutNostro()));
     tasks.addAll(new BankTasks(day.nostros()).all(Links.MEMBERS, this::addPayIn));
     return tasks;
+  }
+
+  /** The tasks of the nostro accounts include the other debts. */
+  private List<Debts.Debt> debtsWithoutNostro() {
+    Set<String> listed = day.tables().nostros().stream().map(Nostro::currency).collect(Collectors.toSet());
+    return day.nostros().debts(List.copyOf(day.tables().members().keySet())).stream()
+        .filter(debt -> !listed.contains(debt.currency()))
+        .toList();
+  }
+
+  MemberTasks members() {
+    return new MemberTasks(day, actions);
   }
 
   List<Task> debts(List<Debts.Debt> debts) {
@@ -47,6 +67,7 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
         task,
         new CardPayments.Payment(debt.member(), debt.currency(), debt.amount(), "debt"),
         actions.takeWaiting(debt.member(), debt.currency(), debt.amount()));
+    members().addRemedies(task, debt);
   }
 
   /** The missing funds of some windows and members. */
@@ -105,12 +126,32 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
       if (one.draw() > 0) {
         task.or("If it does not pay", ClearingActions.draw(window, one));
       }
-      if (!window.latest().change().covered() && !one.member().equals(MemberName.NETWORK)) {
-        task.or("If the network bears the risk", ClearingActions.cover(window));
-      }
+      addCover(task, window);
       task.or("If the creditors can wait", ClearingActions.carry(window));
+      members().addSuspension(task, one.member());
     }
     return task;
+  }
+
+  /** Offers the cover only if the network can pay it, and otherwise the pay-in that it needs. */
+  private void addCover(Task task, WindowLog.Window window) {
+    StateChange state = window.latest().change();
+    String currency = window.currency();
+    Map<String, Funds> funds = day.windows().reads().funds(window.nets(), currency);
+    boolean isNetworkShort =
+        Shortfall.of(window.nets(), funds).stream()
+            .anyMatch(one -> one.member().equals(MemberName.NETWORK));
+    if (state.covered() || isNetworkShort || !day.networkClears(currency)) {
+      return;
+    }
+    List<Shortfall> lacking = Shortfall.unpaid(state.withCover(), window.nets(), funds);
+    if (lacking.isEmpty()) {
+      task.or("If the network bears the risk", ClearingActions.cover(window));
+      return;
+    }
+    String reference = "cover-" + window.number();
+    actions.addNetworkPayIn(
+        task, new CardPayments.Payment(MemberName.NETWORK, currency, lacking.get(0).missing(), reference));
   }
 
   /** A server settles it in its next round, unless the ledger refuses. */

@@ -145,7 +145,8 @@ record MemberPages(ClearingDay day) {
             .state(member.left() ? Cell.badge("has left", Tone.PLAIN) : Cell.EMPTY)
             .tasks(tasks.shortfalls((window, one) -> one.equals(code)))
             .tasks(tasks.refusal(code))
-            .tasks(tasks.debts(debts));
+            .tasks(tasks.debts(debts))
+.tasks(tasks.members().of(member));
     read(List.of(member)).forEach(position -> page.row(tiles(position, debts)));
     List<FileLog.File> files =
         day.files().all().stream().filter(file -> file.member().equals(code)).toList();

@@ -9,7 +9,7 @@ import io.tallystick.cards.exchange.Statements.Written;
 import io.tallystick.cards.exchange.WindowReports;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.DuePayOuts.Withheld;
+import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowDesk;

@@ -1,5 +1,7 @@
 package io.tallystick.cards.flow;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
@@ -98,7 +100,7 @@ public final class CardPayments {
     return treasury.find(attempt -> payInId(payment, attempt));
   }
 
-  /** Pays out available funds of a member's settlement account. */
+  /** Pays out a member's available funds, or the collateral whose return is approved. */
   public PaymentOutcome payOut(Payment payment, String who) {
     return payOut(payment, who, List.of());
   }
@@ -109,30 +111,46 @@ public final class CardPayments {
    * @param order the first rows of the order by which the bank pays
    */
   public PaymentOutcome payOut(Payment payment, String who, List<Posting> order) {
+    boolean isCollateral = purpose(payment) == Purpose.COLLATERAL;
     Movement movement =
         new Movement(
-            Accounts.settlement(payment.member(), payment.currency()),
+            isCollateral
+                ? Accounts.collateral(payment.member(), payment.currency())
+                : Accounts.settlement(payment.member(), payment.currency()),
             Accounts.outside(payment.member(), payment.currency()),
             payment.amount(),
             payment.currency());
     String note = "pay-out " + payment.reference() + " by " + who;
     IntFunction<Posting> row =
         attempt -> Posting.of(payOutId(payment, attempt), Code.PAY_OUT, movement).with(note);
+    List<Posting> replaced =
+        isDue(payment) ? List.of() : new WithheldNets(ledger).replacedBy(payment);
     return stopAt(payment).isPresent()
-        ? payOutInTurn(payment, booking(row), order)
-        : treasury.payOut(booking(row), order, () -> requireFunds(payment));
+        ? payOutInTurn(payment, booking(row), order, replaced)
+        : treasury.payOut(booking(row), order, replaced, () -> requireFunds(payment));
+  }
+
+  /** The account from which a pay-out is made. */
+  public Purpose purpose(Payment payOut) {
+    return new CollateralReturns(ledger).isApproved(payOut) ? Purpose.COLLATERAL : Purpose.SETTLEMENT;
+  }
+
+  /** Whether a server makes this pay-out by itself. */
+  private boolean isDue(Payment payment) {
+    return ledger.find(DuePayOuts.row(Code.PAY_OUT_DUE, payment, ids).id()).isPresent();
   }
 
   /** Takes the member's turn as its refunds do, so that they cannot count on the same funds. */
-  private PaymentOutcome payOutInTurn(Payment payment, Booking booking, List<Posting> order) {
+  private PaymentOutcome payOutInTurn(Payment payment, Booking booking, List<Posting> order, List<Posting> following) {
     NumberedTransfers turns =
         new NumberedTransfers(ledger, number -> RefundMarks.turnId(payment.member(), number, ids));
     // Each repeat means that another program has taken the turn.
     while (true) {
       int turn = turns.last().number() + 1;
-      Posting guard = RefundMarks.mark(RefundMarks.turnId(payment.member(), turn, ids));
+      List<Posting> guards = new ArrayList<>(following);
+ guards.add(RefundMarks.mark(RefundMarks.turnId(payment.member(), turn, ids)));
       try {
-        return treasury.payOut(booking, order, List.of(guard), () -> requireFunds(payment));
+        return treasury.payOut(booking, order, guards, () -> requireFunds(payment));
       } catch (TallystickException refused) {
         if (turns.last().number() < turn) {
           throw refused;
@@ -156,9 +174,14 @@ public final class CardPayments {
 
   /** Refuses a pay-out above the member's available funds, or of funds that it still needs. */
   public void requireFunds(Payment payment) {
+    if (purpose(payment) == Purpose.COLLATERAL) {
+      new CollateralReturns(ledger).requireFree(payment, Instant.ofEpochSecond(0, ledger.newestNs()));
+      return;
+    }
     String account = Accounts.settlement(payment.member(), payment.currency());
     Balances balance = ledger.balances(List.of(account), Ledger.NOW).get(account);
     if (balance.available() >= payment.amount()) {
+      new PayOutGate(ledger).read(List.of(payment.member())).requireFunded(payment, isDue(payment));
       requireHeadroom(payment);
       return;
     }
@@ -242,11 +265,11 @@ public final class CardPayments {
     return FourEyes.typed(row, repayment, ids);
   }
 
-  private static Booking booking(IntFunction<Posting> row) {
+  static Booking booking(IntFunction<Posting> row) {
     return new Booking(row, CardPayments::referenceUsed, Answers::refused);
   }
 
-  private static TallystickException referenceUsed() {
+  public static TallystickException referenceUsed() {
     return TallystickException.of(
         ErrorKind.CONFLICT,
         Treasury.REFERENCE_USED,

@@ -110,6 +110,21 @@ public final class Catalogue {
         name + " is not a member that clears " + currency + ": see members.csv");
   }
 
+  /**
+   * A member by its short name.
+   *
+   * @throws TallystickException {@code member_unknown}
+   */
+  public Member member(String name) {
+    return membersAsOf(Long.MAX_VALUE).stream()
+        .filter(member -> member.code().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.NOT_FOUND, "member_unknown", name + " is not a member: see members.csv"));
+  }
+
   /** The rows in force at a time, by table. */
   public Map<TableName, List<Row>> rowsAsOf(long timestampNs) {
     return rows(inForce(timestampNs));

@@ -1,5 +1,9 @@
 package io.tallystick.cards.flow;
 
+import java.util.SortedMap;
+import io.tallystick.cards.table.MemberAccounts;
+import io.tallystick.program.ledger.AccountDraft;
+import java.util.TreeMap;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.flow.CardPayments.Payment;
@@ -31,8 +35,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The ledger's records of automatic pay-outs. The amounts of a settlement are fixed once, in one
- * chain, so that every program orders the same ones. Not thread-safe.
+ * The ledger's records of automatic pay-outs. A settlement adds each creditor's net to the {@link
+ * WithheldNets}, from where it is released as one pay-out or several. The amount of a pay-out is
+ * fixed once, so that every program orders the same one. Not thread-safe.
  */
 public final class DuePayOuts {
   /** As long as an approved pay-out is tried. */
@@ -40,7 +45,7 @@ public final class DuePayOuts {
 
   private final Ledger ledger;
   private final WindowReads reads;
-  private final OpenWindows open;
+  private final WithheldNets withheld;
   private final CardPayments payments;
   private final Ids ids = new Ids();
 
@@ -52,28 +57,20 @@ public final class DuePayOuts {
   /** Settlements up to this time have their pay-outs; 0 before the first read. */
   private long fixedToNs;
 
-  /**
-   * The part of a creditor's net that is not paid out.
-   *
-   * @param owes minor units in closed windows that are not settled
-   * @param has minor units on its settlement account that no other pay-out claims
-   */
-  public record Withheld(Payment payment, long owes, long has) {}
-
   public DuePayOuts(Ledger ledger) {
     this.ledger = ledger;
     this.reads = new WindowReads(ledger);
-    this.open = new OpenWindows(ledger, reads);
+    this.withheld = new WithheldNets(ledger);
     this.payments = new CardPayments(ledger);
   }
 
   /**
-   * Fixes the pay-outs of new settlements.
+   * Takes in the creditors' nets of new settlements.
    *
    * @param sinceNs by currency, the time from which settlements are paid out; not empty
-   * @param withheld is told by the one program that fixes the amounts
+   * @return whether there were any
    */
-  public void fix(Map<String, Long> sinceNs, Consumer<Withheld> withheld) {
+  public boolean fix(Map<String, Long> sinceNs) {
     long newestNs = ledger.newestNs();
     long firstNs = Collections.min(sinceNs.values());
     if (fixedToNs == 0) {
@@ -82,82 +79,130 @@ public final class DuePayOuts {
     }
     long fromNs = Math.max(firstNs, fixedToNs) + 1;
     if (fromNs > newestNs) {
-      return;
+      return false;
     }
+    boolean hasSettled = false;
     for (Settled change : ledger.find(Query.of(Code.WINDOW_STATE).between(fromNs, newestNs))) {
       StateChange state = StateChange.of(change);
       if (state.state() == WindowState.SETTLED
           && change.timestampNs() > sinceNs.getOrDefault(state.currency(), Long.MAX_VALUE)) {
-        fix(state, change.timestampNs(), withheld);
+        fix(state, change.timestampNs());
+hasSettled = true;
       }
     }
     fixedToNs = newestNs;
+return hasSettled;
   }
 
-  private void fix(StateChange settled, long settledNs, Consumer<Withheld> withheld) {
+  private void fix(StateChange settled, long settledNs) {
+    int window = settled.window();
     String currency = settled.currency();
-    Nets nets = reads.nets(settled.window(), currency);
+    Nets nets = reads.nets(window, currency);
     if (nets.byMember().isEmpty()) {
       return;
     }
-    Map<String, Long> debts = debts(currency);
-    Map<String, Long> promised = promised(currency);
-    Map<String, Funds> funds = reads.funds(nets, currency);
-    Id id = ids.of("pay-outs/" + settled.window() + '/' + currency);
+    Id id = ids.of("pay-outs/" + window + '/' + currency);
     List<Posting> rows = new ArrayList<>();
     rows.add(
         Posting.of(id, Code.PAY_OUTS_FIXED, Accounts.none())
             .with(new UserData(Id.ZERO, settledNs, 0)));
-    List<Withheld> parts = new ArrayList<>();
+    List<AccountDraft> accounts = new ArrayList<>();
     nets.byMember()
         .forEach(
             (member, net) -> {
-              // A later settlement or an operator may have used the money already.
-              long free =
-                  Math.max(0, funds.get(member).available() - promised.getOrDefault(member, 0L));
-              long owes = debts.getOrDefault(member, 0L);
-              long amount = Math.max(0, Math.min(net, free - owes));
-              String reference = "out-" + settled.window() + '-' + member;
-              if (amount > 0) {
-                rows.add(row(Code.PAY_OUT_DUE, new Payment(member, currency, amount, reference)));
-              }
-              if (amount < net) {
-                Payment rest = new Payment(member, currency, net - amount, reference);
-                parts.add(new Withheld(rest, owes, free));
+              if (net > 0) {
+                accounts.add(MemberAccounts.withheld(member, currency));
+                Payment whole = new Payment(member, currency, net, reference(window, 1, member));
+                rows.add(withheld.credit(whole, window, "net-settled"));
               }
             });
+    ledger.open(accounts);
+    submit(rows);
+  }
+
+  /** Fails unless this chain settles, or another program's with the same first id has. */
+  private boolean submit(List<Posting> rows) {
     List<RowResult> results = ledger.submit(Ops.chain(rows)).join();
-    if (results.get(0).isCreated()) {
-      parts.forEach(withheld);
-    } else if (ledger.find(id).isEmpty()) {
-      // Otherwise another program was first. Its chain stands, although this one, made from later
-      // balances, may have other rows.
+    if (!results.get(0).isCreated() && ledger.find(rows.get(0).id()).isEmpty()) {
       throw Answers.refused(results);
+    }
+    return results.get(0).isCreated();
+  }
+
+  /** {@code out-7-A}, then {@code out-7-2-A}: a recovery knows a net by its beginning and end. */
+  private static String reference(int window, int part, String member) {
+    return "out-" + window + '-' + (part == 1 ? "" : part + "-") + member;
+  }
+
+  private static int window(Payment payment) {
+    return Integer.parseInt(payment.reference().split("-", -1)[1]);
+  }
+
+  /**
+   * Makes pay-outs of withheld nets, one for each window, oldest first.
+   *
+   * @param spent minor units that end without a pay-out, before the others
+   * @param share minor units to pay out
+   * @return the nets that were spent; empty if another program was first
+   */
+  public List<Payment> release(WithheldNets.Account account, long spent, long share) {
+    String member = account.member();
+    String currency = account.currency();
+    List<Posting> rows = new ArrayList<>();
+    rows.add(withheld.debit(member, currency, account.balance(), spent + share));
+    List<Payment> ended = new ArrayList<>();
+    SortedMap<Integer, Long> paid = new TreeMap<>();
+    long from = 0;
+    for (WithheldNets.Part part : withheld.parts(account)) {
+      long to = from + part.amount();
+      if (from < spent) {
+        ended.add(next(account, part.window(), Math.min(to, spent) - from));
+      }
+      long amount = Math.min(to, spent + share) - Math.max(from, spent);
+      if (amount > 0) {
+        paid.merge(part.window(), amount, Long::sum);
+      }
+      from = to;
+    }
+    paid.forEach(
+        (window, amount) -> rows.add(row(Code.PAY_OUT_DUE, next(account, window, amount), ids)));
+    return submit(rows) ? ended : List.of();
+  }
+
+  /** An amount under the reference that the newest withheld net would be paid out with. */
+  public Payment next(WithheldNets.Account account, long amount) {
+    return next(account, withheld.parts(account).getLast().window(), amount);
+  }
+
+  private Payment next(WithheldNets.Account account, int window, long amount) {
+    for (int part = 1; ; part++) {
+      String reference = reference(window, part, account.member());
+      Payment payment = new Payment(account.member(), account.currency(), amount, reference);
+      if (ledger.find(row(Code.PAY_OUT_DUE, payment, ids).id()).isEmpty()) {
+        return payment;
+      }
     }
   }
 
-  private Map<String, Long> promised(String currency) {
+  /** The rows that end a net's pay-out that was not made, and withhold its amount again. */
+  public List<Posting> withholding(Payment payment) {
+    ledger.open(List.of(MemberAccounts.withheld(payment.member(), payment.currency())));
+    return List.of(
+        row(Code.PAY_OUT_ENDED, payment, ids),
+        withheld.credit(payment, window(payment), "net-withheld-again"));
+  }
+
+  /** By member, the pay-outs of nets that are fixed, but not booked. */
+  public Map<String, Long> promised(String currency) {
     return due().stream()
         .filter(payment -> payment.currency().equals(currency) && !payments.isPaidOut(payment))
+        .filter(payment -> payments.purpose(payment) == CardPayments.Purpose.SETTLEMENT)
         .collect(Collectors.groupingBy(Payment::member, Collectors.summingLong(Payment::amount)));
   }
 
-  /** By member, what it owes in closed windows that are open, or were carried into the open one. */
-  private Map<String, Long> debts(String currency) {
-    open.update();
-    long beganNs = reads.beganNs(reads.latestClosed() + 1);
-    Stream<StateChange> carried =
-        reads.changes(beganNs, Long.MAX_VALUE).stream()
-            .filter(state -> state.state() == WindowState.CARRIED);
-    return Stream.concat(open.states().stream(), carried)
-        .filter(state -> state.currency().equals(currency))
-        .map(StateChange::window)
-        .distinct()
-        .flatMap(window -> reads.nets(window, currency).byMember().entrySet().stream())
-        .filter(net -> net.getValue() < 0)
-        .collect(
-            Collectors.groupingBy(
-                Map.Entry::getKey, Collectors.summingLong(net -> -net.getValue())));
+  /** When a pay-out that {@link #due} has returned was fixed, in nanoseconds since 1970. */
+  public long fixedNs(Payment payment) {
+    return due.get(payment);
   }
 
   /** The pay-outs of the last seven days that have not ended, oldest first. */
@@ -184,7 +229,7 @@ public final class DuePayOuts {
    * closed it, settled it and paid it out.
    */
   public Due since(Payment payment) {
-    int window = Integer.parseInt(payment.reference().split("-", -1)[1]);
+    int window = window(payment);
     long openedNs = reads.beganNs(window);
     if (ledger.lastRestore().filter(restore -> restore.covers(openedNs)).isEmpty()) {
       return Due.at(openedNs);
@@ -196,39 +241,16 @@ public final class DuePayOuts {
 
   /** Records that a pay-out was ordered, or never will be. */
   public void end(Payment payment) {
-    Answers.allSettled(ledger.submit(List.of(row(Code.PAY_OUT_ENDED, payment))).join());
+    Answers.allSettled(ledger.submit(List.of(row(Code.PAY_OUT_ENDED, payment, ids))).join());
   }
 
   /**
-   * Refuses an automatic pay-out that would leave its member short. A window may have closed while
-   * the pay-out waited for approval.
+   * @param code {@link Code#PAY_OUT_DUE} or {@link Code#PAY_OUT_ENDED}
    */
-  public void refuseShortfall(Payment payment) {
-    if (ledger.find(id(Code.PAY_OUT_DUE, payment)).isEmpty()) {
-      return;
-    }
-    String member = payment.member();
-    String currency = payment.currency();
-    long owes = debts(currency).getOrDefault(member, 0L);
-    if (owes > 0
-        && reads.funds(List.of(member), currency).get(member).available() - owes
-            < payment.amount()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "window_unfunded",
-          "%s owes %s %s in unsettled windows: the pay-out waits until it has paid that in"
-              .formatted(member, Money.format(owes, currency), currency));
-    }
-  }
-
-  private Id id(int code, Payment payment) {
+  static Posting row(int code, Payment payment, Ids ids) {
     String kind = code == Code.PAY_OUT_DUE ? "pay-out-due" : "pay-out-ended";
-    return ids.of(
-        String.join("/", kind, payment.member(), payment.currency(), payment.reference()));
-  }
-
-  private Posting row(int code, Payment payment) {
-    return Posting.of(id(code, payment), code, Accounts.none())
+    String key = String.join("/", kind, payment.member(), payment.currency(), payment.reference());
+    return Posting.of(ids.of(key), code, Accounts.none())
         .with(
             String.join(
                 " ",
@@ -239,7 +261,7 @@ public final class DuePayOuts {
   }
 
   private static Payment payment(Settled row) {
-    String[] words = row.note().split(" ", -1);
+    String[] words = row.note().split(" ", 4);
     return new Payment(words[0], words[1], Long.parseLong(words[2]), words[3]);
   }
 }

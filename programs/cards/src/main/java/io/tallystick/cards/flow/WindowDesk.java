@@ -1,5 +1,7 @@
 package io.tallystick.cards.flow;
 
+import io.tallystick.program.ledger.Turnover;
+import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Ids;
@@ -106,8 +108,7 @@ public final class WindowDesk {
     }
     List<Shortfall> covered = Shortfall.of(nets, funds);
     StateChange settled = latest.next(WindowState.SETTLED, "settled by " + who);
-    List<RowResult> results =
-        attempts.send(attempt -> Settlement.chain(settled, nets, covered, ids, attempt));
+    List<RowResult> results = send(settled, nets, covered);
     RowResult first = results.get(0);
     if (first.isCreated()) {
       return new Step(settled, Progress.CHANGED, List.of());
@@ -120,6 +121,21 @@ public final class WindowDesk {
     }
     List<Shortfall> now = Shortfall.unpaid(latest, nets, reads.funds(nets, currency));
     return refused(latest, results, now, who);
+  }
+
+  private List<RowResult> send(StateChange settled, Nets nets, List<Shortfall> covered) {
+    for (Shortfall one : covered) {
+      ledger.open(
+          List.of(
+              MemberAccounts.debt(one.member(), settled.currency()),
+              MemberAccounts.covered(one.member(), settled.currency())));
+    }
+    Function<Settlement.Cover, List<RowResult>> send =
+        cover -> attempts.send(attempt -> Settlement.chain(settled, nets, covered, cover, ids, attempt));
+    List<RowResult> results = send.apply(Settlement.Cover.AS_DEBT);
+    return !covered.isEmpty() && Turnover.isExceededBy(Answers.cause(results))
+        ? send.apply(Settlement.Cover.IN_POSITIONS)
+        : results;
   }
 
   /**
@@ -168,6 +184,9 @@ public final class WindowDesk {
   /** Requests network cover for shortfalls. A second person approves it. */
   public Step cover(int window, String currency, String who) {
     StateChange latest = held(window, currency);
+    if (latest.covered()) {
+      return new Step(latest, Progress.AS_BEFORE, shortfalls(latest));
+    }
     StateChange covered = latest.next(WindowState.HELD, "cover by " + who).withCover();
     return submit(
         latest, covered, "/cover", (step, attempt) -> FourEyes.change(covered, step, ids, attempt));

@@ -120,6 +120,14 @@ public final class WindowReads {
     return numbered(window, currency).find(1).map(StateChange::of).orElseThrow();
   }
 
+  /** The state before one that is not the first. */
+  StateChange before(StateChange state) {
+    return numbered(state.window(), state.currency())
+        .find(state.number() - 1)
+        .map(StateChange::of)
+        .orElseThrow();
+  }
+
   /** Whether the nets of a currency are known. */
   boolean isNetted(int window, String currency) {
     return numbered(window, currency).find(1).isPresent();

@@ -1,5 +1,6 @@
 package io.tallystick.cards.flow;
 
+import java.util.HashSet;
 import io.tallystick.cards.flow.OpenWindows.Key;
 import io.tallystick.cards.flow.WindowDesk.Step;
 import io.tallystick.cards.table.SettlementDay;
@@ -43,6 +44,7 @@ public final class WindowRound {
   private final Map<Key, Refusal> refusals = new HashMap<>();
 
   private final HeldWindows held;
+  private final Set<Key> reportedHeld = new HashSet<>();
   private int seen;
   private int tablesWindow;
 
@@ -101,6 +103,13 @@ public final class WindowRound {
     }
   }
 
+  /** The held windows of the last round that no earlier call has returned, whoever held them. */
+  public List<StateChange> newlyHeld() {
+    return open.states().stream()
+        .filter(state -> state.state() == WindowState.HELD && reportedHeld.add(Key.of(state)))
+        .toList();
+  }
+
   /** Each refusal uses up ids, so the number of attempts is limited. */
   private boolean isRefusedAgain(StateChange state) {
     Refusal refusal = refusals.get(Key.of(state));
@@ -129,6 +138,7 @@ public final class WindowRound {
     Set<Key> keys = open.states().stream().map(Key::of).collect(Collectors.toSet());
     fundingUntil.keySet().retainAll(keys);
     refusals.keySet().retainAll(keys);
+    reportedHeld.retainAll(keys);
     held.beginRound(keys);
   }
 

@@ -15,6 +15,8 @@ public final class Accounts {
   /** Credited by 1 for each open arbitration, so that a search for them knows when to stop. */
   public static final String ARBITRATIONS = "arbitrations";
 
+  private static final String COVERED = "cards-covered:";
+
   private Accounts() {}
 
   /** A transfer of 0, which marks a point in time or stores a text. */
@@ -46,6 +48,20 @@ public final class Accounts {
   /** In {@link Ops#LEDGER}: 1 while a member is suspended. It exists from the first request on. */
   public static String suspended(String member) {
     return "suspended:" + member;
+  }
+
+  /** In {@link Ops#LEDGER}: the minor units of settled nets that wait for a pay-out. */
+  public static String withheld(String member, String currency) {
+    return "withheld:" + member + ':' + currency;
+  }
+
+  /** The network's claim on a member that it has covered. It exists only once there was one. */
+  public static String covered(String member, String currency) {
+    return COVERED + member + ':' + currency;
+  }
+
+  public static boolean isCovered(String account) {
+    return account.startsWith(COVERED);
   }
 
   /** A member's external bank. */

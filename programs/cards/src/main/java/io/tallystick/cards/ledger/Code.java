@@ -97,13 +97,17 @@ public final class Code {
   /** A member is suspended or reinstated. */
   public static final int SUSPENSION = Codes.CARD_SUSPENSION;
 
-  /** What the network has covered for a member leaves its position and becomes its debt. */
+  /** The network pays a member's net and gets a claim on it, or is repaid. */
   public static final int COVERED_DEBT = Codes.CARD_COVERED_DEBT;
 
   /** The network bears a member's debt. */
   public static final int WRITE_OFF = Codes.CARD_WRITE_OFF;
 
+  /** Two people have approved a return of collateral, which is then paid out. */
   public static final int COLLATERAL_RETURNED = Codes.CARD_COLLATERAL_RETURNED;
+
+  /** A settled net begins or ceases to wait for its automatic pay-out. */
+  public static final int NET_WITHHELD = Codes.CARD_NET_WITHHELD;
 
   private static final Map<Integer, String> NAMES =
       Map.ofEntries(
@@ -147,6 +151,7 @@ public final class Code {
           Map.entry(REFUND_TOTAL, "REFUND_TOTAL"),
           Map.entry(RESOLVED, "RESOLVED"),
           Map.entry(UNBOOKED, "UNBOOKED"),
+Map.entry(NET_WITHHELD, "NET_WITHHELD"),
           Map.entry(SUSPENSION, "SUSPENSION"),
           Map.entry(COVERED_DEBT, "COVERED_DEBT"),
           Map.entry(WRITE_OFF, "WRITE_OFF"),

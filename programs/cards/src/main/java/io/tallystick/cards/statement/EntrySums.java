@@ -75,7 +75,7 @@ public final class EntrySums {
    * which their window settles.
    */
   private Dates dates(Settled settled) {
-    if (settled.code() == Code.SETTLEMENT) {
+    if (settled.code() == Code.SETTLEMENT || settled.code() == Code.COVERED_DEBT) {
       LocalDate moved = head.day(settled.time());
       return new Dates(moved, moved);
     }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.table;
 
+import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Ops;
@@ -24,6 +25,26 @@ public final class MemberAccounts {
   public static AccountDraft suspended(String member) {
     return new AccountDraft(
         Accounts.suspended(member), Ops.LEDGER, OPERATIONS, Set.of(LIMITED, HISTORY));
+  }
+
+  /** The account of a member's nets that wait for a pay-out. */
+  public static AccountDraft withheld(String member, String currency) {
+    return new AccountDraft(
+        Accounts.withheld(member, currency), Ops.LEDGER, OPERATIONS, Set.of(LIMITED, HISTORY));
+  }
+
+  /** The account of a member's debt. */
+  public static AccountDraft debt(String member, String currency) {
+    return SharedAccounts.debt("cards", member, currency);
+  }
+
+  /** The account of the network's claim on a member. */
+  public static AccountDraft covered(String member, String currency) {
+    return new AccountDraft(
+        Accounts.covered(member, currency),
+        currency,
+        AccountKind.CARD_BANKS.code(),
+        Set.of(LIMITED, HISTORY));
   }
 
   /** All accounts for these tables, including existing ones. */

@@ -1,5 +1,6 @@
 package io.tallystick.cards.table;
 
+import java.util.OptionalInt;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.Stage;
@@ -41,6 +42,11 @@ public final class Reasons {
   /** The longest deadline in days. */
   public int longest() {
     return all().mapToInt(ReasonRow::days).max().orElse(0);
+  }
+
+  /** The longest deadline for a chargeback in days; empty if no sale can be charged back. */
+  public OptionalInt longestChargeback() {
+    return all().filter(row -> row.stage() == Stage.CHARGEBACK).mapToInt(ReasonRow::days).max();
   }
 
   /** Names the reasons whose chargebacks no acquirer could contest. */

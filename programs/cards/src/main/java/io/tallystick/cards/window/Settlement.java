@@ -17,6 +17,14 @@ import java.util.stream.Collectors;
 
 /** The chain that settles one currency of a window, all or nothing. */
 public final class Settlement {
+  /** What becomes of a shortfall that the network covers. */
+  public enum Cover {
+    /** The network pays the member's position, and the member owes it outside the windows. */
+    AS_DEBT,
+    /** It stays in both positions, and so in the next nets. For a position that is full. */
+    IN_POSITIONS
+  }
+
   private Settlement() {}
 
   /**
@@ -28,7 +36,7 @@ public final class Settlement {
    * @param attempt from 0; a refusal may have used up the ids of earlier ones
    */
   public static List<Posting> chain(
-      StateChange settled, Nets nets, List<Shortfall> covered, Ids ids, int attempt) {
+      StateChange settled, Nets nets, List<Shortfall> covered, Cover cover, Ids ids, int attempt) {
     Checks.that(settled.state() == WindowState.SETTLED, "a settlement brings the state SETTLED");
     Map<String, Long> missing =
         covered.stream().collect(Collectors.toMap(Shortfall::member, Shortfall::missing));
@@ -43,10 +51,11 @@ public final class Settlement {
                 rows.add(leg(settled, member, net < 0, paid, ids, attempt));
               }
             });
-    long rest = missing.values().stream().mapToLong(Long::longValue).sum();
-    if (rest > 0) {
-      // Last, so that the network can use what this window pays it.
-      rows.add(cover(settled, rest, ids, attempt));
+    // Last, so that the network can use what this window pays it.
+    if (cover == Cover.AS_DEBT) {
+      covered.forEach(one -> rows.addAll(debt(settled, one, ids, attempt)));
+    } else if (!covered.isEmpty()) {
+      rows.add(cover(settled, covered.stream().mapToLong(Shortfall::missing).sum(), ids, attempt));
     }
     return Ops.chain(rows);
   }
@@ -65,6 +74,25 @@ public final class Settlement {
             Code.SETTLEMENT,
             pays ? payment : payment.back())
         .with(new UserData(Id.ZERO, settled.window(), 0));
+  }
+
+  private static List<Posting> debt(StateChange settled, Shortfall one, Ids ids, int attempt) {
+    String member = one.member();
+    String currency = settled.currency();
+    String key = settled.window() + "/" + currency + '/' + settled.number() + '/' + member;
+    Movement paid =
+        new Movement(
+            Accounts.settlement(MemberName.NETWORK, currency),
+            Accounts.position(member, currency),
+            one.missing(),
+            currency);
+    Movement owed =
+        new Movement(
+            Accounts.debt(member, currency), Accounts.covered(member, currency), one.missing(), currency);
+    UserData window = new UserData(Id.ZERO, settled.window(), 0);
+    return List.of(
+        Posting.of(ids.of("covered/" + key, attempt), Code.COVERED_DEBT, paid).with(window),
+        Posting.of(ids.of("claim/" + key, attempt), Code.COVERED_DEBT, owed).with(window));
   }
 
   private static Posting cover(StateChange settled, long amount, Ids ids, int attempt) {

@@ -11,7 +11,7 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.flow.DuePayOuts.Withheld;
+import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.flow.WindowRound;
@@ -172,7 +172,7 @@ class CardDayTest {
     scheme.serveAt("2026-12-23T13:00:00Z");
     assertThat(scheme.events).containsExactly("out-1-A 5985", "out-2-C 3990");
     assertThat(scheme.withheld)
-        .containsExactly(new Withheld(new Payment("A", "EUR", 3_990, "out-1-A"), 3_990, 9_975));
+        .containsExactly(new Withheld(new Payment("A", "EUR", 3_990, "out-1-2-A"), 3_990, "A has 99.75 and owes 39.90 in unsettled windows"));
   }
 
   @Test

@@ -182,7 +182,7 @@ class RecoveredDayTest {
   }
 
   @Test
-  void aNetThatIsWithheldIsSetOffWithoutAPerson() throws IOException {
+  void aNetThatALaterWindowTakesIsSetOffWithoutAPerson() throws IOException {
     loseTheSale();
     scheme.resell("A", "B", 100_00);
     scheme.serveAt("2026-12-22T19:00:00Z");
@@ -191,7 +191,7 @@ class RecoveredDayTest {
     scheme.serve();
     assertThat(scheme.withheld).extracting(part -> part.payment().amount()).containsExactly(99_75L);
 
-    scheme.payIn("A", 300_00, "A/more");
+    scheme.payIn("A", 198_25, "A/more");
     scheme.sell("A", "B", 40_00);
     scheme.serveAt("2026-12-24T19:00:00Z");
     scheme.serveAt("2026-12-28T13:00:00Z");

@@ -15,7 +15,7 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.flow.DuePayOuts.Withheld;
+import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;

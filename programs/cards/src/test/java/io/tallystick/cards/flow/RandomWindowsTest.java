@@ -1,5 +1,6 @@
 package io.tallystick.cards.flow;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.ledger.Code;
@@ -140,7 +141,11 @@ class RandomWindowsTest {
     }
     for (String member : MEMBERS) {
       assertThat(ledger.net("pos:" + member + ":EUR")).as("position of %s", member).isZero();
-      long money = ledger.net("set:" + member + ":EUR") + ledger.net("col:" + member + ":EUR");
+      long money =
+          Stream.of("set:", "col:", "cards-owes:").mapToLong(kind -> ledger.net(kind + member + ":EUR")).sum();
+      if (member.equals("NETWORK")) {
+        money += MEMBERS.stream().mapToLong(one -> ledger.net("cards-covered:" + one + ":EUR")).sum();
+      }
       assertThat(money)
           .as("money of %s", member)
           .isEqualTo(paidIn.getOrDefault(member, 0L) + owed.getOrDefault(member, 0L));

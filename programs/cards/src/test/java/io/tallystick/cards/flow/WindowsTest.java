@@ -108,7 +108,7 @@ class WindowsTest {
   }
 
   @Test
-  void theNetworkCoversAndTheNextCloseFindsIt() {
+  void whatTheNetworkCoversLeavesTheNettingAndIsADebt() {
     desk.settle(1, "EUR", "anna");
     desk.draw(1, "EUR", "A", "anna");
     ledger.approveAll();
@@ -117,7 +117,10 @@ class WindowsTest {
     assertThat(desk.settle(1, "EUR", "anna").state().state()).isEqualTo(WindowState.SETTLED);
     assertBalances("set", 0, 60_000, 15_000);
     assertThat(closing.close("anna")).isEqualTo(2);
-    assertThat(reads.nets(2, "EUR").byMember()).isEqualTo(Map.of("A", -5_000L, "NETWORK", 5_000L));
+    assertThat(reads.netted(2, "EUR").reason()).startsWith("gross 0.00, to settle 0.00");
+    assertThat(ledger.net("cards-owes:A:EUR")).isEqualTo(-5_000);
+    assertThat(ledger.net("cards-covered:A:EUR")).isEqualTo(5_000);
+    assertThat(ledger.net("set:NETWORK:EUR")).isEqualTo(5_000);
   }
 
   @Test

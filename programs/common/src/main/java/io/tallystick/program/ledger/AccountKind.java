@@ -20,6 +20,7 @@ public enum AccountKind {
   MARKED("marked", 700, Program.CARDS),
   ARBITRATIONS("arbitrations", 700, Program.CARDS),
   SUSPENDED("suspended", 700, Program.CARDS),
+  WITHHELD("withheld", 700, Program.CARDS),
   POSITION("pos", 610, Program.CARDS),
   SETTLEMENT("set", 620, Program.CARDS),
   COLLATERAL("col", 630, Program.CARDS),

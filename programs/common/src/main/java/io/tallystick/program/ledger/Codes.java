@@ -89,6 +89,7 @@ public final class Codes {
   public static final int CARD_COVERED_DEBT = 761;
   public static final int CARD_WRITE_OFF = 762;
   public static final int CARD_COLLATERAL_RETURNED = 763;
+  public static final int CARD_NET_WITHHELD = 764;
 
   // --- currency desk ---
 

@@ -112,7 +112,7 @@ public final class BankDesk {
     }
     long newestNs = ledger.newestNs();
     if (!checkedNs.equals(OptionalLong.of(newestNs))) {
-      new Debts(ledger, money).collect(tables.members());
+      program.collectDebts(ledger);
       checkedNs = payApproved(tables, out, who) ? OptionalLong.of(newestNs) : OptionalLong.empty();
       undecided = forgotten.undecided().size();
     }

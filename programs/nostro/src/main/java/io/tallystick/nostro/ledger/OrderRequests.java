@@ -1,5 +1,6 @@
 package io.tallystick.nostro.ledger;
 
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
@@ -190,7 +191,14 @@ public final class OrderRequests {
    * @throws TallystickException {@code order_sent}
    */
   public PaymentOutcome withdraw(String payOut, String who) {
-    List<RowResult> results = ledger.submit(List.of(rows.withdrawal(payOut, who))).join();
+    return withdraw(payOut, who, List.of());
+  }
+
+  /** The same, linked to the program's own rows. */
+  public PaymentOutcome withdraw(String payOut, String who, List<Posting> following) {
+    List<Posting> chain = new ArrayList<>(following);
+    chain.add(0, rows.withdrawal(payOut, who));
+    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
     RowResult result = results.get(0);
     if (result.isSettled()) {
       return result.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;

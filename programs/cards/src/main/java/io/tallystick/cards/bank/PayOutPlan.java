@@ -1,0 +1,187 @@
+package io.tallystick.cards.bank;
+
+import java.math.BigInteger;
+import io.tallystick.program.cli.Money;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.ledger.NostroFunds;
+import io.tallystick.cards.flow.PayOutGate;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import io.tallystick.cards.flow.Catalogue;
+import java.util.List;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.nostro.order.PaymentOrder;
+import java.util.HashMap;
+import java.util.Optional;
+import io.tallystick.client.Balances;
+import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.cards.flow.WithheldNets;
+import io.tallystick.base.TallystickException;
+import io.tallystick.program.ledger.Ledger;
+import java.util.regex.Pattern;
+import java.util.Map;
+import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.nostro.ledger.OrderBook;
+import java.util.TreeMap;
+import java.util.Set;
+import io.tallystick.nostro.table.Nostro.Use;
+
+/**
+ * Works out how much of the withheld nets can be paid out now. The members that pass the gate share
+ * the cash at the bank, in proportion to what they can take. It only reads. Not thread-safe.
+ */
+public final class PayOutPlan {
+  private static final Pattern AUTOMATIC = Pattern.compile("out-[0-9]+-");
+
+  private final Ledger ledger;
+  private final CardBank bank;
+  private final DuePayOuts payOuts;
+  private final Catalogue catalogue;
+  private final PayOutGate gate;
+
+  /**
+   * What becomes of one member's withheld nets, in minor units.
+   *
+   * @param owes its net debits in closed windows of this currency
+   * @param spent no longer on its settlement account, since a window or a debt has taken it
+   * @param payable what it would get if the bank had enough cash
+   * @param share what it gets now
+   * @param reason why the rest waits
+   */
+  public record Line(
+      WithheldNets.Account account, long owes, long spent, long payable, long share, String reason) {
+    /** What stays withheld. */
+    public long rest() {
+      return account.amount() - spent - share;
+    }
+  }
+
+  /**
+   * The plan of one currency.
+   *
+   * @param missing minor units that the bank lacks for all that is payable
+   */
+  public record Plan(String currency, List<Line> lines, long missing) {}
+
+  public PayOutPlan(Ledger ledger, CardBank bank, DuePayOuts payOuts) {
+    this.ledger = ledger;
+    this.bank = bank;
+    this.payOuts = payOuts;
+    this.catalogue = new Catalogue(ledger);
+    this.gate = new PayOutGate(ledger);
+  }
+
+  /** The plans of those of some currencies in which something is withheld. */
+  public List<Plan> read(Set<String> currencies) {
+    Map<String, List<WithheldNets.Account>> withheld =
+        new WithheldNets(ledger)
+            .of(catalogue.membersAsOf(Long.MAX_VALUE)).stream()
+                .filter(account -> currencies.contains(account.currency()))
+                .collect(
+                    Collectors.groupingBy(
+                        WithheldNets.Account::currency, TreeMap::new, Collectors.toList()));
+    return withheld.entrySet().stream().map(one -> read(one.getKey(), one.getValue())).toList();
+  }
+
+  private Plan read(String currency, List<WithheldNets.Account> accounts) {
+    BankTables tables = bank.tables(ledger);
+    PayOutGate.Standing standing = gate.read(tables.members());
+    Optional<Nostro> nostro = tables.payingFrom(currency, Use.SETTLEMENT);
+    long cash = nostro.map(one -> cash(one, tables)).orElseGet(() -> recorded(currency));
+    // After the balances: a pay-out that is made in between must not count twice, or its amount
+    // would pass for spent. If it does not count at all, the new pay-out is refused and returned.
+    Map<String, Long> promised = payOuts.promised(currency);
+    cash -= promised.values().stream().mapToLong(Long::longValue).sum();
+    Map<String, Long> refunds = nostro.map(this::refunds).orElse(Map.of());
+    Map<String, Long> free = new HashMap<>();
+    refunds.forEach((member, amount) -> free.put(member, standing.funds(member, currency).net()));
+    List<Line> lines = new ArrayList<>();
+    for (WithheldNets.Account account : accounts) {
+      lines.add(line(account, standing, promised.getOrDefault(account.member(), 0L)));
+      free.computeIfPresent(account.member(), (member, funds) -> funds - account.amount());
+    }
+    for (Map.Entry<String, Long> refund : refunds.entrySet()) {
+      long funds = free.get(refund.getKey()) - promised.getOrDefault(refund.getKey(), 0L);
+      cash -= Math.max(0, Math.min(refund.getValue(), funds));
+    }
+    return share(currency, lines, cash);
+  }
+
+  private static Line line(
+      WithheldNets.Account account, PayOutGate.Standing standing, long promised) {
+    String member = account.member();
+    String currency = account.currency();
+    Balances funds = standing.funds(member, currency);
+    long left = Math.max(0, Math.min(account.amount(), funds.net() - promised));
+    long spent = account.amount() - left;
+    long owes = standing.inWindows(member, currency);
+    Optional<TallystickException> refusal = standing.refusal(member);
+    if (refusal.isPresent()) {
+      return new Line(account, owes, spent, 0, 0, refusal.get().getMessage());
+    }
+    long has = funds.available() - promised;
+    long payable = Math.max(0, Math.min(left, has - owes));
+    String reason =
+        "%s has %s and owes %s in unsettled windows"
+            .formatted(member, Money.format(has, currency), Money.format(owes, currency));
+    return new Line(account, owes, spent, payable, payable, reason);
+  }
+
+  /** Each share is taken from what the earlier ones have left, so rounding leaves no cash over. */
+  private static Plan share(String currency, List<Line> lines, long cash) {
+    long wanted = lines.stream().mapToLong(Line::payable).sum();
+    if (wanted == 0 || wanted <= cash) {
+      return new Plan(currency, lines, 0);
+    }
+    long missing = wanted - cash;
+    String reason = "the bank lacks " + Money.format(missing, currency) + ' ' + currency;
+    long left = Math.max(0, cash);
+    List<Line> shared = new ArrayList<>();
+    for (Line line : lines) {
+      if (line.payable() == 0) {
+        shared.add(line);
+        continue;
+      }
+      long share =
+          BigInteger.valueOf(left)
+              .multiply(BigInteger.valueOf(line.payable()))
+              .divide(BigInteger.valueOf(wanted))
+              .longValueExact();
+      shared.add(new Line(line.account(), line.owes(), line.spent(), line.payable(), share, reason));
+      left -= share;
+      wanted -= line.payable();
+    }
+    return new Plan(currency, shared, missing);
+  }
+
+  private long cash(Nostro nostro, BankTables tables) {
+    return new NostroFunds(ledger, bank.money(ledger)).cash(nostro, tables);
+  }
+
+  /** Without a nostro account: the recorded pay-ins less the pay-outs. */
+  private long recorded(String currency) {
+    List<String> accounts = new ArrayList<>(bank.money(ledger).accounts(Nostro.unlisted(currency)));
+    catalogue
+        .membersAsOf(Long.MAX_VALUE)
+        .forEach(member -> accounts.add(Accounts.debt(member.code(), currency)));
+    return ledger.balances(accounts, Ledger.NOW).values().stream().mapToLong(Balances::net).sum();
+  }
+
+  /**
+   * By member, the pay-outs that the bank has rejected or returned and that no operator has made
+   * again. Their cash stays reserved.
+   */
+  private Map<String, Long> refunds(Nostro nostro) {
+    Map<String, Long> refunds = new HashMap<>();
+    for (OrderBook.Placed placed : bank.money(ledger).orders().placed(nostro, 0, Long.MAX_VALUE)) {
+      PaymentOrder order = placed.order();
+      if (!order.isToPayer()) {
+        String member = order.payee().member();
+        long repeated = AUTOMATIC.matcher(order.reference()).lookingAt() ? 0 : order.amount();
+        long earlier = Math.max(0, refunds.getOrDefault(member, 0L) - repeated);
+        refunds.put(member, earlier + placed.progress().refunded());
+      }
+    }
+    return refunds;
+  }
+}
