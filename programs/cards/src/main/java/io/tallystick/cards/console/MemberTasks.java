@@ -1,7 +1,7 @@
 package io.tallystick.cards.console;
 
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.cards.file.Field;
+import io.tallystick.program.console.action.Field;
 import java.util.Collection;
 import java.util.Locale;
 import io.tallystick.cards.flow.PayOutGate;

@@ -1,0 +1,147 @@
+package io.tallystick.cards.day;
+
+import io.tallystick.program.ledger.Phase;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.cards.flow.Clearer;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.WaitingRow;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Map;
+import java.util.Set;
+import io.tallystick.cards.table.TableName;
+import java.io.IOException;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.program.ledger.Movement;
+import org.junit.jupiter.api.Test;
+import io.tallystick.cards.dispute.Disputes;
+import io.tallystick.cards.ledger.Code;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A has 300.00 EUR of collateral. */
+class CollateralReturnTest {
+  private static final String RETURN = "member pay-out A EUR %s --collateral --reference back";
+
+  @TempDir Path folder;
+  private Defaults day;
+
+  @BeforeEach
+  void pledge() {
+    day = new Defaults(folder);
+    day.approved("member pay-in A EUR 300 --collateral --reference pledge");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // A's net in a closed window and in the open one, its holds, a dispute, what is free
+    "0,    0,   0,  0, 300",
+    "-100, 0,   0,  0, 200",
+    "-100, -50, 0,  0, 150",
+    "-100, 80,  0,  0, 200",
+    "100,  -80, 0,  0, 220",
+    "0,    0,   40, 0, 260",
+    "0,    0,   0,  7, 293",
+  })
+  void onlyWhatNothingNeedsIsReturned(long closed, long open, long held, long disputed, long free)
+      throws IOException {
+    net(closed);
+    day.run("window close");
+    net(open);
+    if (held > 0) {
+      hold(held * 100);
+    }
+    if (disputed > 0) {
+      day.scheme.sell("A", "B", 100_00);
+      List<String> chargeback = List.of(Disputes.record("1 c chargeback " + disputed * 100));
+      Clearer.clear(day.ledger, Disputes.file("B", 1, "", chargeback));
+    }
+
+    assertThat(day.run(RETURN.formatted(free + ".01"))).contains("collateral_needed");
+    day.approved(RETURN.formatted(free));
+    assertThat(day.serve()).containsExactly("back " + free * 100);
+    assertThat(day.run(RETURN.formatted(free))).contains("done before");
+    assertThat(day.euros("col:A")).isEqualTo((300 - free) * 100);
+  }
+
+  private void net(long euros) {
+    day.owe(euros < 0 ? "A" : "B", euros < 0 ? "B" : "A", Math.abs(euros) * 100, "EUR");
+  }
+
+  private void hold(long amount) {
+    day.ledger.open(
+        Stream.of("iss:A:EUR", "tok:1")
+            .map(name -> new AccountDraft(name, "EUR", CardholderAccounts.CODE, Set.of()))
+            .toList());
+    Posting hold =
+        Posting.of(new Ids().of("hold"), Code.HOLD, new Movement("tok:1", "iss:A:EUR", amount, "EUR"));
+    day.ledger.submit(List.of(hold.with(Phase.holding(3_600)))).join();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 100.00", "400, 0.00"})
+  void theApproverSeesTheSalesThatCanStillBeChargedBack(int days, String sales) {
+    day.scheme.sell("A", "B", 100_00);
+    day.ledger.pass(Duration.ofDays(days));
+    day.payIn("B EUR 1");
+
+    day.run(RETURN.formatted(300));
+
+    assertThat(day.ledger.awaitingApproval())
+        .map(WaitingRow::note)
+        .anyMatch(note -> note.endsWith("Sales of up to " + sales + " EUR can still be charged back"));
+  }
+
+  @Test
+  void anApprovedReturnWaitsWhileTheCollateralIsNeededAgain() throws IOException {
+    day.run(RETURN.formatted(300));
+    net(-10);
+    day.ledger.approveAll();
+    assertThat(day.serve()).containsExactly("back collateral_needed");
+
+    net(10);
+    assertThat(day.run(RETURN.formatted(300))).startsWith("done");
+    day.ledger.pass(Duration.ofMinutes(2));
+    assertThat(day.serve()).as("the command has written the file").isEmpty();
+  }
+
+  @Test
+  void aReferenceServesOnePayment() {
+    day.payIn("A EUR 300");
+    day.run("member pay-out A EUR 100 --reference funds");
+    day.approved(RETURN.formatted(100));
+
+    assertThat(
+            Stream.of(
+                RETURN.formatted(200),
+                "member pay-out A EUR 100 --reference back",
+                "member pay-out A EUR 100 --collateral --reference funds"))
+        .allSatisfy(line -> assertThat(day.run(line)).contains("reference_used"));
+  }
+
+  @Test
+  void aMemberThatHasLeftGetsItFromTheAccountForCollateral() throws IOException {
+    Clearer.load(
+        day.ledger,
+        Map.of(
+            TableName.MEMBERS,
+            "A,,AAAAATWW,EUR USD,left\nB,,BBBBATWW,EUR USD,\nC,,CCCCDEFF,EUR USD,",
+            TableName.NOSTROS,
+            "EUR-2,EUR,collateral,DEUTDEFF,456,TALYDEFF,,,2026-12-21,0.00",
+            TableName.SETTLEMENT_INSTRUCTIONS,
+            "A,EUR,AAAAATWW,,AC-A"));
+
+    day.press("Return collateral");
+    assertThat(day.serve()).containsExactly("collateral-1 waits");
+    day.ledger.approveAll();
+
+    assertThat(day.serve()).containsExactly("collateral-1 30000");
+    assertThat(day.now()).doesNotContain("has collateral");
+  }
+}
