@@ -183,6 +183,10 @@ class CardWeek:
         for window in range(self.window, self.latest + 1):
             self.machine.run('cards', 'window', 'settle', window)
         self.take_settled(CURRENCIES)
+        if way == 'covered':
+            self.pay_in('EAST', missing, f'repaid-{number}', self.paid_in)
+            # Any step of a window credits the network with what has been repaid.
+            self.machine.run('cards', 'window', 'settle', self.latest)
         self.compare('settled')
         yield 'settled'
 
@@ -206,12 +210,10 @@ class CardWeek:
             self.pay_in('EAST', {currency: amount - drawn}, f'rest-{number}', self.paid_in)
 
     def covered(self, missing, number):
-        """What the network pays in EAST's place stays in both positions, and so in the next window."""
+        """What the network pays in EAST's place becomes EAST's debt, which it repays after the settlement."""
         self.pay_in(NETWORK, missing, f'cover-{number}', self.paid_in)
-        for currency, amount in missing.items():
+        for currency in missing:
             self.machine.run('cards', 'window', 'cover', self.window, '--currency', currency, killable=False)
-            self.nets['EAST', currency] += amount
-            self.nets[NETWORK, currency] = self.nets.get((NETWORK, currency), 0) - amount
 
     def carried(self, missing, number):
         for carried in missing:

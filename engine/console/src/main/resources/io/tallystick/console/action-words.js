@@ -11,6 +11,9 @@ const WORDS = {
   ])?.concat(`, window ${row.data64 ?? row.user_data_64}`),
   722: payIn,
   743: (row) => rewritten(row.note, [[/^D\|(\d+)\|.*\|for (\S+) by /, 'Decide the arbitration of sale $1 for $2']]),
+  760: (row) => rewritten(row.note, [[/^suspend (\S+): /, 'Suspend $1'], [/^reinstate (\S+): /, 'Reinstate $1']]),
+  762: (row) => `Write off ${money(row.amount, row)} of the debt of ${row.credit_account_id.split(':')[1]}`,
+  763: (row) => rewritten(row.note, [[/^return of (\S+ \S+) of collateral to (\S+) /, 'Return $1 of collateral to $2']]),
   820: payIn,
   830: (row) => rewritten(row.note, [
     [/^suspend (\S+)/, 'Suspend $1'],

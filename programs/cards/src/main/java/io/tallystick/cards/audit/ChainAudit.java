@@ -1,8 +1,8 @@
 package io.tallystick.cards.audit;
 
+import io.tallystick.cards.card.FileApproval;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.card.FileApproval;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.program.ledger.AccountKind;
@@ -166,7 +166,9 @@ public final class ChainAudit {
     return collected.values().stream().allMatch(sum -> sum.signum() == 0);
   }
 
-  /** Whether the network pays a member's position, and the next row makes that the member's debt. */
+  /**
+   * Whether the network pays a member's position, and the next row makes that the member's debt.
+   */
   private static boolean isClaim(ChainRow cover, ChainRow claim) {
     Movement paid = cover.transfer().movement();
     if (!claim.isOwn()
@@ -176,8 +178,15 @@ public final class ChainAudit {
     }
     String member = Accounts.memberOf(paid.credit());
     String currency = paid.ledger();
-    return claim.transfer().movement().equals(
-        new Movement(Accounts.debt(member, currency), Accounts.covered(member, currency), paid.amount(), currency));
+    return claim
+        .transfer()
+        .movement()
+        .equals(
+            new Movement(
+                Accounts.debt(member, currency),
+                Accounts.covered(member, currency),
+                paid.amount(),
+                currency));
   }
 
   private static Optional<Id> funding(List<ChainRow> chain, int at) {

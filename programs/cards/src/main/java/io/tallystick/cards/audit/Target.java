@@ -44,7 +44,9 @@ public enum Target {
     if (AccountKind.POSITION.includes(account)) {
       return Optional.of(POSITION);
     }
-    return isFunds(account) || isDebt(account) || Accounts.isCovered(account) ? Optional.of(FUNDS) : Optional.empty();
+    return isFunds(account) || isDebt(account) || Accounts.isCovered(account)
+        ? Optional.of(FUNDS)
+        : Optional.empty();
   }
 
   static boolean isFunds(String account) {

@@ -1,34 +1,32 @@
 package io.tallystick.cards.bank;
 
-import io.tallystick.nostro.ledger.OrderRequests;
-import io.tallystick.cards.flow.CardPayments.Purpose;
-import io.tallystick.program.ledger.Treasury;
-import io.tallystick.nostro.ledger.OrderBook;
-import java.util.function.Supplier;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.program.forgotten.Due;
-import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.exchange.PaymentFile;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.flow.CardPayments.Purpose;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.DuePayOuts;
-
+import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,10 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Pays creditors out after each settlement, where the table {@code funding} says so, and returns collateral once that is approved. It runs apart
- * from the settlements, and one member's failure delays no other. Not thread-safe.
+ * Pays creditors out after each settlement, where the table {@code funding} says so, and returns
+ * collateral once that is approved. It runs apart from the settlements, and one member's failure
+ * delays no other. Not thread-safe.
  */
 public final class AutomaticPayOuts {
   /** Between checks of a pay-out that waits for approval. Another task pays it once approved. */
@@ -117,9 +117,9 @@ public final class AutomaticPayOuts {
     catalogue.inForce(TableName.FUNDING, Long.MAX_VALUE).ifPresent(this::readSince);
     if (!sinceNs.isEmpty()) {
       if (payOuts.fix(sinceNs)) {
-// A net first repays its member's debt.
-bank.collectDebts(ledger);
-}
+        // A net first repays its member's debt.
+        bank.collectDebts(ledger);
+      }
       release();
     }
     List<Payment> due = payOuts.due();
@@ -153,7 +153,8 @@ bank.collectDebts(ledger);
         List<String> key = List.of(line.account().member(), currency.currency());
         rests.put(key, line.rest());
         if (line.rest() > reported.getOrDefault(key, 0L)) {
-          results.withheld(new Withheld(payOuts.next(line.account(), line.rest()), line.owes(), line.reason()));
+          results.withheld(
+              new Withheld(payOuts.next(line.account(), line.rest()), line.owes(), line.reason()));
         }
       }
     }
@@ -252,7 +253,9 @@ bank.collectDebts(ledger);
     boolean lacksMoney = Set.of(Treasury.FUNDS_MISSING, "nostro_short").contains(code);
     boolean isAtGate = PayOutGate.CODES.contains(code);
     boolean isOvertaken =
-        (lacksMoney || isAtGate || Set.of(CardPayments.OVER_LIMIT, "collateral_needed").contains(code))
+        (lacksMoney
+                || isAtGate
+                || Set.of(CardPayments.OVER_LIMIT, "collateral_needed").contains(code))
             && payments.isPaidOut(payment);
     if (isOvertaken) {
       return;
@@ -275,7 +278,8 @@ bank.collectDebts(ledger);
     MemberMoney money = bank.money(ledger);
     String key = OrderBook.payOut(payment.member(), payment.currency(), payment.reference());
     try {
-      new OrderRequests(ledger, money, money.orders()).withdraw(key, who, payOuts.withholding(payment));
+      new OrderRequests(ledger, money, money.orders())
+          .withdraw(key, who, payOuts.withholding(payment));
       retries.succeeded(payment);
     } catch (TallystickException e) {
       // Otherwise another program has made or ended the pay-out, as the next round reads.

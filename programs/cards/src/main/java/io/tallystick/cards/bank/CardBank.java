@@ -1,12 +1,11 @@
 package io.tallystick.cards.bank;
 
-import io.tallystick.cards.flow.MemberDebts;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.cards.flow.MemberDebts;
+import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.cards.flow.TableLoading;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Row;

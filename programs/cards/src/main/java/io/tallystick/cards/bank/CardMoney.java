@@ -1,7 +1,5 @@
 package io.tallystick.cards.bank;
 
-import io.tallystick.nostro.ledger.MemberMoney.Typed;
-import java.util.stream.Stream;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.ledger.Accounts;
@@ -11,6 +9,7 @@ import io.tallystick.cards.table.Member;
 import io.tallystick.client.Attempts;
 import io.tallystick.nostro.ledger.BankBooks;
 import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.MemberMoney.Typed;
 import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Transfers of members' settlement funds and collateral for settlement banks. */
 final class CardMoney implements MemberMoney {
@@ -191,7 +191,8 @@ final class CardMoney implements MemberMoney {
             member ->
                 nostro.use() == Use.COLLATERAL
                     ? Stream.of(account(member, nostro))
-                    : Stream.of(account(member, nostro), Accounts.covered(member, nostro.currency())))
+                    : Stream.of(
+                        account(member, nostro), Accounts.covered(member, nostro.currency())))
         .toList();
   }
 }

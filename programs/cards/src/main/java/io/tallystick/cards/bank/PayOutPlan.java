@@ -1,30 +1,30 @@
 package io.tallystick.cards.bank;
 
-import java.math.BigInteger;
-import io.tallystick.program.cli.Money;
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.nostro.ledger.NostroFunds;
-import io.tallystick.cards.flow.PayOutGate;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
+import io.tallystick.base.TallystickException;
 import io.tallystick.cards.flow.Catalogue;
-import java.util.List;
+import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.cards.flow.PayOutGate;
+import io.tallystick.cards.flow.WithheldNets;
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.nostro.order.PaymentOrder;
-import java.util.HashMap;
-import java.util.Optional;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.cards.flow.WithheldNets;
-import io.tallystick.base.TallystickException;
-import io.tallystick.program.ledger.Ledger;
-import java.util.regex.Pattern;
-import java.util.Map;
-import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.nostro.ledger.NostroFunds;
 import io.tallystick.nostro.ledger.OrderBook;
-import java.util.TreeMap;
-import java.util.Set;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Ledger;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Works out how much of the withheld nets can be paid out now. The members that pass the gate share
@@ -49,7 +49,12 @@ public final class PayOutPlan {
    * @param reason why the rest waits
    */
   public record Line(
-      WithheldNets.Account account, long owes, long spent, long payable, long share, String reason) {
+      WithheldNets.Account account,
+      long owes,
+      long spent,
+      long payable,
+      long share,
+      String reason) {
     /** What stays withheld. */
     public long rest() {
       return account.amount() - spent - share;
@@ -147,7 +152,8 @@ public final class PayOutPlan {
               .multiply(BigInteger.valueOf(line.payable()))
               .divide(BigInteger.valueOf(wanted))
               .longValueExact();
-      shared.add(new Line(line.account(), line.owes(), line.spent(), line.payable(), share, reason));
+      shared.add(
+          new Line(line.account(), line.owes(), line.spent(), line.payable(), share, reason));
       left -= share;
       wanted -= line.payable();
     }

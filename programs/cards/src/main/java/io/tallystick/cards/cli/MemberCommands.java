@@ -1,23 +1,23 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.cards.flow.Suspensions;
-import io.tallystick.program.ledger.PaymentOutcome;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.flow.MemberDebts;
-import io.tallystick.program.ledger.Ledger;
-import picocli.CommandLine.Command;
+import io.tallystick.cards.flow.Suspensions;
+import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.ProgramContext;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Locale;
-import picocli.CommandLine.Parameters;
 import io.tallystick.program.cli.RequestOptions;
-import io.tallystick.cards.file.MemberName;
-import io.tallystick.cards.bank.CardBank;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.util.Locale;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import io.tallystick.cards.flow.CardPayments.Payment;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands for a member in default. */
 final class MemberCommands {
@@ -123,7 +123,8 @@ final class MemberCommands {
   }
 
   @Command(
-      description = "Write off a member's debt at the network's expense. A second person approves it.",
+      description =
+          "Write off a member's debt at the network's expense. A second person approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B EUR 50 --reference default-1"})
   static final class WriteOff extends MoneyCommands.Move {
     WriteOff(ProgramContext context) {

@@ -186,7 +186,7 @@ final class ServeCommand extends LedgerCommand {
         Attempts.of(
             () -> {
               windows.advance(context.clock().instant(), this::log);
- windows.newlyHeld().forEach(this::alarm);
+              windows.newlyHeld().forEach(this::alarm);
               Tables tables = catalogue.asOf(Long.MAX_VALUE);
               alarms.risen(tables).forEach(this::log);
               requireFolder();
@@ -248,7 +248,8 @@ final class ServeCommand extends LedgerCommand {
 
   private void alarm(StateChange held) {
     log.log(
-        "alarm: window %d is held in %s: %s".formatted(held.window(), held.currency(), held.reason()),
+        "alarm: window %d is held in %s: %s"
+            .formatted(held.window(), held.currency(), held.reason()),
         log.event("alarm")
             .put("code", "window_held")
             .put("window", held.window())

@@ -1,9 +1,9 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.cards.bank.PayOutPlan;
-import io.tallystick.cards.flow.DuePayOuts;
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.bank.PayOutPlan;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.DuePayOuts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
@@ -150,6 +150,7 @@ public final class CardsPages {
     files.readTo(newestNs);
     PageClock now = new PageClock(clock.instant(), tables.zone());
     return content.apply(
-        new ClearingDay(ledger, newestNs, now, tables, out, windows, files, cases, nostros, payOuts));
+        new ClearingDay(
+            ledger, newestNs, now, tables, out, windows, files, cases, nostros, payOuts));
   }
 }

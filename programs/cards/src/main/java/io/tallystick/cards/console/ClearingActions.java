@@ -105,7 +105,8 @@ final class ClearingActions {
   void addNetworkPayIn(Task task, CardPayments.Payment due) {
     String account = Accounts.settlement(due.member(), due.currency());
     // Each short member's task shows the same step, so none may use up a waiting pay-in.
-    long rest = due.amount() - new PayInTasks(requested(), Code.PAY_IN).takeWaiting(account, due.amount());
+    long rest =
+        due.amount() - new PayInTasks(requested(), Code.PAY_IN).takeWaiting(account, due.amount());
     if (rest > 0) {
       task.or(
           "To cover it, the network lacks %s. Once that has arrived"
@@ -130,17 +131,14 @@ final class ClearingActions {
                     payments
                         .paidIn(new CardPayments.Payment(member, currency, rest, text))
                         .isPresent());
-    Action payIn =
-        PayInTasks.payIn(button, member, List.of("cards", "member", "pay-in", member));
+    Action payIn = PayInTasks.payIn(button, member, List.of("cards", "member", "pay-in", member));
     return PayInTasks.withAmount(payIn, Cell.money(rest, currency), reference)
-            .concerns(account)
-            .mayRepeat(
-                earlierPayIns()
-                    .precedents(account, Map.of(), amount -> Cell.money(amount, currency)))
-            .books(
-                PayInTasks.credit(
-                    Code.PAY_IN, Accounts.outside(member, currency), account, currency),
-                APPROVAL);
+        .concerns(account)
+        .mayRepeat(
+            earlierPayIns().precedents(account, Map.of(), amount -> Cell.money(amount, currency)))
+        .books(
+            PayInTasks.credit(Code.PAY_IN, Accounts.outside(member, currency), account, currency),
+            APPROVAL);
   }
 
   static Action draw(WindowLog.Window window, Shortfall one) {

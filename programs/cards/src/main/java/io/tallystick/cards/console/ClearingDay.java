@@ -1,8 +1,8 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.bank.PayOutPlan;
 import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.console.NostroAccounts;
 import io.tallystick.program.console.PageClock;

@@ -1,18 +1,14 @@
 package io.tallystick.cards.console;
 
-import java.util.stream.Collectors;
-import io.tallystick.nostro.table.Nostro;
-import java.util.Set;
-import java.util.Map;
-import io.tallystick.cards.window.StateChange;
-import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.exchange.RefusalNotices;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.Shortfall;
+import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.nostro.console.BankTasks;
 import io.tallystick.nostro.ledger.Debts;
@@ -22,6 +18,7 @@ import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiPredicate;
 
 /**
@@ -40,17 +37,19 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
     day.tables().members().keySet().forEach(member -> tasks.addAll(refusal(member)));
     tasks.addAll(arbitrations());
     tasks.addAll(members().all());
-    tasks.addAll(debts(debtsWithoutNostro()));
-    tasks.addAll(new BankTasks(day.nostros()).all(Links.MEMBERS, this::addPayIn));
+    // The nostro accounts know only the debts of members that have paid through them.
+    List<Debts.Debt> others =
+        new ArrayList<>(day.nostros().debts(List.copyOf(day.tables().members().keySet())));
+    tasks.addAll(
+        new BankTasks(day.nostros())
+            .all(
+                Links.MEMBERS,
+                (task, debt) -> {
+                  others.remove(debt);
+                  addPayIn(task, debt);
+                }));
+    tasks.addAll(debts(others));
     return tasks;
-  }
-
-  /** The tasks of the nostro accounts include the other debts. */
-  private List<Debts.Debt> debtsWithoutNostro() {
-    Set<String> listed = day.tables().nostros().stream().map(Nostro::currency).collect(Collectors.toSet());
-    return day.nostros().debts(List.copyOf(day.tables().members().keySet())).stream()
-        .filter(debt -> !listed.contains(debt.currency()))
-        .toList();
   }
 
   MemberTasks members() {
@@ -151,7 +150,9 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
     }
     String reference = "cover-" + window.number();
     actions.addNetworkPayIn(
-        task, new CardPayments.Payment(MemberName.NETWORK, currency, lacking.get(0).missing(), reference));
+        task,
+        new CardPayments.Payment(
+            MemberName.NETWORK, currency, lacking.get(0).missing(), reference));
   }
 
   /** A server settles it in its next round, unless the ledger refuses. */

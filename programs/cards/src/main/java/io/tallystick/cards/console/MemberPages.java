@@ -146,7 +146,7 @@ record MemberPages(ClearingDay day) {
             .tasks(tasks.shortfalls((window, one) -> one.equals(code)))
             .tasks(tasks.refusal(code))
             .tasks(tasks.debts(debts))
-.tasks(tasks.members().of(member));
+            .tasks(tasks.members().of(member));
     read(List.of(member)).forEach(position -> page.row(tiles(position, debts)));
     List<FileLog.File> files =
         day.files().all().stream().filter(file -> file.member().equals(code)).toList();

@@ -1,31 +1,32 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.console.action.Field;
-import java.util.Collection;
-import java.util.Locale;
-import io.tallystick.cards.flow.PayOutGate;
-import io.tallystick.cards.file.MemberName;
-import io.tallystick.program.console.Task;
-import java.util.ArrayList;
-import io.tallystick.cards.flow.Suspensions;
-import io.tallystick.program.console.Tone;
-import io.tallystick.cards.flow.CollateralReturns;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.program.console.Cell;
-import java.util.List;
-import io.tallystick.program.console.action.Action;
-import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.bank.PayOutPlan;
-import io.tallystick.program.console.Address;
+import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.client.Balances;
-import java.nio.file.Path;
-import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.cards.flow.CollateralReturns;
+import io.tallystick.cards.flow.PayOutGate;
+import io.tallystick.cards.flow.Suspensions;
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Member;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.cards.window.Funds;
+import io.tallystick.client.Balances;
+import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PayInTasks;
+import io.tallystick.program.console.Task;
+import io.tallystick.program.console.Tone;
+import io.tallystick.program.console.action.Action;
+import io.tallystick.program.console.action.Field;
+import io.tallystick.program.ledger.Ledger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
 /** The tasks of members in default or leaving, and of pay-outs that wait. */
 record MemberTasks(ClearingDay day, ClearingActions actions) {
 
@@ -71,7 +72,11 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
                     .see(code, Address.of(Links.MEMBERS, code))
                     .step(
                         "Once its default has ended",
-                        suspension("Reinstate", code, "no longer in default", "gets authorisations and pay-outs again.")))
+                        suspension(
+                            "Reinstate",
+                            code,
+                            "no longer in default",
+                            "gets authorisations and pay-outs again.")))
         .toList();
   }
 
@@ -174,7 +179,9 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
     Action action =
         new Action(
             "Return collateral",
-            "Pays collateral out to " + member + ". The approver sees the sales that can still be charged back.",
+            "Pays collateral out to "
+                + member
+                + ". The approver sees the sales that can still be charged back.",
             List.of("cards", "member", "pay-out", member));
     CollateralReturns returns = new CollateralReturns(day.ledger());
     return withAmount(action, free, currency, returns.unusedReference(member, currency))

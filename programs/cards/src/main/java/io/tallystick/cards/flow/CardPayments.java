@@ -1,7 +1,5 @@
 package io.tallystick.cards.flow;
 
-import java.time.Instant;
-import java.util.ArrayList;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
@@ -23,6 +21,8 @@ import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.Treasury;
 import io.tallystick.program.ledger.Treasury.Booking;
 import io.tallystick.protocol.Id;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -132,7 +132,9 @@ public final class CardPayments {
 
   /** The account from which a pay-out is made. */
   public Purpose purpose(Payment payOut) {
-    return new CollateralReturns(ledger).isApproved(payOut) ? Purpose.COLLATERAL : Purpose.SETTLEMENT;
+    return new CollateralReturns(ledger).isApproved(payOut)
+        ? Purpose.COLLATERAL
+        : Purpose.SETTLEMENT;
   }
 
   /** Whether a server makes this pay-out by itself. */
@@ -141,14 +143,15 @@ public final class CardPayments {
   }
 
   /** Takes the member's turn as its refunds do, so that they cannot count on the same funds. */
-  private PaymentOutcome payOutInTurn(Payment payment, Booking booking, List<Posting> order, List<Posting> following) {
+  private PaymentOutcome payOutInTurn(
+      Payment payment, Booking booking, List<Posting> order, List<Posting> following) {
     NumberedTransfers turns =
         new NumberedTransfers(ledger, number -> RefundMarks.turnId(payment.member(), number, ids));
     // Each repeat means that another program has taken the turn.
     while (true) {
       int turn = turns.last().number() + 1;
       List<Posting> guards = new ArrayList<>(following);
- guards.add(RefundMarks.mark(RefundMarks.turnId(payment.member(), turn, ids)));
+      guards.add(RefundMarks.mark(RefundMarks.turnId(payment.member(), turn, ids)));
       try {
         return treasury.payOut(booking, order, guards, () -> requireFunds(payment));
       } catch (TallystickException refused) {
@@ -175,7 +178,8 @@ public final class CardPayments {
   /** Refuses a pay-out above the member's available funds, or of funds that it still needs. */
   public void requireFunds(Payment payment) {
     if (purpose(payment) == Purpose.COLLATERAL) {
-      new CollateralReturns(ledger).requireFree(payment, Instant.ofEpochSecond(0, ledger.newestNs()));
+      new CollateralReturns(ledger)
+          .requireFree(payment, Instant.ofEpochSecond(0, ledger.newestNs()));
       return;
     }
     String account = Accounts.settlement(payment.member(), payment.currency());

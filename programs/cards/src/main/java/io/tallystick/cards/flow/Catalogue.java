@@ -122,7 +122,9 @@ public final class Catalogue {
         .orElseThrow(
             () ->
                 TallystickException.of(
-                    ErrorKind.NOT_FOUND, "member_unknown", name + " is not a member: see members.csv"));
+                    ErrorKind.NOT_FOUND,
+                    "member_unknown",
+                    name + " is not a member: see members.csv"));
   }
 
   /** The rows in force at a time, by table. */

@@ -1,33 +1,33 @@
 package io.tallystick.cards.flow;
 
-import io.tallystick.program.cli.Money;
-import io.tallystick.program.ledger.Treasury.Booking;
-import io.tallystick.cards.table.TableName;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.Kind;
-import io.tallystick.program.ledger.Treasury;
-import java.util.concurrent.atomic.AtomicLong;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
-import java.time.Duration;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.window.FourEyes;
+import io.tallystick.client.Balances;
+import io.tallystick.client.UserData;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.cards.dispute.DisputeStep;
-import java.util.List;
-import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.window.FourEyes;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.client.Balances;
-import io.tallystick.base.TallystickException;
-import io.tallystick.cards.file.RecordNote;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.CardholderAccounts;
-import java.util.Map;
-import io.tallystick.cards.dispute.CaseState;
-import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import io.tallystick.cards.flow.CardPayments.Payment;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Returns of collateral. Two people approve a row of 0 that makes the pay-out due. The money moves
@@ -71,7 +71,10 @@ public final class CollateralReturns {
     String issuer = CardholderAccounts.issuer(member, currency);
     // In this order, what moves on in between counts twice, rather than not at all.
     long holds =
-        ledger.cardholderBalances(List.of(issuer)).getOrDefault(issuer, Balances.ZERO).creditsPending();
+        ledger
+            .cardholderBalances(List.of(issuer))
+            .getOrDefault(issuer, Balances.ZERO)
+            .creditsPending();
     long disputes =
         new DisputeReads(ledger)
             .open(CaseState.day(now), one -> isParty(member, currency, one.step())).stream()
@@ -187,7 +190,8 @@ public final class CollateralReturns {
 
   private Booking booking(Payment payment, String note) {
     String key =
-        String.join("/", "collateral-return", payment.member(), payment.currency(), payment.reference());
+        String.join(
+            "/", "collateral-return", payment.member(), payment.currency(), payment.reference());
     UserData amount = new UserData(ids.digest(Long.toString(payment.amount())), 0, 0);
     return CardPayments.booking(
         attempt ->

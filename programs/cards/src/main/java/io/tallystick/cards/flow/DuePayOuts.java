@@ -1,23 +1,17 @@
 package io.tallystick.cards.flow;
 
-import java.util.SortedMap;
-import io.tallystick.cards.table.MemberAccounts;
-import io.tallystick.program.ledger.AccountDraft;
-import java.util.TreeMap;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.window.Funds;
+import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
-import io.tallystick.program.cli.Money;
 import io.tallystick.program.forgotten.Due;
+import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -30,9 +24,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The ledger's records of automatic pay-outs. A settlement adds each creditor's net to the {@link
@@ -87,11 +81,11 @@ public final class DuePayOuts {
       if (state.state() == WindowState.SETTLED
           && change.timestampNs() > sinceNs.getOrDefault(state.currency(), Long.MAX_VALUE)) {
         fix(state, change.timestampNs());
-hasSettled = true;
+        hasSettled = true;
       }
     }
     fixedToNs = newestNs;
-return hasSettled;
+    return hasSettled;
   }
 
   private void fix(StateChange settled, long settledNs) {

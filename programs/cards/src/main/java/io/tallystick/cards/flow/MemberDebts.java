@@ -1,32 +1,32 @@
 package io.tallystick.cards.flow;
 
-import io.tallystick.program.cli.Money;
-import io.tallystick.program.ledger.Treasury.Booking;
-import io.tallystick.program.ledger.Treasury;
-import io.tallystick.cards.table.MemberAccounts;
-import io.tallystick.program.ledger.Ops;
-import java.util.Collection;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.file.MemberName;
-import java.util.ArrayList;
-import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.Posting;
-import java.util.List;
-import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.window.FourEyes;
-import io.tallystick.cards.ledger.Code;
 import io.tallystick.base.ErrorKind;
-import io.tallystick.program.ledger.Codes;
-import io.tallystick.client.Balances;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.ledger.ChainAttempts;
-import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.Member;
+import io.tallystick.cards.table.MemberAccounts;
+import io.tallystick.cards.window.FourEyes;
+import io.tallystick.client.Balances;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.ChainAttempts;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
-import io.tallystick.cards.flow.CardPayments.Payment;
 
 /**
  * Ends members' debts other than by a pay-in: from collateral, or at the network's expense. It also
@@ -59,7 +59,8 @@ public final class MemberDebts {
       throw refused("nothing_to_draw", member + " has collateral of " + text(collateral, currency));
     }
     // Exact, so that the approval fails if the member has repaid the debt meanwhile.
-    Movement repaid = new Movement(funds, Accounts.debt(member, currency), drawn.amount(), currency);
+    Movement repaid =
+        new Movement(funds, Accounts.debt(member, currency), drawn.amount(), currency);
     return treasury.payIn(
         booking, List.of(), (row, none) -> FourEyes.typed(row, List.of(repay(row, repaid)), ids));
   }
@@ -120,7 +121,8 @@ public final class MemberDebts {
   private void requireOwed(Payment payment) {
     long debt = -balance(Accounts.debt(payment.member(), payment.currency())).net();
     if (debt < payment.amount()) {
-      throw refused("amount_above_debt", payment.member() + " owes " + text(debt, payment.currency()));
+      throw refused(
+          "amount_above_debt", payment.member() + " owes " + text(debt, payment.currency()));
     }
   }
 

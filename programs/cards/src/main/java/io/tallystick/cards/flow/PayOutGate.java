@@ -1,19 +1,20 @@
 package io.tallystick.cards.flow;
 
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.cli.Money;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Member;
+import io.tallystick.client.Balances;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.tallystick.cards.ledger.Accounts;
-import java.util.Collection;
-import io.tallystick.client.Balances;
-import io.tallystick.base.TallystickException;
 import java.util.Set;
-import io.tallystick.cards.table.Member;
-import java.util.ArrayList;
+
 /**
  * Decides whether a member may be paid. Nothing is paid, in any currency, to a member that is
  * suspended, has a debt, or lacks the funds for an overdue net. It only reads. Not thread-safe.

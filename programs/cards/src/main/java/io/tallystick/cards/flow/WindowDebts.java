@@ -1,22 +1,22 @@
 package io.tallystick.cards.flow;
 
-import io.tallystick.cards.table.TableName;
-import io.tallystick.cards.window.WindowState;
-import java.util.function.ToLongFunction;
-import io.tallystick.cards.window.Nets;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.List;
-import io.tallystick.cards.window.StateChange;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.cards.table.SettlementDay;
-import java.util.HashMap;
-import java.util.Optional;
-import io.tallystick.program.ledger.Ledger;
-import java.util.Map;
-import java.time.Instant;
-import java.util.Set;
 import io.tallystick.cards.flow.OpenWindows.Key;
+import io.tallystick.cards.table.SettlementDay;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.window.Nets;
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Settled;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Reads what members owe in closed windows that have not settled. A net is overdue once its window
@@ -98,7 +98,8 @@ final class WindowDebts {
     for (StateChange state : reads.changes(fromNs, toNs)) {
       if (state.state() == WindowState.CARRIED) {
         boolean wasHeld = reads.before(state).state() == WindowState.HELD;
-        debts.addAll(debts(reads.nets(state.window(), state.currency()), state.currency(), wasHeld));
+        debts.addAll(
+            debts(reads.nets(state.window(), state.currency()), state.currency(), wasHeld));
       }
     }
     return debts;
@@ -108,7 +109,11 @@ final class WindowDebts {
     return nets.byMember().entrySet().stream()
         .map(
             net ->
-                new Debt(net.getKey(), currency, -net.getValue(), isOverdue ? Math.max(0, -net.getValue()) : 0))
+                new Debt(
+                    net.getKey(),
+                    currency,
+                    -net.getValue(),
+                    isOverdue ? Math.max(0, -net.getValue()) : 0))
         .toList();
   }
 }

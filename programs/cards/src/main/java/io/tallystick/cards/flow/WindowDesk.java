@@ -1,10 +1,9 @@
 package io.tallystick.cards.flow;
 
-import io.tallystick.program.ledger.Turnover;
-import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.Nets;
@@ -19,6 +18,7 @@ import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.RequestState;
+import io.tallystick.program.ledger.Turnover;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +131,8 @@ public final class WindowDesk {
               MemberAccounts.covered(one.member(), settled.currency())));
     }
     Function<Settlement.Cover, List<RowResult>> send =
-        cover -> attempts.send(attempt -> Settlement.chain(settled, nets, covered, cover, ids, attempt));
+        cover ->
+            attempts.send(attempt -> Settlement.chain(settled, nets, covered, cover, ids, attempt));
     List<RowResult> results = send.apply(Settlement.Cover.AS_DEBT);
     return !covered.isEmpty() && Turnover.isExceededBy(Answers.cause(results))
         ? send.apply(Settlement.Cover.IN_POSITIONS)

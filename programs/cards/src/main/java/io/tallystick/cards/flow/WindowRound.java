@@ -1,6 +1,5 @@
 package io.tallystick.cards.flow;
 
-import java.util.HashSet;
 import io.tallystick.cards.flow.OpenWindows.Key;
 import io.tallystick.cards.flow.WindowDesk.Step;
 import io.tallystick.cards.table.SettlementDay;
@@ -14,6 +13,7 @@ import io.tallystick.program.ledger.Settled;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,24 +1,24 @@
 package io.tallystick.cards.flow;
 
-import java.util.ArrayDeque;
-import io.tallystick.protocol.Id;
-import io.tallystick.program.ledger.Ops;
-import java.util.Collection;
-import java.util.concurrent.atomic.AtomicLong;
-import io.tallystick.cards.ledger.Ids;
-import java.util.ArrayList;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Movement;
-import java.util.List;
+import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.client.Balances;
+import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.Member;
-import java.util.Deque;
-import io.tallystick.program.ledger.Ledger;
-import java.util.Map;
+import io.tallystick.client.Balances;
 import io.tallystick.client.UserData;
-import io.tallystick.cards.flow.CardPayments.Payment;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The settled nets that are to be paid out, but have no pay-out yet. They are the balance of the
@@ -90,7 +90,8 @@ public final class WithheldNets {
   /** The row that withholds an amount of a window's net. Its reference makes the id. */
   Posting credit(Payment net, int window, String cause) {
     String key = String.join("/", cause, net.member(), net.currency(), net.reference());
-    return Posting.of(ids.of(key), Code.NET_WITHHELD, in(net.member(), net.currency(), net.amount()))
+    return Posting.of(
+            ids.of(key), Code.NET_WITHHELD, in(net.member(), net.currency(), net.amount()))
         .with(new UserData(Id.ZERO, window, 0));
   }
 

@@ -151,7 +151,7 @@ public final class Code {
           Map.entry(REFUND_TOTAL, "REFUND_TOTAL"),
           Map.entry(RESOLVED, "RESOLVED"),
           Map.entry(UNBOOKED, "UNBOOKED"),
-Map.entry(NET_WITHHELD, "NET_WITHHELD"),
+          Map.entry(NET_WITHHELD, "NET_WITHHELD"),
           Map.entry(SUSPENSION, "SUSPENSION"),
           Map.entry(COVERED_DEBT, "COVERED_DEBT"),
           Map.entry(WRITE_OFF, "WRITE_OFF"),

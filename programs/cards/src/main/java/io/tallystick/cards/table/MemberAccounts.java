@@ -1,8 +1,8 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.SharedAccounts;
 import java.util.ArrayList;

@@ -88,7 +88,10 @@ public final class Settlement {
             currency);
     Movement owed =
         new Movement(
-            Accounts.debt(member, currency), Accounts.covered(member, currency), one.missing(), currency);
+            Accounts.debt(member, currency),
+            Accounts.covered(member, currency),
+            one.missing(),
+            currency);
     UserData window = new UserData(Id.ZERO, settled.window(), 0);
     return List.of(
         Posting.of(ids.of("covered/" + key, attempt), Code.COVERED_DEBT, paid).with(window),

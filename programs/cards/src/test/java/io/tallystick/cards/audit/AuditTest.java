@@ -17,6 +17,7 @@ import io.tallystick.cards.flow.CardLoading;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ChainRow;
@@ -130,6 +131,7 @@ class AuditTest {
       621 pos:B pos:NETWORK 7                                      ; 7
       740 pos:A pos:B 7 + 748 mark marked 0                        ; 7
       720 ext:A pos:A 7                                            ; 7
+      761 cards-owes:A cards-covered:A 7                           ; 7
       730 pos:B pos:A 7 + 706 control marked 1                     ;
       652 iss:B card 7                                             ; 7
       652 iss:B card 7 + 656 card debt 0                           ; 7
@@ -144,6 +146,7 @@ class AuditTest {
   void whatLacksItsBacking(String chain, String amounts) {
     // Without its limit, as a stolen key could open it, so that it takes any credit.
     ledger.open(List.of(new AccountDraft(account("cards-owes:A"), "EUR", 900, Set.of())));
+    ledger.open(List.of(MemberAccounts.covered("A", "EUR")));
     submit(chain);
 
     assertThat(unbacked())

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.bank.AutomaticPayOuts;
+import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.flow.WindowRound;
@@ -172,7 +172,11 @@ class CardDayTest {
     scheme.serveAt("2026-12-23T13:00:00Z");
     assertThat(scheme.events).containsExactly("out-1-A 5985", "out-2-C 3990");
     assertThat(scheme.withheld)
-        .containsExactly(new Withheld(new Payment("A", "EUR", 3_990, "out-1-2-A"), 3_990, "A has 99.75 and owes 39.90 in unsettled windows"));
+        .containsExactly(
+            new Withheld(
+                new Payment("A", "EUR", 3_990, "out-1-2-A"),
+                3_990,
+                "A has 99.75 and owes 39.90 in unsettled windows"));
   }
 
   @Test

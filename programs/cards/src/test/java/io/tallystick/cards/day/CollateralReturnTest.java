@@ -1,29 +1,30 @@
 package io.tallystick.cards.day;
 
-import io.tallystick.program.ledger.Phase;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
-import io.tallystick.program.ledger.CardholderAccounts;
-import io.tallystick.program.ledger.Posting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.TableName;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Phase;
+import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.WaitingRow;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import io.tallystick.cards.table.TableName;
-import java.io.IOException;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.program.ledger.Movement;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.tallystick.cards.dispute.Disputes;
-import io.tallystick.cards.ledger.Code;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A has 300.00 EUR of collateral. */
 class CollateralReturnTest {
@@ -80,7 +81,8 @@ class CollateralReturnTest {
             .map(name -> new AccountDraft(name, "EUR", CardholderAccounts.CODE, Set.of()))
             .toList());
     Posting hold =
-        Posting.of(new Ids().of("hold"), Code.HOLD, new Movement("tok:1", "iss:A:EUR", amount, "EUR"));
+        Posting.of(
+            new Ids().of("hold"), Code.HOLD, new Movement("tok:1", "iss:A:EUR", amount, "EUR"));
     day.ledger.submit(List.of(hold.with(Phase.holding(3_600)))).join();
   }
 
@@ -95,7 +97,8 @@ class CollateralReturnTest {
 
     assertThat(day.ledger.awaitingApproval())
         .map(WaitingRow::note)
-        .anyMatch(note -> note.endsWith("Sales of up to " + sales + " EUR can still be charged back"));
+        .anyMatch(
+            note -> note.endsWith("Sales of up to " + sales + " EUR can still be charged back"));
   }
 
   @Test

@@ -1,26 +1,27 @@
 package io.tallystick.cards.day;
 
-import io.tallystick.cards.window.StateChange;
-import java.util.List;
-import io.tallystick.cards.window.Nets;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import io.tallystick.cards.window.WindowState;
-import io.tallystick.cards.flow.Audit;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.tallystick.cards.flow.WindowReads;
-import io.tallystick.cards.window.Settlement;
-import org.junit.jupiter.api.BeforeEach;
-import io.tallystick.program.ledger.WaitingRow;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tallystick.program.ledger.ForeignTransfer;
-import java.io.IOException;
-import io.tallystick.cards.ledger.Ids;
-import org.junit.jupiter.api.Test;
-import io.tallystick.cards.window.Shortfall;
-import io.tallystick.cards.ledger.Code;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.cards.flow.Audit;
+import io.tallystick.cards.flow.WindowReads;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.window.Nets;
+import io.tallystick.cards.window.Settlement;
+import io.tallystick.cards.window.Shortfall;
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.ledger.ForeignTransfer;
+import io.tallystick.program.ledger.WaitingRow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** B owes A 1,000.00 EUR in window 1, and has paid in 400.00. The network has 700.00. */
 class CoveredDebtTest {
@@ -63,29 +64,46 @@ class CoveredDebtTest {
     day.owe("C", "B", credit * 100, "EUR");
     day.payIn("C EUR 900");
     assertThat(day.settle()).as("the debt holds no later window").doesNotContain("HELD");
-    assertThat(day.serve()).isEqualTo(paidOut == 0 ? List.of() : List.of("out-2-B " + paidOut * 100));
+    assertThat(day.serve())
+        .isEqualTo(paidOut == 0 ? List.of() : List.of("out-2-B " + paidOut * 100));
     if (writeOff > 0) {
       day.approved("member write-off B EUR " + writeOff + " --reference lost");
-      assertThat(day.run("member write-off B EUR " + writeOff + " --reference lost")).contains("done before");
+      assertThat(day.run("member write-off B EUR " + writeOff + " --reference lost"))
+          .contains("done before");
       assertThat(day.serve()).isEmpty();
     }
 
-    assertThat(Stream.of("cards-owes:B", "cards-covered:B", "set:B", "set:NETWORK", "cards-owes:NETWORK", "pos:B", "withheld:B"))
+    assertThat(
+            Stream.of(
+                "cards-owes:B",
+                "cards-covered:B",
+                "set:B",
+                "set:NETWORK",
+                "cards-owes:NETWORK",
+                "pos:B",
+                "withheld:B"))
         .map(account -> day.euros(account) / 100)
         .containsExactly(-debt, debt, funds, network, 0L, 0L, 0L);
-    assertThat(new Audit(day.ledger).unbacked()).map(ForeignTransfer::code).containsOnly(Code.CORRECTION);
+    assertThat(new Audit(day.ledger).unbacked())
+        .map(ForeignTransfer::code)
+        .containsOnly(Code.CORRECTION);
   }
 
   @Test
   void collateralIsUsedBeforeAWriteOffWhoseApproverSeesWhatTheMemberKeeps() throws IOException {
-    day.approved("member pay-in B EUR 150 --collateral --reference c; member pay-in B USD 90 --reference d");
+    day.approved(
+        "member pay-in B EUR 150 --collateral --reference c; member pay-in B USD 90 --reference d");
     cover();
-    assertThat(day.run("member write-off B EUR 450 --reference lost")).contains("collateral_not_drawn");
+    assertThat(day.run("member write-off B EUR 450 --reference lost"))
+        .contains("collateral_not_drawn");
 
     day.press("Draw collateral");
-    assertThat(day.run("member write-off B EUR 451 --reference lost")).contains("amount_above_debt");
+    assertThat(day.run("member write-off B EUR 451 --reference lost"))
+        .contains("amount_above_debt");
     day.run("member write-off B EUR 1 --reference part");
-    assertThat(day.ledger.awaitingApproval()).map(WaitingRow::note).contains("write-off part by anna: B keeps 90.00 USD");
+    assertThat(day.ledger.awaitingApproval())
+        .map(WaitingRow::note)
+        .contains("write-off part by anna: B keeps 90.00 USD");
     day.ledger.approveAll();
     day.press("Write off the debt");
     day.serve();
@@ -113,7 +131,8 @@ class CoveredDebtTest {
     StateChange settled = reads.states(1).get("EUR").next(WindowState.SETTLED, "settled by anna");
     List<Shortfall> covered = Shortfall.of(nets, reads.funds(nets, "EUR"));
     day.ledger
-        .submit(Settlement.chain(settled, nets, covered, Settlement.Cover.IN_POSITIONS, new Ids(), 0))
+        .submit(
+            Settlement.chain(settled, nets, covered, Settlement.Cover.IN_POSITIONS, new Ids(), 0))
         .join();
 
     assertThat(day.settle()).contains("B owes 600.00");
@@ -122,8 +141,11 @@ class CoveredDebtTest {
     day.payIn("B EUR 600");
     day.settle();
 
-    assertThat(Stream.of("cards-owes:B", "set:B", "pos:B", "set:NETWORK", "pos:NETWORK"))
+    assertThat(Stream.of("cards-owes:B", "set:B", "pos:B", "cards-covered:B", "pos:NETWORK"))
         .map(day::euros)
-        .containsExactly(0L, 0L, 0L, 700_00L, 0L);
+        .containsOnly(0L);
+    assertThat(day.euros("set:NETWORK") + day.euros("ext:NETWORK"))
+        .as("the network has lost nothing")
+        .isZero();
   }
 }

@@ -1,27 +1,28 @@
 package io.tallystick.cards.day;
 
-import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.console.ConsolePage;
-import java.util.List;
-import io.tallystick.program.memory.InMemoryLedger;
-import io.tallystick.cards.cli.CardsCommandLine;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tallystick.cards.bank.CardBank;
-import io.tallystick.program.console.PressedButton;
-import java.io.StringWriter;
-import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.program.console.ShownPage;
-import io.tallystick.program.ledger.Posting;
+import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.console.CardsPages;
 import io.tallystick.cards.flow.Clearer;
-import java.util.Map;
-import io.tallystick.cards.table.TableName;
-import java.io.IOException;
-import io.tallystick.program.ledger.Movement;
-import io.tallystick.cards.ledger.Ids;
-import java.io.PrintWriter;
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.PressedButton;
+import io.tallystick.program.console.ShownPage;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** A {@link Scheme} in EUR and USD with automatic pay-outs, and an operator's command line. */
 final class Defaults {
@@ -42,7 +43,8 @@ final class Defaults {
   String run(String line) {
     text.getBuffer().setLength(0);
     PrintWriter out = new PrintWriter(text, true);
-    String folder = line.startsWith("member pay-out") ? " --out " + scheme.folder.resolve("payments") : "";
+    String folder =
+        line.startsWith("member pay-out") ? " --out " + scheme.folder.resolve("payments") : "";
     CardsCommandLine.create(
             new ProgramContext(out, out, options -> ledger, scheme.clock, Map.of("USER", "anna")))
         .execute((line + folder).split(" "));
@@ -65,7 +67,10 @@ final class Defaults {
   void owe(String debtor, String creditor, long amount, String currency) {
     Movement movement =
         new Movement(
-            Accounts.position(debtor, currency), Accounts.position(creditor, currency), amount, currency);
+            Accounts.position(debtor, currency),
+            Accounts.position(creditor, currency),
+            amount,
+            currency);
     Posting row = Posting.of(new Ids().of("test/" + ++transfers), Code.CORRECTION, movement);
     assertThat(ledger.submit(List.of(row)).join().get(0).isCreated()).isTrue();
   }

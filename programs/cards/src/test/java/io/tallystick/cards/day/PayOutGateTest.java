@@ -1,27 +1,28 @@
 package io.tallystick.cards.day;
 
-import io.tallystick.cards.window.StateChange;
-import io.tallystick.cards.file.Samples;
-import java.util.List;
-import io.tallystick.cards.flow.Suspensions;
-import java.nio.file.Path;
-import io.tallystick.cards.bank.CardBank;
-import org.junit.jupiter.api.io.TempDir;
-import java.time.Instant;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.tallystick.cards.flow.WindowRound;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
-import io.tallystick.cards.flow.Clearer;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.tallystick.nostro.simulator.BankDay;
-import java.util.Map;
-import io.tallystick.cards.table.TableName;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.cards.flow.WindowClosing;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.flow.Suspensions;
+import io.tallystick.cards.flow.WindowClosing;
+import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.nostro.simulator.BankDay;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What keeps a net from being paid out, and how it follows. */
 class PayOutGateTest {
@@ -97,7 +98,8 @@ class PayOutGateTest {
 
     day.scheme.passTo(Instant.parse("2026-12-22T13:00:00Z"));
     day.payIn("B EUR 999");
-    assertThat(day.run("member pay-out B USD 1 --reference late")).contains("overdue with 1.00 EUR");
+    assertThat(day.run("member pay-out B USD 1 --reference late"))
+        .contains("overdue with 1.00 EUR");
     day.payIn("B EUR 1");
     assertThat(day.run("member pay-out B EUR 1 --reference back")).contains("window_unfunded");
   }
@@ -138,7 +140,8 @@ class PayOutGateTest {
     day.owe("B", "A", 750_00, "EUR");
     day.owe("B", "C", 250_00, "EUR");
     BankDay bank =
-        new BankDay(day.ledger, new CardBank(), folder.resolve("bank"), Samples.DAY, day.scheme.clock);
+        new BankDay(
+            day.ledger, new CardBank(), folder.resolve("bank"), Samples.DAY, day.scheme.clock);
     bank.receive("B", "EUR", 1_000_00, "B/window-1");
     bank.report();
     return bank;
@@ -179,7 +182,8 @@ class PayOutGateTest {
     bank.close();
     day.ledger.approveAll();
 
-    assertThat(day.serve()).containsExactly("out-1-A 75000", "out-1-C nostro_short", "out-1-2-C waits");
+    assertThat(day.serve())
+        .containsExactly("out-1-A 75000", "out-1-C nostro_short", "out-1-2-C waits");
     assertThat(approveOrders()).containsExactly("out-1-2-C 22500");
     day.payIn("NETWORK EUR 25");
     assertThat(approveOrders()).containsExactly("out-1-3-C 2500");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.bank.AutomaticPayOuts;
+import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.exchange.Statements.Written;
@@ -15,7 +16,6 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.flow.ScheduledCloses;
 import io.tallystick.cards.flow.WindowClosing;
 import io.tallystick.cards.flow.WindowReads;

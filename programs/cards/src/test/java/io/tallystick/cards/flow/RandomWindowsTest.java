@@ -1,6 +1,5 @@
 package io.tallystick.cards.flow;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.ledger.Code;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -142,9 +142,12 @@ class RandomWindowsTest {
     for (String member : MEMBERS) {
       assertThat(ledger.net("pos:" + member + ":EUR")).as("position of %s", member).isZero();
       long money =
-          Stream.of("set:", "col:", "cards-owes:").mapToLong(kind -> ledger.net(kind + member + ":EUR")).sum();
+          Stream.of("set:", "col:", "cards-owes:")
+              .mapToLong(kind -> ledger.net(kind + member + ":EUR"))
+              .sum();
       if (member.equals("NETWORK")) {
-        money += MEMBERS.stream().mapToLong(one -> ledger.net("cards-covered:" + one + ":EUR")).sum();
+        money +=
+            MEMBERS.stream().mapToLong(one -> ledger.net("cards-covered:" + one + ":EUR")).sum();
       }
       assertThat(money)
           .as("money of %s", member)

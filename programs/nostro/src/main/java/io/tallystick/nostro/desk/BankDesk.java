@@ -5,7 +5,6 @@ import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ledger.AccountClaims;
 import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.ForwardCredits;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.OrderBook;

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 public final class OpenItems {
   /** The reference of an automatic pay-out, in capitals; it ends with the member. */
   private static final Pattern AUTOMATIC =
-      Pattern.compile("\\b(?:OUT-\\d+|(?:DAY|REST)\\d*-\\d{4}-\\d\\d-\\d\\d)-([\\w-]+)");
+      Pattern.compile("\\b(?:OUT-\\d+(?:-\\d+)?|(?:DAY|REST)\\d*-\\d{4}-\\d\\d-\\d\\d)-([\\w-]+)");
 
   private final Ledger ledger;
   private final MemberMoney money;

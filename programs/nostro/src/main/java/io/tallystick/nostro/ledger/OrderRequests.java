@@ -1,6 +1,5 @@
 package io.tallystick.nostro.ledger;
 
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
@@ -10,6 +9,7 @@ import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.time.Duration;
