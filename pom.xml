@@ -52,6 +52,7 @@
     <kryo.version>5.6.2</kryo.version>
     <lz4.version>1.14.1</lz4.version>
     <jackson.version>2.18.12</jackson.version>
+    <anyascii.version>0.3.3</anyascii.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.18.0</micrometer.version>
     <poi.version>5.5.1</poi.version>
@@ -199,6 +200,7 @@
       <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId><version>${disruptor.version}</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
+      <dependency><groupId>com.anyascii</groupId><artifactId>anyascii</artifactId><version>${anyascii.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>org.apache.poi</groupId><artifactId>poi-ooxml</artifactId><version>${poi.version}</version></dependency>

@@ -9,6 +9,7 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId></dependency>
     <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-swift-core</artifactId></dependency>
+    <dependency><groupId>com.anyascii</groupId><artifactId>anyascii</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-iso20022</artifactId><scope>test</scope></dependency>

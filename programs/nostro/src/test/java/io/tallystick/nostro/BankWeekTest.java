@@ -21,6 +21,7 @@ import io.tallystick.nostro.simulator.SimulatedBank;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -169,9 +170,9 @@ final class BankWeekTest {
     PaymentOrder order =
         new PaymentOrder(amount, 2, reference, tables.instruction(member, "EUR"), NOSTRO);
     OrderRequests requests = new OrderRequests(ledger, money, orders);
-    assertThat(requests.isApproved(order)).isFalse();
+    assertThat(requests.isApproved(order, Evidence.NONE)).isFalse();
     ledger.approveAll();
-    assertThat(requests.isApproved(order)).isTrue();
+    assertThat(requests.isApproved(order, Evidence.NONE)).isTrue();
     List<Posting> chain = new ArrayList<>(requests.placing(order, 0));
     chain.addAll(money.payOut(member, amount, "EUR", reference));
     assertThat(ledger.submit(Ops.chain(chain)).join()).allMatch(result -> result.isCreated());

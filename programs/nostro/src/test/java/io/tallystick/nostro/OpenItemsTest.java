@@ -17,6 +17,7 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -152,7 +153,7 @@ final class OpenItemsTest {
         new PaymentOrder(
             amount, 2, "out-1", bank.tables.instruction("NORTH", "EUR"), TestBank.NOSTRO);
     OrderRequests requests = new OrderRequests(bank.ledger, bank.money, orders);
-    assertThat(requests.isApproved(order)).isFalse();
+    assertThat(requests.isApproved(order, Evidence.NONE)).isFalse();
     bank.ledger.approveAll();
     List<Posting> chain = new ArrayList<>(requests.placing(order, 0));
     chain.addAll(bank.money.payOut("NORTH", amount, "EUR", "out-1"));

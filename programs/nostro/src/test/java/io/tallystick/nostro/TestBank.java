@@ -198,7 +198,12 @@ final class TestBank {
   }
 
   List<OpenItem> items() {
-    return new OpenItems(ledger, money, tables, NOSTRO).list();
+    Nostro current =
+        tables.nostros().stream()
+            .filter(one -> one.name().equals(NOSTRO.name()))
+            .findFirst()
+            .orElse(NOSTRO);
+    return new OpenItems(ledger, money, tables, current).list();
   }
 
   List<ItemKind> kinds() {

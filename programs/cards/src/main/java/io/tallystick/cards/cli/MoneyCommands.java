@@ -104,7 +104,7 @@ final class MoneyCommands {
   @Command(
       description = {
         "Pay out a member's balance to its bank.",
-        "Writes the order for the settlement bank (pacs.009.001.08)."
+        "Writes the order for the settlement bank (pacs.009.001.08). If the table nostros lacks the currency, it writes only an advice."
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 400 --reference out-1"})
   static final class PayOut extends Move {

@@ -37,12 +37,9 @@ public final class BankRows {
         .toList();
   }
 
-  /** Warnings about rows of {@code nostros} without an opening balance. */
+  /** Warnings about rows of {@code nostros} that rely on a default. */
   public static List<String> warnings(List<Row> nostros) {
-    return nostros.stream()
-        .filter(row -> row.text("opening_balance").isEmpty())
-        .map(row -> BankTableRows.openingBalanceMissing(row.text("nostro")))
-        .toList();
+    return nostros.stream().flatMap(row -> BankTableRows.warnings(row::text).stream()).toList();
   }
 
   static List<Instruction> instructions(List<Row> rows) {

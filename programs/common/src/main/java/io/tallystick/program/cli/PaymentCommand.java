@@ -52,7 +52,8 @@ public abstract class PaymentCommand extends LedgerCommand {
       print(answer);
     } else {
       print(sentence(report.outcome(), moved));
-      report.file().ifPresent(path -> print(fileLabel() + ": " + path));
+      String label = report.state().isPresent() ? fileLabel() : "payment advice";
+      report.file().ifPresent(path -> print(label + ": " + path));
       report.remark().ifPresent(this::print);
     }
   }

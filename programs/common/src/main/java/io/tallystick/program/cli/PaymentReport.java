@@ -8,9 +8,9 @@ import java.util.Optional;
  * The result of a {@link PaymentCommand}.
  *
  * @param transfer id of the transfer that moves the money, or of the first one that waits
- * @param file the order for the settlement bank
+ * @param file the order for the settlement bank, or an advice if there is no state
  * @param state of an order through a nostro account
- * @param remark explains a repeat that wrote no file
+ * @param remark explains an advice, or a repeat that wrote no file
  */
 public record PaymentReport(
     PaymentOutcome outcome,
@@ -18,6 +18,9 @@ public record PaymentReport(
     Optional<Path> file,
     Optional<String> state,
     Optional<String> remark) {
+
+  private static final String ONLY_ADVICE =
+      "no bank accepts an advice as an order, so instruct the bank yourself. To get orders, add the currency to the table nostros: see docs/guides/payment-orders.md";
 
   public static PaymentReport of(PaymentOutcome outcome) {
     return new PaymentReport(
@@ -28,7 +31,9 @@ public record PaymentReport(
     return new PaymentReport(outcome, Optional.of(id), file, state, remark);
   }
 
-  public PaymentReport withFile(Path order) {
-    return new PaymentReport(outcome, transfer, Optional.of(order), state, remark);
+  /** Returns a copy with the advice of a pay-out without a nostro account. */
+  public PaymentReport withFile(Path advice) {
+    return new PaymentReport(
+        outcome, transfer, Optional.of(advice), state, Optional.of(ONLY_ADVICE));
   }
 }

@@ -11,8 +11,8 @@ import java.time.temporal.ChronoUnit;
 import javax.xml.stream.XMLStreamException;
 
 /**
- * Writes the order of a pay-out in a currency without a nostro account: a pacs.009 that names the
- * two banks, but no accounts.
+ * Writes the advice of a pay-out in a currency without a nostro account: a pacs.009 that names the
+ * two banks, but no accounts. It lacks the header, UETR and agents that CBPR+ requires of an order.
  */
 public final class Pacs009 {
   private Pacs009() {}
@@ -25,7 +25,7 @@ public final class Pacs009 {
   public record Party(String bic, String name) {}
 
   /**
-   * A payment order.
+   * The terms of an advice.
    *
    * @param id of the message, up to 35 characters
    * @param reference the pay-out's, up to {@link CreditTransfer#REFERENCE_MAX} characters

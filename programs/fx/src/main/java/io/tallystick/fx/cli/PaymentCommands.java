@@ -110,8 +110,7 @@ final class PaymentCommands {
   @Command(
       description = {
         "Pay out a long balance, provided that all risk tests still pass.",
-        "Writes the order for the nostro bank (pacs.009.001.08) into payments/, or into bank/out/"
-            + " where the table nostros has the currency."
+        "Writes the order for the nostro bank (pacs.009.001.08) into bank/out/. If the table nostros lacks the currency, it writes only an advice into payments/."
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A SGD 100000.00 --reference out-1"})
   static final class PayOut extends Move {

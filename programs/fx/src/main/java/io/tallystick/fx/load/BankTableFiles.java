@@ -42,16 +42,15 @@ public final class BankTableFiles {
     return new BankTables(nostros(files, scales), instructions(files, scales, members), members);
   }
 
-  /** Warnings about rows of {@code nostros} without an opening balance. */
+  /** Warnings about rows of {@code nostros} that rely on a default. */
   public static List<String> warnings(TableFiles files, Scales scales) throws IOException {
     return files
         .readIfThere(
             TableFiles.NOSTROS,
             BankTableRows.nostroColumns(scales::of),
-            row -> row.text("opening_balance").isEmpty() ? row.text("nostro") : "")
+            row -> BankTableRows.warnings(row::text))
         .stream()
-        .filter(nostro -> !nostro.isEmpty())
-        .map(BankTableRows::openingBalanceMissing)
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -7,6 +7,7 @@ import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.desk.Returns;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
@@ -49,6 +50,21 @@ final class ReturnCommand extends LedgerCommand {
       description = "The payer's name (default: the statement's).")
   String name = "";
 
+  @Option(names = "--payer-street", paramLabel = "TEXT", description = "Street and number.")
+  String street = "";
+
+  @Option(names = "--payer-post-code", paramLabel = "CODE", description = "The post code.")
+  String postCode = "";
+
+  @Option(
+      names = "--payer-town",
+      paramLabel = "TOWN",
+      description = "With --payer-country, replaces the whole address of the statement.")
+  String town = "";
+
+  @Option(names = "--payer-country", paramLabel = "CODE", description = "Two letters, such as GB.")
+  String country = "";
+
   @Option(
       names = "--out",
       paramLabel = "DIR",
@@ -76,7 +92,16 @@ final class ReturnCommand extends LedgerCommand {
                 program,
                 program.tables(ledger),
                 new OrderFolder(folder, program.calendars(ledger)))
-            .giveBack(item, new Counterparty(account, "", name, bic), who());
+            .giveBack(
+                item,
+                new Counterparty(
+                    account,
+                    "",
+                    name,
+                    bic,
+                    new PostalAddress(street, postCode, town, country),
+                    /* isCompany= */ false),
+                who());
     if (connection.isJson()) {
       ObjectNode answer = JsonNodeFactory.instance.objectNode();
       answer.put("outcome", paid.outcome().name().toLowerCase(Locale.ROOT));

@@ -170,7 +170,7 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   }
 
   private Action giveBack() {
-    String bic = item.party().agent().isEmpty() ? item.party().bic() : item.party().agent();
+    String bic = item.party().bank();
     Field account = Field.text("account", "Payer's account", "").as("--payer-account");
     Field bank = Field.text("bic", "BIC of the payer's bank", "").as("--payer-bic");
     Field name = Field.text("name", "Payer's name", "").as("--payer-name");
@@ -184,6 +184,10 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
         .asks(item.party().account().isEmpty() ? account : account.optional())
         .asks(bic.isEmpty() ? bank : bank.optional())
         .asks(isNamed ? name.optional() : name)
+        .asks(Field.text("street", "Street and number", "").as("--payer-street").optional())
+        .asks(Field.text("post_code", "Post code", "").as("--payer-post-code").optional())
+        .asks(Field.text("town", "Town", "").as("--payer-town").optional())
+        .asks(Field.text("country", "Country, such as GB", "").as("--payer-country").optional())
         .then(List.of("--out", accounts.orderFolder().toAbsolutePath().normalize().toString()))
         .drastic();
   }

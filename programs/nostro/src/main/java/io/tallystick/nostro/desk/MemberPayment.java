@@ -1,5 +1,6 @@
 package io.tallystick.nostro.desk;
 
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Posting;
 import java.util.List;
 
@@ -13,4 +14,9 @@ public interface MemberPayment {
 
   /** Moves the money, linked to the first rows of its order. */
   void move(List<Posting> order);
+
+  /** What the approver of its order reads besides the order. */
+  default Evidence evidence() {
+    return Evidence.NONE;
+  }
 }

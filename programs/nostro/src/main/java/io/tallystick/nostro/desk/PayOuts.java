@@ -212,7 +212,7 @@ public final class PayOuts {
         }
         payment.refuseUnfunded();
         new NostroFunds(ledger, money).require(order, tables);
-        if (!requests.isApproved(order)) {
+        if (!requests.isApproved(order, payment.evidence())) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }
       } catch (TallystickException e) {

@@ -14,9 +14,7 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.order.PaymentOrder;
-import io.tallystick.nostro.table.BankRow;
-import io.tallystick.nostro.table.Instruction;
-import io.tallystick.program.file.IsoText;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -24,7 +22,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,7 +30,6 @@ import java.util.Optional;
  * a withdrawal.
  */
 public final class Returns {
-  private static final int NAME_MAX = 70;
 
   private final Ledger ledger;
   private final BankProgram program;
@@ -72,16 +68,15 @@ public final class Returns {
     OpenItems items = OpenItems.holding(ledger, money, tables, name);
     OpenItem credit = credit(items, name);
     String currency = items.nostro().currency();
-    return pay(
+    ReturnPayee payee = ReturnPayee.of(credit.party(), typed, currency);
+    PaymentOrder order =
         new PaymentOrder(
             credit.amount(),
             program.scale(ledger, currency),
             reference,
-            payee(credit.party(), typed, currency),
-            items.nostro(),
-            IsoText.of(
-                or(typed.name(), credit.party().name()).replaceAll("\\p{Cc}", " "), NAME_MAX)),
-        who);
+            payee.instruction(),
+            items.nostro());
+    return pay(order.to(payee.creditor(), items.nostro()), who);
   }
 
   private boolean isWithdrawn(OrderRequests requests, String reference) {
@@ -92,12 +87,10 @@ public final class Returns {
 
   /** Places an order that {@link #giveBack} has requested, once it is approved. */
   Paid pay(PaymentOrder requested, String who) throws IOException {
-    if (requested.payee().bic().isEmpty() && requested.payeeName().isBlank()) {
-      throw payerUnknown("name", "", "the payer's name");
-    }
     String name = requested.reference().substring(0, requested.reference().lastIndexOf('-'));
     OpenItems items = OpenItems.holding(ledger, money, tables, name);
-    PaymentOrder order = requested.from(items.nostro());
+    PaymentOrder order = requested.to(requested.creditor(), items.nostro());
+    ReturnPayee.requireName(order);
     return payOuts.placeReturn(order, new Suspense(items, name, order, who));
   }
 
@@ -111,45 +104,6 @@ public final class Returns {
                     ErrorKind.UNPROCESSABLE,
                     "item_not_returnable",
                     name + " is not a credit in suspense: bank item list lists those"));
-  }
-
-  /** A payer with a BIC of its own is a bank. */
-  private static Instruction payee(Counterparty stated, Counterparty typed, String currency) {
-    String agent = or(typed.agent(), stated.agent());
-    Map<String, String> cells =
-        Map.of("account", or(typed.account(), stated.account()), "bic", or(agent, stated.bic()));
-    Instruction checked =
-        new BankRow(
-                new BankRow.Fields() {
-                  @Override
-                  public String text(String column) {
-                    return cells.getOrDefault(column, "");
-                  }
-
-                  @Override
-                  public TallystickException malformed(String column, String rule) {
-                    return payerUnknown(column, text(column), rule);
-                  }
-                })
-            .instruction();
-    return new Instruction(
-        PaymentOrder.PAYER,
-        currency,
-        stated.bic(),
-        agent.isEmpty() ? "" : checked.bic(),
-        checked.account());
-  }
-
-  private static String or(String first, String second) {
-    return first.isBlank() ? second : first.strip();
-  }
-
-  private static TallystickException payerUnknown(String option, String value, String rule) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "payer_unknown",
-        "the payer's %s is %s: state it with --%s (%s)"
-            .formatted(option, value.isEmpty() ? "missing" : "not valid", option, rule));
   }
 
   /** The item's money, which leaves suspense with the order's first step. */
@@ -169,6 +123,11 @@ public final class Returns {
     @Override
     public boolean isDone() {
       return false;
+    }
+
+    @Override
+    public Evidence evidence() {
+      return ReturnPayee.evidence(order, credit(items, name).party());
     }
 
     @Override

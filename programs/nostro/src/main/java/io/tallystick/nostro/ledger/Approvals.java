@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -22,7 +23,7 @@ final class Approvals {
    *
    * @return whether they are approved
    */
-  static boolean request(Ledger ledger, MemberMoney money, List<Posting> rows) {
+  static boolean request(Ledger ledger, MemberMoney money, List<Posting> rows, Evidence evidence) {
     Posting first = rows.get(0);
     List<Posting> chain = new ArrayList<>(rows);
     chain.add(
@@ -33,7 +34,7 @@ final class Approvals {
     if (ledger.find(first.id()).isPresent()) {
       return true;
     }
-    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
+    List<RowResult> results = ledger.submit(evidence.on(Ops.chain(chain))).join();
     if (results.get(rows.size()).result().equals(Ops.NO_POLICY)) {
       if (ledger.isPolicyLost()) {
         return false;

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.ledger;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.Checks;
 import io.tallystick.nostro.match.Payer;
@@ -11,9 +12,11 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.Side;
+import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.program.file.IsoText;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -93,15 +96,26 @@ public record EntryNote(
   /** Shortens the wording as far as the limit of a note requires, whatever its script. */
   String write() {
     for (int divisor = 1; ; divisor *= 2) {
-      String note = write(divisor);
-      if (Notes.fits(note)) {
-        return note;
+      ObjectNode note = write(divisor);
+      String plain = note.toString();
+      if (Notes.fits(plain)) {
+        return wording.party().address().isEmpty() ? plain : withAddress(note).orElse(plain);
       }
       Checks.that(divisor <= TEXT_MAX, "a note without wording fits");
     }
   }
 
-  private String write(int divisor) {
+  /** An address may shorten the text, but never the payer's name or account. */
+  private Optional<String> withAddress(ObjectNode note) {
+    ArrayNode address = note.putArray("address");
+    wording.party().address().parts().forEach(part -> address.add(line(part, TEXT_MAX)));
+    if (!Notes.fits(note.toString())) {
+      Notes.put(note, "text", line(wording.text(), TEXT_MAX / 4));
+    }
+    return Optional.of(note.toString()).filter(Notes::fits);
+  }
+
+  private ObjectNode write(int divisor) {
     ObjectNode note = Notes.object().put("entry", key).put("amount", report.amount());
     Notes.put(note, placement, divisor);
     note.put("source", report.source().name()).put("reported", reported.toString());
@@ -123,7 +137,10 @@ public record EntryNote(
     Notes.put(note, "account", line(wording.party().account(), fieldMax));
     Notes.put(note, "agent", line(wording.party().agent(), fieldMax));
     Notes.put(note, "text", line(wording.text(), TEXT_MAX / divisor));
-    return note.toString();
+    if (wording.party().isCompany()) {
+      note.put("company", true);
+    }
+    return note;
   }
 
   /**
@@ -186,7 +203,9 @@ public record EntryNote(
             note.path("account").asText(),
             note.path("bic").asText(),
             note.path("name").asText(),
-            note.path("agent").asText()),
+            note.path("agent").asText(),
+            OrderNote.address(note),
+            note.path("company").asBoolean()),
         note.path("text").asText());
   }
 }

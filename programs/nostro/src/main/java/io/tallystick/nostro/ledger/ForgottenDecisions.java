@@ -8,6 +8,7 @@ import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions;
 import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.forgotten.Undecided;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -98,6 +99,8 @@ public final class ForgottenDecisions {
   }
 
   private PaymentOutcome request(List<Posting> rows) {
-    return Approvals.request(ledger, money, rows) ? PaymentOutcome.DONE : PaymentOutcome.WAITING;
+    return Approvals.request(ledger, money, rows, Evidence.NONE)
+        ? PaymentOutcome.DONE
+        : PaymentOutcome.WAITING;
   }
 }

@@ -68,7 +68,8 @@ final class MoneyRows {
             amount, from.isForward() ? NOWHERE : from, to.isForward() ? NOWHERE : to, key, text));
     to.valueDate().ifPresent(date -> rows.add(forward("forward-in/" + key, in, date, text)));
     if (amount > 0 && to.place().isOfMember() && !from.place().isOfMember()) {
-      rows.addAll(guard.credit(to.subject(), amount, rows.get(0).id()));
+      // First, since the audit of card clearing expects the record of a move right after its money.
+      rows.addAll(0, guard.credit(to.subject(), amount, rows.get(0).id()));
     }
     return rows;
   }

@@ -6,6 +6,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -66,7 +67,12 @@ public final class NostroChanges {
       }
     }
     new AccountClaims(ledger, money).refuseShared(before, after);
-    return Approvals.request(ledger, money, rows(notes(before, after), version, after));
+    Evidence evidence = Evidence.NONE;
+    for (Nostro old : before) {
+      String typed = named(after, old).map(this::text).orElse("");
+      evidence = evidence.typed(old.name(), typed, "the table in force", text(old));
+    }
+    return Approvals.request(ledger, money, rows(notes(before, after), version, after), evidence);
   }
 
   private static Optional<Nostro> named(List<Nostro> table, Nostro nostro) {

@@ -10,7 +10,6 @@ import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.order.StepNote;
-import io.tallystick.nostro.order.SwiftText;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Settled;
@@ -158,8 +157,7 @@ final class OrderIndex implements Projection.State {
   }
 
   private static Stream<String> keys(PaymentOrder order) {
-    return Stream.of(order.reference(), SwiftText.reference(order.reference()))
-        .map(OrderIndex::key);
+    return Stream.of(order.reference(), order.endToEndId()).map(OrderIndex::key);
   }
 
   /** MT statements may repeat a reference in capitals. */

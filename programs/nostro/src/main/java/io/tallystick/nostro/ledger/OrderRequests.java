@@ -8,6 +8,7 @@ import io.tallystick.nostro.ledger.OrderJournal.Request;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -77,8 +78,8 @@ public final class OrderRequests {
    *
    * @return whether the money may move
    */
-  public boolean isApproved(PaymentOrder order) {
-    if (Approvals.request(ledger, money, List.of(rows.order(order)))) {
+  public boolean isApproved(PaymentOrder order, Evidence evidence) {
+    if (Approvals.request(ledger, money, List.of(rows.order(order)), evidence)) {
       return true;
     }
     Posting request = rows.request(order, ledger.newestNs() / DAY_NS);

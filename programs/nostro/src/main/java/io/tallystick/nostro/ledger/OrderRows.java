@@ -3,6 +3,7 @@ package io.tallystick.nostro.ledger;
 import io.tallystick.client.UserData;
 import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.order.Creditor;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.OrderProgress;
@@ -135,12 +136,19 @@ final class OrderRows {
   /** The money of a return that has failed becomes an open item again. */
   private List<Posting> reopen(PaymentOrder order, long amount, String key) {
     Instruction payee = order.payee();
+    Creditor creditor = order.creditor();
     return OpenItems.opening(
         money,
         order.nostro(),
         "back " + key,
         amount,
-        new Counterparty(payee.account(), payee.bic(), order.payeeName(), payee.agent()),
+        new Counterparty(
+            payee.account(),
+            payee.bic(),
+            creditor.name(),
+            payee.agent(),
+            creditor.address(),
+            creditor.isCustomer() && !payee.bic().isEmpty()),
         "the return " + order.reference() + (amount > 0 ? " came back" : " was paid after all"),
         LocalDate.ofInstant(Instant.ofEpochSecond(0, ledger.newestNs()), order.nostro().zone()));
   }

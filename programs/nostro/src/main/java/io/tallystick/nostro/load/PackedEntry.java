@@ -3,6 +3,7 @@ package io.tallystick.nostro.load;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.message.Side;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /**
  * A bank's entry as bytes, a quarter of its size as objects. A file is checked whole before any of
- * it is booked, and pages wait in the ledger in this form, so the layout never changes.
+ * it is booked, and pages wait in the ledger in this form, so the layout only ever grows.
  */
 final class PackedEntry {
   /** {@link DataOutputStream#writeUTF} takes 65,535 bytes, and a character at most three. */
@@ -26,9 +27,18 @@ final class PackedEntry {
   private PackedEntry() {}
 
   static byte[] pack(BankEntry entry) {
+    return pack(entry, /* hasAddresses= */ true);
+  }
+
+  /** Without what only a return requires, so that a page has the same key in every release. */
+  static byte[] identity(byte[] packed) {
+    return pack(unpack(packed), /* hasAddresses= */ false);
+  }
+
+  private static byte[] pack(BankEntry entry, boolean hasAddresses) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     try {
-      write(new DataOutputStream(bytes), entry, new ArrayList<>());
+      write(new DataOutputStream(bytes), entry, hasAddresses);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -43,32 +53,37 @@ final class PackedEntry {
     }
   }
 
-  private static void write(DataOutputStream out, BankEntry entry, List<String> seen)
+  private static void write(DataOutputStream out, BankEntry entry, boolean hasAddresses)
       throws IOException {
+    List<String> seen = new ArrayList<>();
     out.writeBoolean(entry.side() == Side.CREDIT);
     out.writeLong(entry.amount());
     out.writeBoolean(entry.isReversal());
     out.writeInt(Report.day(entry.bookingDate()));
     out.writeInt(Report.day(entry.valueDate()));
     Counterparty party = entry.counterparty();
-    write(
-        out,
-        List.of(
-            entry.bankReference(),
-            entry.uetr(),
-            party.account(),
-            party.bic(),
-            party.name(),
-            party.agent(),
-            entry.text(),
-            entry.endToEndId()),
-        seen);
+    List<String> fields =
+        new ArrayList<>(
+            List.of(
+                entry.bankReference(),
+                entry.uetr(),
+                party.account(),
+                party.bic(),
+                party.name(),
+                party.agent(),
+                entry.text(),
+                entry.endToEndId()));
+    if (hasAddresses && (party.isCompany() || !party.address().isEmpty())) {
+      fields.add(Boolean.toString(party.isCompany()));
+      fields.addAll(party.address().parts());
+    }
+    write(out, fields, seen);
     write(out, entry.references(), seen);
     write(out, entry.identifiers(), seen);
     write(out, entry.returnReason().stream().toList(), seen);
     out.writeInt(entry.details().size());
     for (BankEntry detail : entry.details()) {
-      write(out, detail, new ArrayList<>());
+      write(out, detail, hasAddresses);
     }
   }
 
@@ -118,12 +133,23 @@ final class PackedEntry {
         fields.get(0),
         fields.get(1),
         references,
-        new Counterparty(fields.get(2), fields.get(3), fields.get(4), fields.get(5)),
+        party(fields),
         fields.get(6),
         details,
         identifiers,
         fields.get(7),
         returnReason);
+  }
+
+  private static Counterparty party(List<String> fields) {
+    List<String> more = fields.subList(8, fields.size());
+    return new Counterparty(
+        fields.get(2),
+        fields.get(3),
+        fields.get(4),
+        fields.get(5),
+        more.isEmpty() ? PostalAddress.NONE : PostalAddress.of(more.subList(1, more.size())),
+        !more.isEmpty() && Boolean.parseBoolean(more.get(0)));
   }
 
   private static List<String> texts(DataInputStream in, List<String> seen) throws IOException {

@@ -94,7 +94,10 @@ record Page(
 
   /** Identifies it by its content. */
   String key() {
-    return nostro.name() + "/page/" + KeyedIds.hex(new KeyedIds("").digest(text()));
+    String text =
+        new Page(nostro, head, balances, entries.stream().map(PackedEntry::identity).toList(), sum)
+            .text();
+    return nostro.name() + "/page/" + KeyedIds.hex(new KeyedIds("").digest(text));
   }
 
   /** The page as it waits in the ledger. */

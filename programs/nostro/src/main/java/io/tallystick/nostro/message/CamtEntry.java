@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -101,7 +102,9 @@ final class CamtEntry {
         key,
         text,
         (one, more) ->
-            key.equals("RmtInf/Ustrd") && one.length() < TEXT_MAX ? one + ' ' + more : one);
+            (key.equals("RmtInf/Ustrd") || key.endsWith("/AdrLine")) && one.length() < TEXT_MAX
+                ? one + ' ' + more
+                : one);
     if (key.startsWith(RETURN) && !text.isEmpty()) {
       part.put(RETURN, "");
     }
@@ -267,6 +270,7 @@ final class CamtEntry {
     private final String[] bic;
     private final String[] name;
     private final String[] agent;
+    private final Map<String, String[]> address = new HashMap<>();
 
     private Role(String role) {
       String party = "RltdPties/" + role;
@@ -280,6 +284,9 @@ final class CamtEntry {
               "Id/OrgId/BICOrBEI");
       name = places(party + '/', "Pty/Nm", "Nm", "Agt/FinInstnId/Nm");
       agent = places("RltdAgts/" + role + "Agt/FinInstnId/", "BICFI", "BIC");
+      for (String part : List.of("StrtNm", "BldgNb", "AdrLine", "PstCd", "TwnNm", "Ctry")) {
+        address.put(part, places(party + '/', "Pty/PstlAdr/" + part, "PstlAdr/" + part));
+      }
     }
 
     private static String[] places(String parent, String... children) {
@@ -291,7 +298,19 @@ final class CamtEntry {
           first(detail, account).orElse("").replace(" ", ""),
           first(detail, bic).orElse(""),
           first(detail, name).orElse(""),
-          first(detail, agent).orElse(""));
+          first(detail, agent).orElse(""),
+          address(detail),
+          /* isCompany= */ first(detail, bic).isPresent() && first(detail, bic[0]).isEmpty());
+    }
+
+    private PostalAddress address(Map<String, String> detail) {
+      UnaryOperator<String> part = element -> first(detail, address.get(element)).orElse("");
+      String street = (part.apply("StrtNm") + ' ' + part.apply("BldgNb")).strip();
+      return new PostalAddress(
+          PostalAddress.joined(Stream.of(street, part.apply("AdrLine"))),
+          part.apply("PstCd"),
+          part.apply("TwnNm"),
+          part.apply("Ctry"));
     }
   }
 

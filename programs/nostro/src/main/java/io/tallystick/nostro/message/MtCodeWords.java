@@ -164,8 +164,9 @@ final class MtCodeWords {
             stated.account().isEmpty() ? account.orElse("") : stated.account(),
             first(role + "BIC", "BIC").orElse(""),
             name.orElse(stated.name()));
+    String address = first(role + "ADDR", "ADDR").filter(any -> !party.name().isEmpty()).orElse("");
     return stated.bic().isEmpty()
-        ? party
+        ? party.with(new PostalAddress(MtInformation.plain(address), "", "", ""))
         : new Counterparty(party.account(), stated.bic(), party.name(), party.agent());
   }
 

@@ -112,6 +112,6 @@ final class MtEntries {
     boolean hasCustomer = fields.keySet().stream().anyMatch(tag -> tag.startsWith("50"));
     return hasCustomer || (narrated.equals(Counterparty.UNKNOWN) && !information.isPayerInDoubt())
         ? party
-        : new Counterparty(narrated.account(), narrated.bic(), narrated.name(), party.bic());
+        : narrated.at(party.bic());
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.message;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -7,13 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the counterparty in MT messages, and distinguishes its own BIC from that of its bank. */
 final class MtParty {
   private static final List<String> CUSTOMERS = List.of("50A", "50F", "50K", "50");
   private static final List<String> INSTITUTIONS = List.of("52A", "52D", "52");
   private static final Set<String> COUNTRIES = Set.of(Locale.getISOCountries());
-  private static final Pattern BIC = Pattern.compile("[A-Z]{4}([A-Z]{2})[A-Z0-9]{2}([A-Z0-9]{3})?");
+  private static final Pattern BIC =
+      Pattern.compile("[A-Z0-9]{4}([A-Z]{2})[A-Z0-9]{2}([A-Z0-9]{3})?");
   private static final Pattern IBAN = Pattern.compile("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}");
   private static final Pattern ACCOUNT_FIRST =
       Pattern.compile("/?(" + IBAN.pattern() + "|[0-9]{6,34})(?:[ /,]+|$)");
@@ -26,11 +29,7 @@ final class MtParty {
   /** The payer in a credit notice: the ordering customer (50a), or else the institution (52a). */
   static Counterparty ofNotice(Map<String, String> fields) {
     Counterparty institution = first(fields, INSTITUTIONS).orElse(Counterparty.UNKNOWN);
-    return first(fields, CUSTOMERS)
-        .map(
-            payer ->
-                new Counterparty(payer.account(), payer.bic(), payer.name(), institution.bic()))
-        .orElse(institution);
+    return first(fields, CUSTOMERS).map(payer -> payer.at(institution.bic())).orElse(institution);
   }
 
   private static Optional<Counterparty> first(Map<String, String> fields, List<String> tags) {
@@ -45,6 +44,7 @@ final class MtParty {
     String account = "";
     String bic = "";
     String name = "";
+    List<String> address = new ArrayList<>();
     for (String line : value.lines().map(String::strip).toList()) {
       if (line.startsWith("/")) {
         // Two slashes introduce a bank's clearing code.
@@ -56,9 +56,37 @@ final class MtParty {
         bic = line;
       } else if (name.isEmpty() && (!tag.equals("50F") || line.startsWith("1/"))) {
         name = line.replaceFirst("^1/", "");
+      } else if (!name.isEmpty()) {
+        address.add(line);
       }
     }
-    return new Counterparty(account, bic, name);
+    boolean isCompany = !bic.isEmpty() && CUSTOMERS.contains(tag);
+    return new Counterparty(
+        account,
+        bic,
+        name,
+        "",
+        tag.equals("50F") ? numbered(address) : lines(address.stream()),
+        isCompany);
+  }
+
+  private static PostalAddress lines(Stream<String> lines) {
+    return new PostalAddress(PostalAddress.joined(lines), "", "", "");
+  }
+
+  /** The lines of field 50F: {@code 2/STREET}, then {@code 3/COUNTRY/TOWN}. */
+  private static PostalAddress numbered(List<String> lines) {
+    String street =
+        PostalAddress.joined(
+            lines.stream().filter(line -> line.startsWith("2/")).map(line -> line.substring(2)));
+    String[] place =
+        lines.stream()
+            .filter(line -> line.startsWith("3/"))
+            .findFirst()
+            .orElse("")
+            .concat("//")
+            .split("/", -1);
+    return new PostalAddress(street, "", place[2], place[1]);
   }
 
   /**
@@ -107,7 +135,8 @@ final class MtParty {
     }
     String supplement = line.supplement().orElseThrow();
     if (IBAN.matcher(supplement).matches()) {
-      return new Counterparty(supplement, party.bic(), party.name(), party.agent());
+      return new Counterparty(
+          supplement, party.bic(), party.name(), party.agent(), party.address(), party.isCompany());
     }
     return line.ownerReference()
         .filter(owner -> IBAN.matcher(owner).matches() && text.startsWith(owner))

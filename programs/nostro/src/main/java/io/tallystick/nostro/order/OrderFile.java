@@ -1,5 +1,6 @@
 package io.tallystick.nostro.order;
 
+import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.file.CreditTransfer.Kind;
 import io.tallystick.program.file.CreditTransfer.PaymentId;
@@ -10,12 +11,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 
 /**
  * Writes an order for the settlement bank: a financial institution credit transfer
- * (pacs.009.001.08) with its business application header (head.001.001.02). A payee without a BIC
- * is no bank, and gets a customer credit transfer (pacs.008.001.08).
+ * (pacs.009.001.08) with its business application header (head.001.001.02). A payee that is no bank
+ * gets a customer credit transfer (pacs.008.001.08).
  */
 public final class OrderFile {
   private static final String ENVELOPE = "urn:swift:xsd:envelope";
@@ -25,8 +28,11 @@ public final class OrderFile {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx").withZone(ZoneOffset.UTC);
 
-  /** CBPR+ requires a service. This one is that of the standards release of November 2026. */
-  private static final String USUAL_SERVICE = "swift.cbprplus.04";
+  /** Beside a town and a country, an address has two lines of 70 characters. */
+  private static final Pattern LONG_LINE = Pattern.compile("\\S.{0,69}(?= |$)|\\S{70}");
+
+  /** Without them, it has three lines of 35. */
+  private static final Pattern SHORT_LINE = Pattern.compile("\\S.{0,34}(?= |$)|\\S{35}");
 
   private final XmlTree xml;
   private final PaymentOrder order;
@@ -62,11 +68,10 @@ public final class OrderFile {
       throws XMLStreamException {
     CreditTransfer transfer =
         new CreditTransfer(
-            order.payee().bic().isEmpty() ? Kind.TO_CUSTOMER : Kind.TO_BANK,
+            order.creditor().isCustomer() ? Kind.TO_CUSTOMER : Kind.TO_BANK,
             name.instruction(),
             TIME.format(ordered),
-            new PaymentId(
-                name.instruction(), SwiftText.reference(order.reference()), "", name.uetr()),
+            new PaymentId(name.instruction(), order.endToEndId(), "", name.uetr()),
             BigDecimal.valueOf(order.amount(), order.scale()),
             order.payee().currency(),
             settlementDay);
@@ -84,14 +89,16 @@ public final class OrderFile {
     bank("To/FIId", order.nostro().bic());
     xml.text("BizMsgIdr", transfer.messageId());
     xml.text("MsgDefIdr", transfer.kind().definition());
-    String service = order.nostro().service();
-    xml.text("BizSvc", service.isEmpty() ? USUAL_SERVICE : service);
+    xml.text("BizSvc", order.service());
     xml.text("CreDt", transfer.created());
     xml.optional("PssblDplct", isRepeated ? "true" : "");
   }
 
   private void parties(CreditTransfer transfer) throws XMLStreamException {
     boolean isToCustomer = transfer.kind() == Kind.TO_CUSTOMER;
+    if (isToCustomer && !order.isFirstFormat()) {
+      xml.amount("InstdAmt", transfer.currency(), transfer.amount().toPlainString());
+    }
     xml.optional("ChrgBr", isToCustomer ? "SHAR" : "");
     bank("InstgAgt", order.nostro().ownBic());
     bank("InstdAgt", order.nostro().bic());
@@ -118,7 +125,30 @@ public final class OrderFile {
     account("DbtrAcct", order.nostro().account());
     bank("DbtrAgt", order.nostro().bic());
     bank("CdtrAgt", order.payee().agent());
-    xml.text("Cdtr/Nm", SwiftText.of(order.payeeName()));
+    xml.element("Cdtr", this::creditor);
+  }
+
+  private void creditor() throws XMLStreamException {
+    Creditor creditor = order.creditor();
+    if (!order.payee().bic().isEmpty()) {
+      xml.text("Id/OrgId/AnyBIC", order.payee().bic());
+      return;
+    }
+    xml.text("Nm", order.isFirstFormat() ? SwiftText.of(creditor.name()) : creditor.name());
+    if (!creditor.address().isEmpty()) {
+      xml.element("PstlAdr", () -> address(creditor.address()));
+    }
+  }
+
+  private void address(PostalAddress address) throws XMLStreamException {
+    xml.optional("PstCd", address.postCode());
+    xml.optional("TwnNm", address.town());
+    xml.optional("Ctry", address.country());
+    boolean hasTown = !address.town().isEmpty();
+    Matcher line = (hasTown ? LONG_LINE : SHORT_LINE).matcher(address.street());
+    for (int left = hasTown ? 2 : 3; left > 0 && line.find(); left--) {
+      xml.text("AdrLine", line.group());
+    }
   }
 
   /** A BIC identifies a bank; an additional name could only contradict it. */

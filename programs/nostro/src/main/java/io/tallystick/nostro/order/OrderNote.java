@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.stream.IntStream;
 
 /**
  * An order as the note of a transfer: a JSON object that starts with the values for approvers. The
@@ -35,16 +37,26 @@ public final class OrderNote {
     if (!payee.agent().isEmpty()) {
       note.put("agent", payee.agent());
     }
-    if (!order.payeeName().isEmpty()) {
-      note.put("name", order.payeeName());
+    Creditor creditor = order.creditor();
+    if (!creditor.name().isEmpty()) {
+      note.put("name", creditor.name());
+    }
+    if (!creditor.address().isEmpty()) {
+      creditor.address().parts().forEach(note.putArray("address")::add);
+    }
+    if (creditor.isCustomer() && !payee.bic().isEmpty()) {
+      note.put("company", true);
     }
     note.put("nostro", nostro.name())
         .put("from_bic", nostro.bic())
         .put("from_account", nostro.account())
         .put("own_bic", nostro.ownBic())
-        .put("service", nostro.service())
+        .put("service", order.isFirstFormat() ? nostro.service() : order.service())
         .put("zone", nostro.zone().getId())
         .put("use", nostro.use().name());
+    if (!order.isFirstFormat()) {
+      note.put("format", order.format());
+    }
     return note.toString();
   }
 
@@ -74,10 +86,20 @@ public final class OrderNote {
               ZoneId.of(note.required("zone").textValue()),
               LocalDate.EPOCH,
               /* openingBalance= */ 0),
-          note.path("name").asText());
+          new Creditor(
+              note.path("bic").asText().isEmpty() || note.path("company").asBoolean(),
+              note.path("name").asText(),
+              address(note)),
+          note.path("format").asInt(PaymentOrder.FIRST_FORMAT));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw TallystickException.of(
           ErrorKind.INTERNAL, "order_unreadable", "this note is not a payment order: " + text, e);
     }
+  }
+
+  /** The address in the note of an order, or of a bank's entry. */
+  public static PostalAddress address(JsonNode note) {
+    return PostalAddress.of(
+        IntStream.range(0, 4).mapToObj(at -> note.path("address").path(at).asText()).toList());
   }
 }

@@ -15,16 +15,45 @@ import java.util.stream.Stream;
  * @param reference the pay-out's own
  * @param payee the member's settlement instruction
  * @param nostro the account that is debited
- * @param payeeName of a payer whose credit is returned; empty for a member
+ * @param creditor describes a payer whose credit is returned
+ * @param format by which its file is written; a placed order keeps its bytes
  */
 public record PaymentOrder(
-    long amount, int scale, String reference, Instruction payee, Nostro nostro, String payeeName) {
+    long amount,
+    int scale,
+    String reference,
+    Instruction payee,
+    Nostro nostro,
+    Creditor creditor,
+    int format) {
   /** Stands for the member if a credit is returned to its payer. Members' names are in capitals. */
   public static final String PAYER = "payer";
 
+  /** Of notes that state no format, and may state no service. */
+  static final int FIRST_FORMAT = 1;
+
+  private static final String SERVICE_OF_FIRST_FORMAT = "swift.cbprplus.04";
+  private static final int FORMAT = 2;
+
   /** An order to pay a member. */
   public PaymentOrder(long amount, int scale, String reference, Instruction payee, Nostro nostro) {
-    this(amount, scale, reference, payee, nostro, "");
+    this(amount, scale, reference, payee, nostro, Creditor.BANK, FORMAT);
+  }
+
+  boolean isFirstFormat() {
+    return format == FIRST_FORMAT;
+  }
+
+  /** The business service in its header. */
+  public String service() {
+    String usual = isFirstFormat() ? SERVICE_OF_FIRST_FORMAT : Nostro.USUAL_SERVICE;
+    return nostro.service().isEmpty() ? usual : nostro.service();
+  }
+
+  /** Its reference as the bank receives it. */
+  public String endToEndId() {
+    String sent = SwiftText.reference(reference);
+    return isFirstFormat() ? sent : SwiftText.forField21(sent);
   }
 
   /** Whether it returns an unidentified credit. */
@@ -32,9 +61,11 @@ public record PaymentOrder(
     return payee.member().equals(PAYER);
   }
 
-  /** Returns a copy with the account's current row. */
-  public PaymentOrder from(Nostro account) {
-    return new PaymentOrder(amount, scale, reference, payee, account, payeeName);
+  /** Returns a new order with the account's current row, which pays this creditor. */
+  public PaymentOrder to(Creditor payer, Nostro account) {
+    String service = account.service().isEmpty() ? Nostro.USUAL_SERVICE : account.service();
+    return new PaymentOrder(
+        amount, scale, reference, payee, account, payer.sentBy(service), FORMAT);
   }
 
   /** The key of its pay-out: {@code MEMBER/CURRENCY/REFERENCE}. */

@@ -34,7 +34,8 @@ public final class BankRow {
       List.of("member", "currency", "bic", "agent", "account");
 
   private static final Pattern NAME = Pattern.compile("[A-Z0-9][A-Z0-9-]{0,15}");
-  private static final Pattern BIC = Pattern.compile("[A-Z]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?");
+  private static final Pattern BIC =
+      Pattern.compile("[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?");
 
   /** ISO 20022 has no longer account number. */
   private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9./-]{1,34}");

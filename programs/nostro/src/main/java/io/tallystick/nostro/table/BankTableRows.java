@@ -3,10 +3,12 @@ package io.tallystick.nostro.table;
 import io.tallystick.nostro.table.BankRow.Fields;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.tables.Column;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 
 /** Rows of the settlement banks' tables, each checked against the previous ones. */
 public final class BankTableRows {
@@ -44,12 +46,28 @@ public final class BankTableRows {
     };
   }
 
-  /** The warning about an account without an opening balance. */
-  public static String openingBalanceMissing(String nostro) {
-    return "nostros: "
-        + nostro
-        + " has no opening_balance, so it is taken as 0. State the bank's balance at the start of"
-        + " the day in the column from";
+  /**
+   * The warnings about a row of {@code nostros} that relies on a default.
+   *
+   * @param cell the text of a column; empty if the file lacks it
+   */
+  public static List<String> warnings(UnaryOperator<String> cell) {
+    String row = "nostros: " + cell.apply("nostro");
+    List<String> warnings = new ArrayList<>();
+    if (cell.apply("opening_balance").isEmpty()) {
+      warnings.add(
+          row
+              + " has no opening_balance, so it is taken as 0. State the bank's balance at the start of"
+              + " the day in the column from");
+    }
+    if (cell.apply("service").isEmpty()) {
+      warnings.add(
+          row
+              + " has no service, so its orders name "
+              + Nostro.USUAL_SERVICE
+              + ". Ask the bank which service it expects, and state it");
+    }
+    return warnings;
   }
 
   /** The columns of {@code settlement-instructions}. */

@@ -15,7 +15,8 @@ import java.util.Locale;
  * @param bic of the bank that keeps it
  * @param account as written in statements, without blanks
  * @param ownBic ours, as the payer of orders
- * @param service of the network that carries the orders, such as {@code swift.cbprplus.02}
+ * @param service of the network that carries the orders, such as {@code swift.cbprplus.03}; empty
+ *     if not stated
  * @param zone time zone of the bank's settlement days
  * @param from the first day whose entries count
  * @param openingBalance minor units at the beginning of that day
@@ -33,6 +34,9 @@ public record Nostro(
     long openingBalance) {
   /** The part of a BIC before the branch. */
   public static final int BANK_LENGTH = 8;
+
+  /** The release of CBPR+ that is in force, for an account that does not state its service. */
+  public static final String USUAL_SERVICE = "swift.cbprplus.03";
 
   /** Purpose of the money; each bank account has one. */
   public enum Use {

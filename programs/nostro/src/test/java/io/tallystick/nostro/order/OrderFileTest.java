@@ -17,6 +17,8 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Payment orders, read with an independent library. */
 final class OrderFileTest {
@@ -111,5 +113,34 @@ final class OrderFileTest {
     assertThat(OrderName.number("lower case 12345")).isEmpty();
     assertThat(UUID.fromString(NAME.uetr()).version()).isEqualTo(4);
     assertThat(UUID.fromString(NAME.uetr()).variant()).isEqualTo(2);
+  }
+
+  /** The digests are those of the files that release 0.5.0 writes for these notes. */
+  @ParameterizedTest
+  @CsvSource({
+    "B, BBBBDEFF, '', 8729e082782459039bd7bb5fb82c1df3",
+    "payer, '', '', 15fadc1f7ce8e3413a1bd3db9e0dc82f",
+    "payer, '', swift.cbprplus.03, 6093081a96db20335f1a8ac18e8f6873"
+  })
+  void aPlacedOrderKeepsItsBytes(String payee, String bic, String service, String digest) {
+    String note =
+        """
+        {"pay":"%s","amount":"11.00","currency":"EUR","reference":"123456789012345/7","bic":"%s",\
+        "account":"77"%s,"nostro":"EUR1","from_bic":"COBADEFF","from_account":"123",\
+        "own_bic":"TALYDEFF","service":"%s","zone":"Z","use":"SETTLEMENT"}"""
+            .formatted(
+                payee,
+                bic,
+                bic.isEmpty() ? ",\"agent\":\"NWBKGB2L\",\"name\":\"Weiß & Søn\"" : "",
+                service);
+    PaymentOrder order = OrderNote.read(note);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    OrderFile.write(
+        out, order, name(order), Instant.EPOCH, LocalDate.EPOCH, /* isRepeated= */ false);
+
+    assertThat(OrderNote.write(order)).isEqualTo(note);
+    assertThat(KeyedIds.hex(new KeyedIds("").digest(out.toString(StandardCharsets.UTF_8))))
+        .isEqualTo(digest);
   }
 }
