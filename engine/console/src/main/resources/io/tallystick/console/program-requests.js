@@ -13,13 +13,11 @@ const RECENT_MAX = 20;
 
 /** Each costs a request at every refresh. Only loads of files have more rows, and those have no rivals. */
 const RIVAL_ROWS_MAX = 12;
-const SETBACK_MS = 24 * 3_600_000;
 const TONES = { EFFECT: 'info', REPEAT: 'warn', STALE: 'warn' };
 const OVERTAKEN = { kind: 'STALE', text: 'It is out of date: another step has taken its place. Decline it.' };
 
 /** Statements never change, so each is decoded once. */
 let decoded = new Map();
-let past = new Map();
 
 /** The oldest requests of this program, with its remarks on them; none for a key that may not see them. */
 export async function readRequests() {
@@ -61,19 +59,17 @@ function origin(request, { server_key: serverKey }) {
 }
 
 /**
- * The reader's own requests that were declined or expired lately, unless the same has been requested since.
+ * The reader's own requests that were declined or have expired since she made her last one.
  *
  * @param {object[]} waiting of {@link readRequests}
  */
 export async function readSetbacks(waiting) {
   // The tasks must not depend on this list, which a group in mid-upgrade does not have.
   const { ended = [] } = await pastPage(CONTROL, { limit: RECENT_MAX }).catch(() => ({}));
-  const isLate = (one) => Date.now() - Date.parse(one.declined_at ?? one.expires_at) < SETBACK_MS;
-  const isOwn = (one) => one.requester_key === openKey()?.id && ['declined', 'expired'].includes(one.state) && isLate(one);
-  const recent = ended.slice(0, ended.findLastIndex(isOwn) + 1);
-  const described = await Promise.all(recent.map(async (one) => ({ ...one, ...(past.get(one.statement) ?? await inWords({ ...one, account: CONTROL })) })));
-  past = new Map(described.map(({ statement, title }) => [statement, { title }]));
-  return described.filter((one, at) => isOwn(one) && ![...waiting, ...described.slice(0, at)].some((later) => later.title === one.title));
+  const own = [...waiting, ...ended].filter((one) => one.requester_key === openKey()?.id);
+  const isNews = (one) => own.every((other) => Date.parse(other.opened_at) <= Date.parse(one.declined_at ?? one.expires_at));
+  return Promise.all(own.filter((one) => ['declined', 'expired'].includes(one.state) && isNews(one))
+    .map(async (one) => ({ ...one, ...await inWords({ ...one, account: CONTROL }) })));
 }
 
 /** @param {object} request of {@link readSetbacks} */

@@ -123,6 +123,12 @@ class GuardedDocumentsTest {
           "/v1/accounts/{id}/declines/{what}",
           200,
           vote(node, alice, "a/declines", unwanted));
+      HttpResponse<String> past = node.get("/v1/accounts/a/approvals?state=ended");
+      fits("get", "/v1/accounts/{id}/approvals", 200, past);
+      assertThat(JSON.readTree(past.body()).path("ended"))
+          .map(one -> one.path("kind").asText() + ' ' + one.path("state").asText())
+          .startsWith("transfer declined")
+          .contains("policy settled", "chain settled", "transfer settled");
     }
   }
 }

@@ -122,6 +122,11 @@ final class OperatorTab {
     enter("decline_reason", reason);
     press("dialog", request, "Decline for good");
     finish("Declined.");
+    // A hidden tab stops reading, and would still offer this request in place of its repeat.
+    String isListed =
+        "return [...document.querySelectorAll('.request')].some((one) => one.innerText.includes(%s))"
+            .formatted(new TextNode(request));
+    await().atMost(WAIT).until(() -> !browser.run(isListed).asBoolean());
   }
 
   void look(String picture) throws IOException {
