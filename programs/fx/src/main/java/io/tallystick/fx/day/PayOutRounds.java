@@ -95,7 +95,9 @@ final class PayOutRounds {
     for (Payable one : desk.defaults().payOuts().payable(currencies)) {
       for (LongBalance rest : withheld) {
         if (rest.bank().equals(one.bank()) && rest.currency().equals(one.currency())) {
-          add(balances, one, Math.min(rest.amount(), one.amount() - promised.applyAsLong(one)));
+          // What a bank has paid in since is meant for a cover or for later trades.
+          long free = one.amount() - one.own() - promised.applyAsLong(one);
+          add(balances, one, Math.min(rest.amount(), free));
         }
       }
     }

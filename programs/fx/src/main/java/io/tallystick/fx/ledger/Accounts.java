@@ -89,7 +89,8 @@ public final class Accounts {
 
   /** Negative by what has left beyond {@link #nostro}, which cannot fall below 0. */
   public static AccountDraft overdraft(String currency) {
-    return new AccountDraft("overdraft:" + currency, currency, Code.PAY_IN, Set.of());
+    return new AccountDraft(
+        "fx-overdraft:" + currency, currency, AccountKind.DESK_BANKS.code(), Set.of());
   }
 
   /** Counterpart of {@link #nostro}. */

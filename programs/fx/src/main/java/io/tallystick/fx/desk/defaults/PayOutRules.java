@@ -83,7 +83,8 @@ public final class PayOutRules {
                   balance - free,
                   through(currency),
                   waits ? 0 : share,
-                  free - share));
+                  free - share,
+                  waits ? 0 : Math.min(share, stake.ownFree())));
         }
       }
     }

@@ -10,6 +10,7 @@ import java.time.LocalDate;
  * @param through the next settlement day
  * @param amount can be paid now; 0 for a bank that is short or suspended
  * @param unfunded stays as its balance because the nostro account is short
+ * @param own the part of {@code amount} that the bank has paid in during the shortage
  */
 public record Payable(
     String bank,
@@ -18,4 +19,5 @@ public record Payable(
     long keptBack,
     LocalDate through,
     long amount,
-    long unfunded) {}
+    long unfunded,
+    long own) {}
