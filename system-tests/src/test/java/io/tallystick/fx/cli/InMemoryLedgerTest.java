@@ -84,10 +84,9 @@ class InMemoryLedgerTest {
       Set<String> seen = new HashSet<>();
       for (int request = 1; request <= REQUESTS; request++) {
         List<Posting> rows = nextBody();
-        List<?> expected = submit(remote, rows);
+        List<String> expected = submit(remote, rows);
         assertThat(submit(memory, rows)).as("request %d: %s", request, rows).isEqualTo(expected);
-        expected.forEach(
-            row -> seen.add(row instanceof RowResult result ? result.result() : row.toString()));
+        expected.forEach(row -> seen.add(row.split(" ")[0]));
         if (rows.stream().anyMatch(Ops::isApproval) && Ops.chain(rows).equals(rows)) {
           assertThat(memory.requestState(rows))
               .as("state of %s", rows)
@@ -113,7 +112,7 @@ class InMemoryLedgerTest {
   }
 
   /** The rows' results, or the code of the error. */
-  private static List<?> submit(Ledger ledger, List<Posting> rows) {
+  private static List<String> submit(Ledger ledger, List<Posting> rows) {
     try {
       return withoutTimes(ledger.submitForAmounts(rows));
     } catch (TallystickException e) {

@@ -124,6 +124,23 @@ class ClearingButtonsTest {
   }
 
   @Test
+  void aDeclinedOrderIsRequestedAgainFromThePageNow() {
+    approved(button("Record a pay-in"));
+    approved(button("Settle the window"));
+    String payOut = "member pay-out CEDAR EUR 20 --reference o-0 --out " + folder.resolve("orders");
+    execute(ledger, new PrintWriter(new StringWriter()), payOut.split(" "));
+    ledger.declineAll();
+    assertThat(now()).contains("The order o-0 of 20.00 EUR to CEDAR was not approved");
+
+    assertThat(button("Request again").run(ledger, this::execute)).contains("waits");
+
+    assertThat(now()).doesNotContain("was not approved");
+    assertThat(ledger.approveAll()).containsExactly("created");
+    run(payOut);
+    assertThat(now()).contains("1 payment order without an answer");
+  }
+
+  @Test
   void anExpiredOrderIsWithdrawnAndAnUnansweredOneRejected() {
     approved(button("Record a pay-in"));
     approved(button("Settle the window"));
