@@ -82,7 +82,8 @@ class FollowUpsTest extends BankedDesk {
     run("bank item list");
     Matcher item = Pattern.compile("([0-9a-f]{12})(?:(?![0-9a-f]{12}).)* 25[.]00").matcher(text);
     assertThat(item.find()).as(text).isTrue();
-    approved("bank item assign " + item.group(1) + " NETWORK");
+    ok("bank item assign " + item.group(1) + " NETWORK");
+    ledger.approveAll();
     assertThat(served()).containsExactly("day-A 999975", "day2-A 25");
     assertThat(served()).hasSize(2);
     assertThat(ok("default list")).doesNotContain("lacks");

@@ -228,8 +228,11 @@ public final class DefaultProcedure {
       rows.addAll(shares.shown(loss));
     }
     RowResult result = ChainResult.of(desk.history().submit(evidence.on(Ops.chain(rows)))).result();
-    // Such a request has the same note, and waits with the shares that it showed at the time.
-    if (result.isWaiting() || (result.isTakenOtherwise() && order instanceof Order.ShareLoss)) {
+    // The same order may wait with the shares or the table's rate of an earlier time.
+    if (result.isWaiting()
+        || (result.isTakenOtherwise()
+            && desk.ledger().awaitingApproval().stream()
+                .anyMatch(row -> row.note().equals(order.note())))) {
       return PaymentOutcome.WAITING;
     }
     if (result.isTakenOtherwise()) {
