@@ -9,6 +9,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.ledger.ItemDecisions;
 import io.tallystick.nostro.ledger.ManualPayIn;
+import io.tallystick.nostro.ledger.NostroFunds;
 import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.match.OpenItem;
@@ -113,6 +114,30 @@ final class CreditedOnceTest {
 
     assertThat(bank.has("NORTH")).isEqualTo(AMOUNT);
     assertThat(bank.item(AMOUNT).what()).contains("possible duplicate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NORTH, true, false", "-, true, false", "NORTH, false, false", "NORTH, true, true"})
+  void aReversalBeforeTheMatchDoesNotLeaveThePayInStanding(
+      String payer, boolean isBooked, boolean isReversalFirst) throws IOException {
+    bank.requestPayIn("NORTH", AMOUNT, "in-1");
+    if (isBooked) {
+      bank.ledger.approveAll();
+    }
+    String credit = "0 C50 " + payer + " B1";
+    String reversal = "0 RC50 - B1";
+    bank.load(
+        isReversalFirst
+            ? statement("0", 100, 100, reversal, credit)
+            : statement("0", 100, 100, credit, reversal));
+
+    assertThat(bank.item(-AMOUNT).isAlarm()).isTrue();
+    assertThat(new NostroFunds(bank.ledger, bank.money).cash(TestBank.NOSTRO, bank.tables))
+        .isLessThanOrEqualTo(100_00);
+    bank.ledger.approveAll();
+    bank.approve(bank.decisions().match(item(), List.of("in-1")));
+    bank.approve(bank.decisions().assign(bank.item(-AMOUNT).name(), "NORTH"));
+    bank.assertReconciled(0, 0);
   }
 
   @Test

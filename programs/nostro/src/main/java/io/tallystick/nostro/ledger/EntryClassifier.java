@@ -10,6 +10,7 @@ import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.table.Nostro;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -101,7 +102,7 @@ final class EntryClassifier {
       return reversal(report, key);
     }
     Optional<BankPayment> reversal = reversals.reversalOf(report);
-    if (reversal.isPresent()) {
+    if (reversal.isPresent() && typedBy(report.payer().member(), report).isEmpty()) {
       return offset(Purpose.REVERSAL, key, "reversed by the bank", reversal.get());
     }
     if (report.amount() < 0) {
@@ -130,10 +131,23 @@ final class EntryClassifier {
     if (!money.has(member, nostro.currency())) {
       return Decision.open("credit for " + member + ", which has no " + nostro.currency(), false);
     }
-    LocalDate day = LocalDate.ofEpochDay(report.earliestDay());
-    return duplicates.manualPayIns(member::equals, report.amount(), day).isEmpty()
+    return typedBy(member, report).isEmpty()
         ? Decision.of(Purpose.PAY_IN, Placement.of(Place.PAID_IN, member))
         : Decision.of(Purpose.PERHAPS_TYPED, Placement.of(Place.SUSPENSE, member));
+  }
+
+  /**
+   * The members with a manual pay-in that a credit may repeat.
+   *
+   * @param payer empty if the credit names no member
+   */
+  private List<String> typedBy(String payer, Report credit) {
+    LocalDate day = LocalDate.ofEpochDay(credit.earliestDay());
+    return duplicates
+        .manualPayIns(member -> payer.isEmpty() || payer.equals(member), credit.amount(), day)
+        .stream()
+        .map(ManualPayIn::member)
+        .toList();
   }
 
   /** Where a forward-dated credit goes once it is available. */
@@ -174,6 +188,20 @@ final class EntryClassifier {
             .filter(one -> ReversalRule.holders(one).stream().noneMatch(EntryClassifier::isDraw));
     if (reversed.isEmpty()) {
       return Decision.open("reversal of an unknown entry", /* isAlarm= */ true);
+    }
+    List<String> typed =
+        ReversalRule.holders(reversed.get()).stream()
+            .filter(credit -> credit.place() == Place.SUSPENSE)
+            .flatMap(credit -> typedBy(credit.placement().subject(), credit.first()).stream())
+            .distinct()
+            .toList();
+    if (!typed.isEmpty()) {
+      // If the two entries cancelled out, the manual pay-in would stand without its money.
+      String remark =
+          "reversal of a credit that may be a manual pay-in of " + String.join(" or ", typed);
+      return Decision.of(
+          Purpose.OPEN,
+          new Placement(Place.SUSPENSE, typed.size() == 1 ? typed.get(0) : "", remark, true));
     }
     String member =
         ReversalRule.holders(reversed.get()).stream()
