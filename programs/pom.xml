@@ -12,5 +12,6 @@
     <module>cards</module>
     <module>queue</module>
     <module>fx</module>
+    <module>rehearsal</module>
   </modules>
 </project>

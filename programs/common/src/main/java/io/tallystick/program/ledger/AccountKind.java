@@ -33,6 +33,7 @@ public enum AccountKind {
   LINE("line", 810, Program.FX),
   NOSTRO("nostro", 820, Program.FX),
   OUTSIDE("outside", 820, Program.FX),
+  OVERDRAFT("overdraft", 820, Program.FX),
   DESK_BANKS("fx-", 900, Program.FX),
 
   QUEUE("queue", 862, Program.FX),

@@ -1,0 +1,67 @@
+package io.tallystick.rehearsal;
+
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.tallystick.client.RowResult;
+
+/** The ledger as one process sees it. The process can be killed just before or after a write. */
+final class Connection extends ForwardingLedger {
+  private int writesLeft = Integer.MAX_VALUE;
+  private boolean isLastWriteMade;
+  private boolean isDead;
+
+  /** An error, so that no retry or handler of the program sees it. */
+  static final class Killed extends Error {
+    private static final long serialVersionUID = 1L;
+
+    Killed() {
+      super("killed", null, false, false);
+    }
+  }
+
+  Connection(Ledger ledger) {
+    super(ledger);
+  }
+
+  /** Kills the process at one of its next writes. */
+  void doom(Random random) {
+    writesLeft = random.nextInt(1 + random.nextInt(8));
+    isLastWriteMade = random.nextBoolean();
+  }
+
+  void spare() {
+    writesLeft = Integer.MAX_VALUE;
+  }
+
+  boolean isDead() {
+    return isDead;
+  }
+
+  @Override
+  public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+    return write(() -> super.submit(rows));
+  }
+
+  @Override
+  public List<RowResult> submitForAmounts(List<Posting> rows) {
+    return write(() -> super.submitForAmounts(rows));
+  }
+
+  private <T> T write(Supplier<T> request) {
+    if (!isDead && writesLeft-- > 0) {
+      return request.get();
+    }
+    boolean isMade = !isDead && isLastWriteMade;
+    isDead = true;
+    if (isMade) {
+      T unused = request.get();
+    }
+    throw new Killed();
+  }
+}

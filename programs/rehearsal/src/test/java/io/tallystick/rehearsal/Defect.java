@@ -1,0 +1,145 @@
+package io.tallystick.rehearsal;
+
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.tallystick.client.RowResult;
+import io.tallystick.client.Balances;
+
+/** A deliberate defect between the programs and the ledger, with the check that must find it. */
+enum Defect {
+  /** The bank's balance looks higher than it is, so orders overdraw the account. */
+  CASH_IS_OVERSTATED(Check.CASH_IS_THERE) {
+    @Override
+    Balances read(String account, Balances real) {
+      return account.matches("(fx|cards)-(bank|network):.*") ? new Balances(0, 0, 0, 1L << 40) : real;
+    }
+  },
+  /** The desk's nostro position stays as it is after a pay-out. */
+  PAY_OUTS_LEAVE_THE_POSITION(Check.CASH_IS_THERE) {
+    @Override
+    Posting write(Posting row) {
+      return row.movement().debit().startsWith("nostro:") ? withAmount(row, 0) : row;
+    }
+  },
+  /** The collateral that a member pays in is credited to another. */
+  CREDIT_GOES_ASTRAY(Check.CREDITED_ONCE) {
+    @Override
+    Posting write(Posting row) {
+      Movement money = row.movement();
+      return money.credit().startsWith("col:")
+          ? moving(row, new Movement(money.debit(), "col:A:EUR", money.amount(), money.ledger()))
+          : row;
+    }
+  },
+  /** The queue does not see the desk's defaults. */
+  QUEUE_PAYS_THE_DEFAULTER(Check.NO_DEFAULTER_IS_PAID) {
+    @Override
+    void after(Posting row, Ledger ledger) {
+      if (row.code() == Codes.FX_DEFAULT_RECORD && row.note().startsWith("suspended ")) {
+        String account = row.note().split(" ", -1)[1] + ":CHF";
+        Movement money = new Movement("pay:" + account, "ext:" + account, 1, "CHF");
+        ledger.submitForAmounts(
+            List.of(Posting.of(new KeyedIds("defect").of(account), Codes.QUEUE_PAY_OUT, money)));
+      }
+    }
+  },
+  /** A bank that has no trades bears every loss. */
+  PROVIDER_BEARS_THE_LOSS(Check.NO_BYSTANDER_LOSES) {
+    @Override
+    Posting write(Posting row) {
+      return row.with(row.note().replaceFirst("^(claim \\w+ \\w+) \\w+", "$1 " + Scheme.PROVIDER));
+    }
+  },
+  /** Clearing finds no holds, and takes every member for suspended. */
+  HOLDS_ARE_NOT_FOUND(Check.APPROVED_SALES_CLEAR) {
+    @Override
+    Balances read(String account, Balances real) {
+      return account.startsWith("suspended:")
+          ? new Balances(0, 0, 0, 1)
+          : account.startsWith("tok:") ? Balances.ZERO : real;
+    }
+  },
+  /** Every scheme fee is a cent too high. */
+  FEE_IS_ROUNDED_UP(Check.WINDS_UP) {
+    @Override
+    Posting write(Posting row) {
+      return row.code() == Codes.CARD_SCHEME_FEE ? withAmount(row, row.movement().amount() + 1) : row;
+    }
+  },
+  /** The return of collateral moves no money. */
+  COLLATERAL_IS_STRANDED(Check.WINDS_UP) {
+    @Override
+    Balances read(String account, Balances real) {
+      return account.startsWith("col:") ? Balances.ZERO : real;
+    }
+  };
+
+  final Check check;
+
+  Defect(Check check) {
+    this.check = check;
+  }
+
+  /** What a program reads instead of an account's balances. */
+  Balances read(String account, Balances real) {
+    return real;
+  }
+
+  /** What the ledger gets instead of a program's row. */
+  Posting write(Posting row) {
+    return row;
+  }
+
+  /** Runs after a row was submitted. */
+  void after(Posting row, Ledger ledger) {}
+
+  private static Posting withAmount(Posting row, long amount) {
+    Movement money = row.movement();
+    return moving(row, new Movement(money.debit(), money.credit(), amount, money.ledger()));
+  }
+
+  private static Posting moving(Posting row, Movement money) {
+    return new Posting(row.id(), row.code(), money, row.linked(), row.data(), row.note(), row.levels(), row.balancesDebit(), row.phase());
+  }
+
+  /** The world's ledger with this defect. */
+  Ledger in(World world) {
+    return new ForwardingLedger(world.ledger) {
+      @Override
+      public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+        return CompletableFuture.completedFuture(submitForAmounts(rows));
+      }
+
+      @Override
+      public List<RowResult> submitForAmounts(List<Posting> rows) {
+        List<RowResult> results = super.submitForAmounts(rows.stream().map(Defect.this::write).toList());
+        rows.forEach(row -> after(row, world.ledger));
+        return results;
+      }
+
+      @Override
+      public Map<String, Balances> balances(Collection<String> accounts, long atNs) {
+        return altered(super.balances(accounts, atNs));
+      }
+
+      @Override
+      public Map<String, Balances> cardholderBalances(Collection<String> accounts) {
+        return altered(super.cardholderBalances(accounts));
+      }
+
+      private Map<String, Balances> altered(Map<String, Balances> balances) {
+        balances.replaceAll(Defect.this::read);
+        return balances;
+      }
+    };
+  }
+}

@@ -1,0 +1,33 @@
+package io.tallystick.rehearsal;
+
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests the checks: each must find a deliberate defect. */
+@Tag("ci")
+class DefectsTest {
+  private static final int SEEDS_MAX = 20;
+
+  @ParameterizedTest
+  @EnumSource
+  void itsCheckFindsEachDefect(Defect defect) {
+    assertThat(
+            IntStream.rangeClosed(1, SEEDS_MAX)
+                .anyMatch(
+                    seed -> Run.of(seed, defect::in).violated().equals(Optional.of(defect.check))))
+        .as("%s finds it within %d seeds", defect.check, SEEDS_MAX)
+        .isTrue();
+  }
+
+  @Test
+  void everyCheckHasADefect() {
+    assertThat(Stream.of(Defect.values()).map(defect -> defect.check)).contains(Check.values());
+  }
+}

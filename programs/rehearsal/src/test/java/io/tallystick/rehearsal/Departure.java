@@ -1,0 +1,43 @@
+package io.tallystick.rehearsal;
+
+import java.util.List;
+
+/** Pays members what the ledger shows as theirs, with the documented commands. */
+record Departure(World world, SettlementBank bank, Clerk clerk, Auditor auditor) {
+  /** One member asks for its money, whether or not it should get it. */
+  void payAny() {
+    Program program = world.anyOf(List.of(Program.CARDS, Program.FX));
+    pay(program, world.anyOf(Scheme.MEMBERS));
+  }
+
+  void payAll() {
+    for (Program program : Program.values()) {
+      Scheme.members(program).forEach(member -> pay(program, member));
+    }
+  }
+
+  private void pay(Program program, String member) {
+    for (String currency : program.currencies) {
+      switch (program) {
+        case CARDS -> {
+          pay("cards member", member, currency, auditor.balance("set", member, currency), "");
+          pay("cards member", member, currency, auditor.balance("col", member, currency), " --collateral");
+        }
+        case FX -> pay("fx member", member, currency, auditor.deskBalance(member, currency), "");
+        case QUEUE -> pay("queue", member, currency, auditor.balance("pay", member, currency), "");
+      }
+    }
+  }
+
+  /** The reference stays the same until an order is made, so asking again is a repeat. */
+  private void pay(String noun, String member, String currency, long amount, String option) {
+    if (amount > 0) {
+      long orders =
+          bank.orders().filter(one -> one.payee.equals(member) && one.currency.equals(currency)).count();
+      String reference = "own-%d-%d%s".formatted(amount, orders, option.isEmpty() ? "" : "c");
+      clerk.request(
+          "%s pay-out %s %s %s --reference %s%s",
+          noun, member, currency, Scheme.decimal(amount), reference, option);
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.tallystick.rehearsal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.options.Invocation;
+import io.tallystick.options.grammar.CommandRunner;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Scheduler;
+import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.console.Address;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.PageContent;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.console.CardsPages;
+import io.tallystick.fx.cli.FxCommandLine;
+import io.tallystick.fx.cli.PagesOfDesk;
+import io.tallystick.program.console.OfferedStep;
+import io.tallystick.queue.cli.QueueCommandLine;
+
+/** The operator's machine. It runs the programs' commands, servers and pages, and kills some. */
+final class Office {
+  static final String PASSWORD = "secret";
+  private static final Map<String, String> ENVIRONMENT =
+      Map.of("USER", "clerk", "TALLYSTICK_CARDS_PASSWORD", PASSWORD, "TALLYSTICK_TRACE", "1");
+
+  /** Longer than the pause of any task of a server. */
+  private static final Duration ROUND = Duration.ofSeconds(6);
+
+  private static final Pattern TRACE = Pattern.compile("(?m)^(\\s+at |\\s+\\.\\.\\. |Caused by: |[a-z]+\\.[\\w.$]+(Exception|Killed)).*\\n");
+  private static final Pattern DEFECT = Pattern.compile("internal_error|invariant|java\\.lang\\.");
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final World world;
+  private final Ledger ledger;
+  private final Map<Program, Server> servers = new EnumMap<>(Program.class);
+  private final Map<Program, List<ConsolePage>> pages = new EnumMap<>(Program.class);
+  private final List<Runnable> observers = new ArrayList<>();
+
+  /** How a command has ended. */
+  record Result(int exitCode, String output, boolean wasKilled) {}
+
+  /** The tasks of a page, and their buttons. */
+  record Page(JsonNode tasks, List<OfferedStep> steps) {}
+
+  /** Keeps the tasks of {@code serve}, so that they can be called after the command has returned. */
+  private final class Server implements Scheduler {
+    final Connection connection = new Connection(ledger);
+    final StringWriter output = new StringWriter();
+    final List<Runnable> tasks = new ArrayList<>();
+
+    @Override
+    public void every(Duration pause, Runnable task) {
+      tasks.add(task);
+    }
+
+    /** The first round takes the folder's lock, which the command closes as it returns. */
+    @Override
+    public int await() {
+      tasks.forEach(Runnable::run);
+      return 0;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /**
+   * @param ledger the world's ledger, or one with a deliberate defect
+   */
+  Office(World world, Ledger ledger) {
+    this.world = world;
+    this.ledger = ledger;
+  }
+
+  /** Adds work that follows every command and every round of a server. */
+  void observe(Runnable observer) {
+    observers.add(observer);
+  }
+
+  /** Runs a command line without quotes. */
+  Result run(String format, Object... arguments) {
+    return run(List.of(format.formatted(arguments).split(" ")));
+  }
+
+  Result run(List<String> words) {
+    world.ledger.pass(Duration.ofSeconds(1));
+    world.log("$ %s", String.join(" ", words));
+    Connection connection = new Connection(ledger);
+    if (world.fault(10)) {
+      connection.doom(world.random);
+    }
+    StringWriter output = new StringWriter();
+    int exitCode = execute(words, context(connection, output, ServerTasks::new));
+    return new Result(exitCode, ended(connection, output), connection.isDead());
+  }
+
+  /** The output of a command that only reads. */
+  JsonNode query(String line) {
+    StringWriter output = new StringWriter();
+    execute(List.of((line + " --json").split(" ")), context(ledger, output, ServerTasks::new));
+    try {
+      return JSON.readTree(output.toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(line + ": " + output, e);
+    }
+  }
+
+  /** One round of all tasks of a server, after a restart if it was killed. */
+  void serve(Program program) {
+    world.ledger.pass(ROUND);
+    Server server = servers.computeIfAbsent(program, any -> new Server());
+    server.connection.spare();
+    if (world.fault(6)) {
+      server.connection.doom(world.random);
+    }
+    if (server.tasks.isEmpty()) {
+      execute(
+          List.of(program.word(), "serve"),
+          context(server.connection, server.output, (threads, report) -> server));
+    } else {
+      world.as(program, () -> round(server));
+    }
+    if (server.output.getBuffer().length() > 0 || server.connection.isDead()) {
+      world.log("%s serve", program.word());
+    }
+    if (server.connection.isDead()) {
+      servers.remove(program);
+      pages.remove(program);
+    }
+    ended(server.connection, server.output);
+  }
+
+  /** The tasks have threads of their own in production, so any order can occur. */
+  private boolean round(Server server) {
+    Collections.shuffle(server.tasks, world.random);
+    try {
+      server.tasks.forEach(Runnable::run);
+      return true;
+    } catch (Connection.Killed killed) {
+      return false;
+    }
+  }
+
+  private String ended(Connection connection, StringWriter written) {
+    String output = written.toString();
+    written.getBuffer().setLength(0);
+    boolean isDefect = !connection.isDead() && DEFECT.matcher(output).find();
+    String shown = isDefect ? output : TRACE.matcher(output).replaceAll("");
+    world.quote(connection.isDead() ? shown.replaceAll(".*Killed.*\\n", "") + "(killed)" : shown);
+    Check.WINDS_UP.that(!isDefect, "a program has failed with an internal error");
+    observers.forEach(Runnable::run);
+    return shown;
+  }
+
+  Page page(Program program, String link) {
+    Address address = Address.parse(link);
+    return world.as(
+        program,
+        () -> {
+          PageContent content =
+              pages.computeIfAbsent(program, this::openPages).stream()
+                  .filter(page -> page.name().equals(address.page()))
+                  .findFirst()
+                  .orElseThrow()
+                  .read()
+                  .apply(address);
+          JsonNode tasks = content.toJson(address, List.of()).path("tasks");
+          return new Page(tasks, OfferedStep.of(content, tasks));
+        });
+  }
+
+  private List<ConsolePage> openPages(Program program) {
+    Path folder = world.path(program, "");
+    return program == Program.CARDS
+        ? new CardsPages(ledger, new CardBank(), folder, world.clock).all()
+        : PagesOfDesk.open(ledger, folder, world.clock);
+  }
+
+  private ProgramContext context(Ledger seen, StringWriter output, Scheduler.Factory schedulers) {
+    PrintWriter out = new PrintWriter(output, true);
+    return new ProgramContext(
+        new Invocation(out, out, ENVIRONMENT, world.folder, world.clock),
+        options -> seen,
+        schedulers);
+  }
+
+  private int execute(List<String> words, ProgramContext context) {
+    Program program = Program.named(words.get(0));
+    CommandRunner commands =
+        switch (program) {
+          case CARDS -> CardsCommandLine.create(context);
+          case FX -> FxCommandLine.create(context, context);
+          case QUEUE -> QueueCommandLine.create(context);
+        };
+    return world.as(program, () -> commands.executeLiterally(words.subList(1, words.size())));
+  }
+}

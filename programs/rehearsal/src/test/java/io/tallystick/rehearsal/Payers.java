@@ -1,0 +1,115 @@
+package io.tallystick.rehearsal;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** How the members pay. Each has one temper for cards and one for the desk. */
+final class Payers {
+  private final World world;
+  private final SettlementBank bank;
+  private final Map<String, Temper> tempers = new HashMap<>();
+  private final Set<Path> paidNotices = new HashSet<>();
+
+  /** All but {@code NEVER} pay in full once the faults have stopped. */
+  private enum Temper {
+    PROMPT,
+    LATE,
+    IN_PART,
+    NEVER
+  }
+
+  Payers(World world, SettlementBank bank) {
+    this.world = world;
+    this.bank = bank;
+    for (Program program : List.of(Program.CARDS, Program.FX)) {
+      for (String member : Scheme.MEMBERS) {
+        Temper temper = world.chance(45) ? Temper.PROMPT : world.anyOf(List.of(Temper.values()));
+        tempers.put(program + member, temper);
+        world.log("%s pays %s: %s", member, program.word(), temper);
+      }
+    }
+  }
+
+  private Temper temper(Program program, String member) {
+    return tempers.getOrDefault(program + member, Temper.PROMPT);
+  }
+
+  boolean neverPays(Program program, String member) {
+    return temper(program, member) == Temper.NEVER;
+  }
+
+  /** Members read their funding notices and dues. */
+  void act() {
+    for (String member : Scheme.MEMBERS) {
+      for (Path file : World.files(world.path(Program.CARDS, "out/" + member), ".funding.csv")) {
+        if (!paidNotices.contains(file)) {
+          Map<String, String> notice = World.rows(file).get(0);
+          if (pay(member, notice.get("currency"), Scheme.minorUnits(notice.get("amount")))) {
+            paidNotices.add(file);
+          }
+        }
+      }
+      for (Map<String, String> due : World.rows(world.path(Program.FX, "out/" + member + "/dues.csv"))) {
+        if (!LocalDate.parse(due.get("value_date")).isAfter(world.today())) {
+          remind(member, due.get("currency"), Scheme.minorUnits(due.get("due")));
+        }
+      }
+    }
+  }
+
+  /** Asks a member for an amount. It deducts its payments that the program cannot know yet. */
+  void remind(String member, String currency, long missing) {
+    BankAccount account = bank.account(currency);
+    long underWay =
+        account.entries.stream()
+            .filter(entry -> entry.isPaymentOf(member))
+            .filter(entry -> !entry.booking.valueDay().isBefore(world.today()) || !isKnown(account, entry))
+            .mapToLong(BankEntry::amount)
+            .sum();
+    long amount = missing - underWay;
+    if (member.equals(Scheme.NETWORK) && account.program == Program.FX) {
+      // The desk has no pay-out to the network, so it pays no more than the charges.
+      amount = Math.min(amount, account.charges() - account.netPaidBy(member));
+    }
+    pay(member, currency, amount);
+  }
+
+  private static boolean isKnown(BankAccount account, BankEntry entry) {
+    return account.isListed ? !entry.loaded.equals(Instant.MAX) : entry.isTyped;
+  }
+
+  /** Returns whether the member has paid anything. */
+  private boolean pay(String member, String currency, long amount) {
+    BankAccount account = bank.account(currency);
+    long paid =
+        switch (temper(account.program, member)) {
+          case PROMPT -> amount;
+          case LATE -> world.fault(88) ? 0 : amount;
+          case IN_PART -> world.isCalm() ? amount : amount / (2 + world.random.nextInt(8));
+          case NEVER -> 0;
+        };
+    if (paid > 0) {
+      account.receive(member, paid);
+    }
+    return paid > 0;
+  }
+
+  /** What members pay before anybody asks: collateral, and the margin that lets trades settle. */
+  void deposit() {
+    for (String member : Scheme.MEMBERS) {
+      if (world.chance(35)) {
+        bank.collateral().receive(member, 1_000 + world.random.nextInt(60_000));
+      }
+      if (temper(Program.FX, member) != Temper.PROMPT && world.chance(80)) {
+        bank.account(world.anyOf(Program.FX.currencies))
+            .receive(member, 200_000 + world.random.nextInt(400_000));
+      }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.tallystick.rehearsal;
+
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The outcome of a {@link Rehearsal}.
+ *
+ * @param failure empty if all checks held
+ */
+record Run(int seed, Optional<Throwable> failure, String transcript) {
+  
+
+  static Run of(int seed) {
+    return of(seed, world -> world.ledger);
+  }
+
+  /**
+   * Plays a seed in a folder of its own.
+   *
+   * @param ledger gives the programs' view of the world's ledger
+   */
+  static Run of(int seed, Function<World, Ledger> ledger) {
+    try {
+      Path folder =
+          Files.createTempDirectory("rehearsal");
+      try {
+        return play(seed, new World(seed, folder), ledger);
+      } finally {
+        try (Stream<Path> files = Files.walk(folder)) {
+          files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Run play(int seed, World world, Function<World, Ledger> ledger) {
+    try {
+      new Rehearsal(world, ledger.apply(world)).play();
+      return new Run(seed, Optional.empty(), world.transcript());
+    } catch (AssertionError | RuntimeException e) {
+      return new Run(seed, Optional.of(e), world.transcript() + e + '\n');
+    }
+  }
+
+  /** The check that has failed. */
+  Optional<Check> violated() {
+    return failure
+        .filter(Check.Violation.class::isInstance)
+        .map(violation -> ((Check.Violation) violation).check);
+  }
+
+  /** Fails with the seed, and keeps the transcript in {@code target/rehearsal}. */
+  void requireAllChecks() throws IOException {
+    if (failure.isPresent()) {
+      Path file = Files.createDirectories(Path.of("target/rehearsal")).resolve(seed + ".txt");
+      Files.writeString(file, transcript);
+      throw new AssertionError(
+          "seed %d: %s%nThe transcript is %s. Repeat it with -Dtest=RehearsalTest#everyAccount* -Drehearsal.seed=%d"
+              .formatted(seed, failure.get().getMessage(), file.toAbsolutePath(), seed),
+          failure.get());
+    }
+  }
+}
