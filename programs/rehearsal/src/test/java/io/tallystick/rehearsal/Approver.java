@@ -4,9 +4,8 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
-
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The second person, who approves, declines, or lets requests lapse. */
 record Approver(World world, Auditor auditor) {
@@ -31,7 +30,12 @@ record Approver(World world, Auditor auditor) {
   }
 
   private static String notes(InMemoryLedger.Request request) {
-    String notes = request.rows().stream().map(Posting::note).filter(note -> !note.isEmpty()).distinct().collect(Collectors.joining("; "));
+    String notes =
+        request.rows().stream()
+            .map(Posting::note)
+            .filter(note -> !note.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("; "));
     return '"' + notes.substring(0, Math.min(notes.length(), NOTES_SHOWN)) + '"';
   }
 }

@@ -1,10 +1,11 @@
 package io.tallystick.rehearsal;
 
-import java.util.regex.Pattern;
-
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.WindowState;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.rehearsal.DeskMembers.Trade;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,12 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
-import io.tallystick.cards.window.StateChange;
-import io.tallystick.cards.window.WindowState;
-import io.tallystick.rehearsal.DeskMembers.Trade;
-
-/** Reads every transfer once, and judges pay-outs, loss shares and write-offs as they are booked. */
+/**
+ * Reads every transfer once, and judges pay-outs, loss shares and write-offs as they are booked.
+ */
 final class Auditor {
   private static final Set<Integer> PAY_OUTS =
       Set.of(Codes.CARD_PAY_OUT, Codes.FX_PAY_OUT, Codes.QUEUE_PAY_OUT);
@@ -35,6 +35,7 @@ final class Auditor {
   private final Map<String, Long> balances = new HashMap<>();
   private final Map<String, StateChange> heldWindows = new TreeMap<>();
   private final Set<String> suspendedBanks = new TreeSet<>();
+
   /** By defaulter: the banks that have been suspended at the same time, including itself. */
   private final Map<String, Set<String>> suspendedWith = new HashMap<>();
 
@@ -47,7 +48,7 @@ final class Auditor {
   private final Map<Loss, Long> newShares = new LinkedHashMap<>();
   private final Map<String, Long> gains = new HashMap<>();
   private final Map<String, Long> credited = new HashMap<>();
- private final Set<String> manualPayIns = new HashSet<>();
+  private final Set<String> manualPayIns = new HashSet<>();
   private final Set<String> mayKeepBalances = new HashSet<>();
   private int covers;
   private long readToNs;
@@ -194,7 +195,8 @@ final class Auditor {
       return Optional.of("is suspended");
     }
     for (StateChange held : heldWindows.values()) {
-      String notice = "out/%1$s/%1$s-%2$s-%3$d.funding.csv".formatted(member, held.currency(), held.window());
+      String notice =
+          "out/%1$s/%1$s-%2$s-%3$d.funding.csv".formatted(member, held.currency(), held.window());
       for (Map<String, String> row : World.rows(world.path(Program.CARDS, notice))) {
         if (Scheme.minorUnits(row.get("amount")) > balance("set", member, held.currency())) {
           return Optional.of("holds up window " + held.window() + " in " + held.currency());
@@ -291,9 +293,14 @@ final class Auditor {
     String what =
         "%s bears %s of the %s %s that %s owes"
             .formatted(
-                loss.member, Scheme.decimal(share), loss.currency, Scheme.decimal(total), loss.defaulter);
+                loss.member,
+                Scheme.decimal(share),
+                loss.currency,
+                Scheme.decimal(total),
+                loss.defaulter);
     Set<String> exempt = suspendedWith.get(loss.defaulter);
- boolean hasDealt = settled.stream().anyMatch(trade -> trade.isBetween(loss.defaulter, loss.member));
+    boolean hasDealt =
+        settled.stream().anyMatch(trade -> trade.isBetween(loss.defaulter, loss.member));
     Check.NO_BYSTANDER_LOSES.that(
         hasDealt || share <= total / (Scheme.BANKS.size() - exempt.size()) + 1,
         "%s, more than an equal share, without a trade with it",
@@ -304,7 +311,8 @@ final class Auditor {
         Check.NO_BYSTANDER_LOSES.that(hasDealt, "%s, although %s is unpaid", what, trade);
         // The share of a small trade in a small loss may be rounded to 0.
         Check.NO_BYSTANDER_LOSES.that(
-            total < 100_000 || newShares.containsKey(new Loss(loss.defaulter, loss.currency, other)),
+            total < 100_000
+                || newShares.containsKey(new Loss(loss.defaulter, loss.currency, other)),
             "%s, and %s nothing, although %s is unpaid",
             what,
             other,
@@ -326,7 +334,8 @@ final class Auditor {
     long paid =
         bank.account(loss.currency).entries.stream()
             .filter(entry -> entry.owner.equals(defaulter) && entry.amount() > 0)
-            .filter(entry -> entry.opposite.filter(back -> back.loaded.isBefore(world.now())).isEmpty())
+            .filter(
+                entry -> entry.opposite.filter(back -> back.loaded.isBefore(world.now())).isEmpty())
             .mapToLong(BankEntry::amount)
             .sum();
     long net =

@@ -1,11 +1,20 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.simulator.BankAnswer;
 import io.tallystick.nostro.simulator.BankBooking;
+import io.tallystick.nostro.simulator.BankBooking.Kind;
+import io.tallystick.nostro.simulator.BankBooking.Names;
 import io.tallystick.nostro.simulator.BankPost;
 import io.tallystick.nostro.simulator.BankReport;
 import io.tallystick.nostro.simulator.Habit;
 import io.tallystick.nostro.simulator.SimulatedBank;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.rehearsal.BankEntry.Cause;
+import io.tallystick.rehearsal.BankOrder.State;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,16 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
-import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.order.OrderName;
-import io.tallystick.nostro.order.PaymentOrder;
-import io.tallystick.nostro.simulator.BankBooking.Kind;
-import io.tallystick.nostro.simulator.BankBooking.Names;
-import io.tallystick.nostro.table.Instruction;
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.rehearsal.BankEntry.Cause;
-import io.tallystick.rehearsal.BankOrder.State;
 
 /**
  * One account in the settlement bank's own book, which is the truth. The bank pays orders even if
@@ -98,8 +97,7 @@ final class BankAccount {
 
   /** A member's payment. Some name no payer, and some have a later value date. */
   void receive(String member, long amount) {
-    boolean isNameless =
-        isListed && (world.fault(12) || !Scheme.members(program).contains(member));
+    boolean isNameless = isListed && (world.fault(12) || !Scheme.members(program).contains(member));
     Counterparty payer =
         isNameless
             ? new Counterparty("BRANCH" + member, "", "A branch", Scheme.bic(member))
@@ -115,7 +113,10 @@ final class BankAccount {
   }
 
   void charge(long amount) {
-    book(draft(-amount, Kind.PAYMENT, Names.NONE, Counterparty.UNKNOWN), Cause.CHARGE, Scheme.NETWORK);
+    book(
+        draft(-amount, Kind.PAYMENT, Names.NONE, Counterparty.UNKNOWN),
+        Cause.CHARGE,
+        Scheme.NETWORK);
   }
 
   void bookDraw(long signed, String reference) {
@@ -211,7 +212,8 @@ final class BankAccount {
     boolean isOverdue = world.now().isAfter(postEmptied.plus(DELAY_MAX));
     while (!post.isEmpty() && (all || isOverdue || !world.fault(25))) {
       BankPost.Letter letter = post.deliver(!world.fault(20));
-      Path file = world.path(program, "bank/in/" + nostro().name() + '-' + world.nextSerial() + ".xml");
+      Path file =
+          world.path(program, "bank/in/" + nostro().name() + '-' + world.nextSerial() + ".xml");
       world.write(file, letter.bytes());
       unloaded.put(file, letter);
       noteReported(letter);
@@ -224,7 +226,11 @@ final class BankAccount {
     for (BankReport report : letter.reports()) {
       int last = report.bookings().get(report.bookings().size() - 1).number();
       entries.stream()
-          .filter(one -> report.isStatement() ? one.booking.number() <= last : one.booking.number() == last)
+          .filter(
+              one ->
+                  report.isStatement()
+                      ? one.booking.number() <= last
+                      : one.booking.number() == last)
           .forEach(entry -> entry.reportAt(world.now()));
     }
     for (BankAnswer answer : letter.answers()) {
@@ -244,7 +250,8 @@ final class BankAccount {
           file.getFileName());
       for (BankReport report : unloaded.remove(file).reports()) {
         entries.stream()
-            .filter(one -> one.loaded.equals(Instant.MAX) && report.bookings().contains(one.booking))
+            .filter(
+                one -> one.loaded.equals(Instant.MAX) && report.bookings().contains(one.booking))
             .forEach(entry -> entry.loaded = world.now());
       }
     }

@@ -1,13 +1,11 @@
 package io.tallystick.rehearsal;
 
 import java.nio.file.Path;
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A payment order as the bank has read it from its file, and its fate. */
 final class BankOrder {
@@ -41,7 +39,7 @@ final class BankOrder {
   Instant rejectionReported = Instant.MAX;
 
   BankOrder(Path file) {
- String xml = World.read(file);
+    String xml = World.read(file);
     instruction = element(xml, "MsgId");
     uetr = element(xml, "UETR");
     reference = element(xml, "EndToEndId");

@@ -1,10 +1,9 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.rehearsal.DeskMembers.Trade;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-
-import io.tallystick.rehearsal.DeskMembers.Trade;
 
 /** Compares the programs' books with the bank's book and the rehearsal's own tally. */
 record Books(
@@ -16,7 +15,8 @@ record Books(
     Auditor auditor) {
   /** Kinds of accounts that are at zero once all members have left. */
   private static final Pattern EMPTIED =
-      Pattern.compile("(pos|set|col|pay|nostro|overdraft|lsm|withheld|quarantine|\\w+-(owes|share|covered|suspense|forward|network|bank)):.*");
+      Pattern.compile(
+          "(pos|set|col|pay|nostro|lsm|withheld|quarantine|\\w+-(owes|overdraft|share|covered|suspense|forward|network|bank)):.*");
 
   /** Requires that all reports are loaded. */
   void checkCash() {
@@ -32,19 +32,18 @@ record Books(
     }
     for (String currency : Program.FX.currencies) {
       BankAccount account = bank.account(currency);
-      long believed = world.ledger.net("nostro:" + currency);
-      long there = Math.max(0, account.balance());
+      long believed =
+          world.ledger.net("nostro:" + currency) + world.ledger.net("fx-overdraft:" + currency);
+      long there = account.balance();
       boolean isShown = !office.query("fx bank item list " + currency).isEmpty();
       Check.CASH_IS_THERE.that(
-          believed <= there  || isShown,
+          believed <= there || isShown,
           "nostro:%s has %s and the bank %s, without an open item",
           currency,
           Scheme.decimal(believed),
           Scheme.decimal(there));
     }
   }
-
-  
 
   /** Requires that all reports are loaded, and that no task is open. */
   void checkCredits() {
@@ -80,7 +79,8 @@ record Books(
   /** Requires that all members have left. */
   void checkResults() {
     for (BankAccount account : bank.accounts) {
-      Check.CASH_IS_THERE.equal(account.balance(), 0, "the last balance of " + account.nostro().name());
+      Check.CASH_IS_THERE.equal(
+          account.balance(), 0, "the last balance of " + account.nostro().name());
     }
     cards.tokens.forEach(
         (card, token) ->

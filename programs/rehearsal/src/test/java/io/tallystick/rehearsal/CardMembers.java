@@ -1,6 +1,9 @@
 package io.tallystick.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.iso8583.Luhn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,10 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-
-import io.tallystick.cards.file.Stage;
-import io.tallystick.cards.token.CardKeys;
-import io.tallystick.iso8583.Luhn;
 
 /** Issuers and acquirers: they authorise, present, refund, dispute, cheat and leave. */
 final class CardMembers {
@@ -179,7 +178,8 @@ final class CardMembers {
   private void refund(Sale sale) {
     Sale refund =
         sale(sale.acquirer, sale.card, sale.currency, sale.amount / (1 + world.random.nextInt(2)));
-    boolean isFinal = sale.stage.filter(one -> one == Stage.ACCEPTANCE || one == Stage.DECISION).isPresent();
+    boolean isFinal =
+        sale.stage.filter(one -> one == Stage.ACCEPTANCE || one == Stage.DECISION).isPresent();
     long rest = sale.amount - sale.refunded - (isFinal ? sale.chargedBack : 0);
     sale.isBusy = true;
     files
@@ -238,7 +238,8 @@ final class CardMembers {
         World.files(world.path(Program.CARDS, "out/" + sale.issuer), ".disputes").stream()
             .flatMap(file -> decision.matcher(World.read(file)).results())
             .findFirst()
-            .ifPresent(found -> tally.dispute(sale, Stage.DECISION, found.group(1), sale.contested));
+            .ifPresent(
+                found -> tally.dispute(sale, Stage.DECISION, found.group(1), sale.contested));
       }
     }
   }

@@ -1,10 +1,9 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.cards.file.Stage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-
-import io.tallystick.cards.file.Stage;
 
 /** What members and cards are due, by the tariffs of {@link Scheme} and the accepted records. */
 final class CardTally {
@@ -28,7 +27,11 @@ final class CardTally {
   void clear(Sale sale) {
     sale.isCleared = true;
     charge(sale, sale.amount);
-    move(sale.acquirer, Scheme.NETWORK, sale.currency, sale.amount * Scheme.SCHEME_FEE_PERMILLE / 1_000);
+    move(
+        sale.acquirer,
+        Scheme.NETWORK,
+        sale.currency,
+        sale.amount * Scheme.SCHEME_FEE_PERMILLE / 1_000);
   }
 
   void refund(Sale refund) {
@@ -63,7 +66,11 @@ final class CardTally {
 
   private void charge(Sale sale, long amount) {
     fund(sale.card, -amount);
-    move(sale.issuer, sale.acquirer, sale.currency, amount - amount * Scheme.INTERCHANGE_PERMILLE / 1_000);
+    move(
+        sale.issuer,
+        sale.acquirer,
+        sale.currency,
+        amount - amount * Scheme.INTERCHANGE_PERMILLE / 1_000);
   }
 
   void move(String payer, String payee, String currency, long amount) {

@@ -1,5 +1,11 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.FileHeader;
+import io.tallystick.cards.file.FileWriter;
+import io.tallystick.cards.file.RecordDraft;
+import io.tallystick.cards.file.Stage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,13 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-
-import io.tallystick.cards.file.DisputeRecord;
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.FileHeader;
-import io.tallystick.cards.file.FileWriter;
-import io.tallystick.cards.file.RecordDraft;
-import io.tallystick.cards.file.Stage;
 
 /** One member's clearing files. It sends the next once it has read the result of the last. */
 final class ClearingFiles {
@@ -83,7 +82,10 @@ final class ClearingFiles {
       return;
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (FileWriter file = new FileWriter(bytes, new FileHeader(member, ++sequence, world.now().truncatedTo(ChronoUnit.SECONDS)))) {
+    try (FileWriter file =
+        new FileWriter(
+            bytes,
+            new FileHeader(member, ++sequence, world.now().truncatedTo(ChronoUnit.SECONDS)))) {
       for (RecordDraft record : presentments) {
         file.add(record);
       }
@@ -93,7 +95,8 @@ final class ClearingFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    world.write(world.path(Program.CARDS, "in/" + member + '/' + sequence + ".tcf"), bytes.toByteArray());
+    world.write(
+        world.path(Program.CARDS, "in/" + member + '/' + sequence + ".tcf"), bytes.toByteArray());
     sent = unsent;
     unsent = new LinkedHashMap<>();
     presentments.clear();
@@ -118,7 +121,8 @@ final class ClearingFiles {
         codes.put(fields[2], fields[4]);
       }
     }
-    Check.WINDS_UP.that(codes.keySet().equals(sent.keySet()), "%s lacks a record's result", file.getFileName());
+    Check.WINDS_UP.that(
+        codes.keySet().equals(sent.keySet()), "%s lacks a record's result", file.getFileName());
     sent.forEach((arn, result) -> result.accept(codes.get(arn)));
     sent = Map.of();
   }
@@ -126,8 +130,11 @@ final class ClearingFiles {
   /** Only a member that has left has a file refused. Its next file takes the same number. */
   private void readRefusal(Path notice) {
     Path file = world.path(Program.CARDS, "in/" + member);
-    if (Files.exists(notice) && World.files(file, ".tcf").isEmpty() && World.files(file, ".taken").isEmpty()) {
-      Check.APPROVED_SALES_CLEAR.that(World.read(notice).contains("member_left"), "%s", World.read(notice));
+    if (Files.exists(notice)
+        && World.files(file, ".tcf").isEmpty()
+        && World.files(file, ".taken").isEmpty()) {
+      Check.APPROVED_SALES_CLEAR.that(
+          World.read(notice).contains("member_left"), "%s", World.read(notice));
       sent.values().forEach(result -> result.accept("member_left"));
       sent = Map.of();
       sequence--;

@@ -1,6 +1,7 @@
 package io.tallystick.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.rehearsal.BankEntry.Cause;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.tallystick.rehearsal.BankEntry.Cause;
-
 /**
  * Reads the tasks and presses any of their buttons, but asserts no outside fact that is untrue. For
  * such facts the clerk can ask the bank and the members.
@@ -23,7 +22,8 @@ import io.tallystick.rehearsal.BankEntry.Cause;
 final class Clerk {
   private static final Pattern SHORT_MEMBER = Pattern.compile("^(\\w+) is short by ");
 
-  private static final Pattern NETWORKS_DUE = Pattern.compile("^The network has to pay in ([0-9,.]+) (\\w+)");
+  private static final Pattern NETWORKS_DUE =
+      Pattern.compile("^The network has to pay in ([0-9,.]+) (\\w+)");
 
   private final World world;
   private final Office office;
@@ -39,7 +39,9 @@ final class Clerk {
     this.auditor = auditor;
   }
 
-  /** The pages with a program's tasks: the first, and those to which a task without buttons leads. */
+  /**
+   * The pages with a program's tasks: the first, and those to which a task without buttons leads.
+   */
   List<Office.Page> pages(Program program) {
     Office.Page now = office.page(program, "now");
     Set<String> links = new TreeSet<>();
@@ -48,7 +50,7 @@ final class Clerk {
         links.add(task.path("see").path("link").asText());
       }
     }
-    links.removeIf(link -> !link.startsWith("treasury/"));
+    links.removeIf(link -> !link.startsWith("treasury"));
     return Stream.concat(Stream.of(now), links.stream().map(link -> office.page(program, link)))
         .toList();
   }
@@ -58,7 +60,12 @@ final class Clerk {
     List<Office.Page> pages = pages(program);
     pages.get(0).tasks().findValuesAsText("what").stream()
         .flatMap(what -> NETWORKS_DUE.matcher(what).results())
-        .forEach(due -> payers.remind(Scheme.NETWORK, due.group(2), Scheme.minorUnits(due.group(1).replace(",", ""))));
+        .forEach(
+            due ->
+                payers.remind(
+                    Scheme.NETWORK,
+                    due.group(2),
+                    Scheme.minorUnits(due.group(1).replace(",", ""))));
     List<Dialog> dialogs =
         pages.stream()
             .flatMap(page -> page.steps().stream())
@@ -128,7 +135,12 @@ final class Clerk {
   }
 
   private static String shortMember(Dialog dialog) {
-    return SHORT_MEMBER.matcher(dialog.task()).results().map(found -> found.group(1)).findFirst().orElse("");
+    return SHORT_MEMBER
+        .matcher(dialog.task())
+        .results()
+        .map(found -> found.group(1))
+        .findFirst()
+        .orElse("");
   }
 
   private boolean isRejected(String payOut) {
@@ -153,7 +165,9 @@ final class Clerk {
     String member = dialog.argument(0);
     long missing = Scheme.minorUnits(dialog.argument(2));
     payers.remind(member, currency, missing);
-    if (member.equals(shortMember(dialog)) && dialog.program() == Program.CARDS && givesUpOn(dialog, member)) {
+    if (member.equals(shortMember(dialog))
+        && dialog.program() == Program.CARDS
+        && givesUpOn(dialog, member)) {
       payers.remind(Scheme.NETWORK, currency, missing + lackOfOthers(member, currency));
     }
     return bank.account(currency).entries.stream()
@@ -185,7 +199,9 @@ final class Clerk {
     }
     payment.isTyped = true;
     payment.reportAt(world.now());
-    return dialog.with("amount", Scheme.decimal(payment.amount())).with("reference", payment.name());
+    return dialog
+        .with("amount", Scheme.decimal(payment.amount()))
+        .with("reference", payment.name());
   }
 
   /** Without a row in {@code nostros}, every pay-in is manual. */
@@ -213,7 +229,9 @@ final class Clerk {
     if (givesUpOn(dialog, defaulter)) {
       long owed = -auditor.balance("fx-owes", defaulter, currency);
       payers.remind(
-          Scheme.PROVIDER, currency, owed - Math.max(0, auditor.deskBalance(Scheme.PROVIDER, currency)));
+          Scheme.PROVIDER,
+          currency,
+          owed - Math.max(0, auditor.deskBalance(Scheme.PROVIDER, currency)));
     }
   }
 
@@ -256,7 +274,7 @@ final class Clerk {
             dialog.label().contains("pay-in " + entry.name() + ' ') || (isOpen && isRecorded),
             dialog.withRest(entry.name()));
       }
-      
+
       case "item return" -> when(entry.cause == Cause.STRAY, dialog.withRest("DE"));
       default -> Optional.empty();
     };

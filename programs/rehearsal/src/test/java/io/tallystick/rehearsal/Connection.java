@@ -1,5 +1,6 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -7,8 +8,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-
-import io.tallystick.client.RowResult;
 
 /** The ledger as one process sees it. The process can be killed just before or after a write. */
 final class Connection extends ForwardingLedger {

@@ -1,5 +1,7 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.client.Balances;
+import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.KeyedIds;
@@ -11,16 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.tallystick.client.RowResult;
-import io.tallystick.client.Balances;
-
 /** A deliberate defect between the programs and the ledger, with the check that must find it. */
 enum Defect {
   /** The bank's balance looks higher than it is, so orders overdraw the account. */
   CASH_IS_OVERSTATED(Check.CASH_IS_THERE) {
     @Override
     Balances read(String account, Balances real) {
-      return account.matches("(fx|cards)-(bank|network):.*") ? new Balances(0, 0, 0, 1L << 40) : real;
+      return account.matches("(fx|cards)-(bank|network):.*")
+          ? new Balances(0, 0, 0, 1L << 40)
+          : real;
     }
   },
   /** The desk's nostro position stays as it is after a pay-out. */
@@ -72,7 +73,9 @@ enum Defect {
   FEE_IS_ROUNDED_UP(Check.WINDS_UP) {
     @Override
     Posting write(Posting row) {
-      return row.code() == Codes.CARD_SCHEME_FEE ? withAmount(row, row.movement().amount() + 1) : row;
+      return row.code() == Codes.CARD_SCHEME_FEE
+          ? withAmount(row, row.movement().amount() + 1)
+          : row;
     }
   },
   /** The return of collateral moves no money. */
@@ -108,7 +111,16 @@ enum Defect {
   }
 
   private static Posting moving(Posting row, Movement money) {
-    return new Posting(row.id(), row.code(), money, row.linked(), row.data(), row.note(), row.levels(), row.balancesDebit(), row.phase());
+    return new Posting(
+        row.id(),
+        row.code(),
+        money,
+        row.linked(),
+        row.data(),
+        row.note(),
+        row.levels(),
+        row.balancesDebit(),
+        row.phase());
   }
 
   /** The world's ledger with this defect. */
@@ -121,7 +133,8 @@ enum Defect {
 
       @Override
       public List<RowResult> submitForAmounts(List<Posting> rows) {
-        List<RowResult> results = super.submitForAmounts(rows.stream().map(Defect.this::write).toList());
+        List<RowResult> results =
+            super.submitForAmounts(rows.stream().map(Defect.this::write).toList());
         rows.forEach(row -> after(row, world.ledger));
         return results;
       }

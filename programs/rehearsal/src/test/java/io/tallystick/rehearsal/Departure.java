@@ -21,7 +21,12 @@ record Departure(World world, SettlementBank bank, Clerk clerk, Auditor auditor)
       switch (program) {
         case CARDS -> {
           pay("cards member", member, currency, auditor.balance("set", member, currency), "");
-          pay("cards member", member, currency, auditor.balance("col", member, currency), " --collateral");
+          pay(
+              "cards member",
+              member,
+              currency,
+              auditor.balance("col", member, currency),
+              " --collateral");
         }
         case FX -> pay("fx member", member, currency, auditor.deskBalance(member, currency), "");
         case QUEUE -> pay("queue", member, currency, auditor.balance("pay", member, currency), "");
@@ -33,7 +38,9 @@ record Departure(World world, SettlementBank bank, Clerk clerk, Auditor auditor)
   private void pay(String noun, String member, String currency, long amount, String option) {
     if (amount > 0) {
       long orders =
-          bank.orders().filter(one -> one.payee.equals(member) && one.currency.equals(currency)).count();
+          bank.orders()
+              .filter(one -> one.payee.equals(member) && one.currency.equals(currency))
+              .count();
       String reference = "own-%d-%d%s".formatted(amount, orders, option.isEmpty() ? "" : "c");
       clerk.request(
           "%s pay-out %s %s %s --reference %s%s",

@@ -73,7 +73,8 @@ final class DeskMembers {
   List<Trade> settled() {
     Set<String> ids =
         Scheme.MEMBERS.stream()
-            .flatMap(bank -> World.rows(world.path(Program.FX, "out/" + bank + "/trades.csv")).stream())
+            .flatMap(
+                bank -> World.rows(world.path(Program.FX, "out/" + bank + "/trades.csv")).stream())
             .filter(row -> row.get("state").equals("SETTLED"))
             .map(row -> row.get("trade_id"))
             .collect(Collectors.toSet());
@@ -90,7 +91,9 @@ final class DeskMembers {
     switch (world.random.nextInt(6)) {
       case 0 -> office.run("queue run");
       case 1, 2 -> office.run("queue pay-out %s %s --reference q%d", payer, money, reference);
-      default -> office.run("queue submit %s %s %s --reference q%d", payer, banks.get(1), money, reference);
+      default ->
+          office.run(
+              "queue submit %s %s %s --reference q%d", payer, banks.get(1), money, reference);
     }
   }
 

@@ -2,14 +2,13 @@ package io.tallystick.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.console.OfferedStep;
 import io.tallystick.program.console.action.Action;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-
-import io.tallystick.program.console.OfferedStep;
 
 /** The dialog of a button, as the clerk fills it in. */
 final class Dialog {

@@ -2,6 +2,11 @@ package io.tallystick.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.console.CardsPages;
+import io.tallystick.fx.cli.FxCommandLine;
+import io.tallystick.fx.cli.PagesOfDesk;
 import io.tallystick.options.Invocation;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.program.cli.ProgramContext;
@@ -9,8 +14,10 @@ import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.OfferedStep;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.cli.QueueCommandLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,14 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.console.CardsPages;
-import io.tallystick.fx.cli.FxCommandLine;
-import io.tallystick.fx.cli.PagesOfDesk;
-import io.tallystick.program.console.OfferedStep;
-import io.tallystick.queue.cli.QueueCommandLine;
-
 /** The operator's machine. It runs the programs' commands, servers and pages, and kills some. */
 final class Office {
   static final String PASSWORD = "secret";
@@ -41,7 +40,9 @@ final class Office {
   /** Longer than the pause of any task of a server. */
   private static final Duration ROUND = Duration.ofSeconds(6);
 
-  private static final Pattern TRACE = Pattern.compile("(?m)^(\\s+at |\\s+\\.\\.\\. |Caused by: |[a-z]+\\.[\\w.$]+(Exception|Killed)).*\\n");
+  private static final Pattern TRACE =
+      Pattern.compile(
+          "(?m)^(\\s+at |\\s+\\.\\.\\. |Caused by: |[a-z]+\\.[\\w.$]+(Exception|Killed)).*\\n");
   private static final Pattern DEFECT = Pattern.compile("internal_error|invariant|java\\.lang\\.");
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -57,7 +58,9 @@ final class Office {
   /** The tasks of a page, and their buttons. */
   record Page(JsonNode tasks, List<OfferedStep> steps) {}
 
-  /** Keeps the tasks of {@code serve}, so that they can be called after the command has returned. */
+  /**
+   * Keeps the tasks of {@code serve}, so that they can be called after the command has returned.
+   */
   private final class Server implements Scheduler {
     final Connection connection = new Connection(ledger);
     final StringWriter output = new StringWriter();
@@ -159,8 +162,9 @@ final class Office {
   private String ended(Connection connection, StringWriter written) {
     String output = written.toString();
     written.getBuffer().setLength(0);
-    boolean isDefect = !connection.isDead() && DEFECT.matcher(output).find();
-    String shown = isDefect ? output : TRACE.matcher(output).replaceAll("");
+    String brief = TRACE.matcher(output).replaceAll("");
+    boolean isDefect = !connection.isDead() && DEFECT.matcher(brief).find();
+    String shown = isDefect ? output : brief;
     world.quote(connection.isDead() ? shown.replaceAll(".*Killed.*\\n", "") + "(killed)" : shown);
     Check.WINDS_UP.that(!isDefect, "a program has failed with an internal error");
     observers.forEach(Runnable::run);

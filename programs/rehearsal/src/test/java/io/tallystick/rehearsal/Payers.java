@@ -55,7 +55,8 @@ final class Payers {
           }
         }
       }
-      for (Map<String, String> due : World.rows(world.path(Program.FX, "out/" + member + "/dues.csv"))) {
+      for (Map<String, String> due :
+          World.rows(world.path(Program.FX, "out/" + member + "/dues.csv"))) {
         if (!LocalDate.parse(due.get("value_date")).isAfter(world.today())) {
           remind(member, due.get("currency"), Scheme.minorUnits(due.get("due")));
         }
@@ -69,7 +70,9 @@ final class Payers {
     long underWay =
         account.entries.stream()
             .filter(entry -> entry.isPaymentOf(member))
-            .filter(entry -> !entry.booking.valueDay().isBefore(world.today()) || !isKnown(account, entry))
+            .filter(
+                entry ->
+                    !entry.booking.valueDay().isBefore(world.today()) || !isKnown(account, entry))
             .mapToLong(BankEntry::amount)
             .sum();
     long amount = missing - underWay;

@@ -1,11 +1,10 @@
 package io.tallystick.rehearsal;
 
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.queue.settle.chain.QueueCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-
-import io.tallystick.queue.settle.chain.QueueCode;
 
 /** The programs that share the ledger. */
 enum Program {

@@ -1,13 +1,12 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-
-import io.tallystick.cards.token.CardKeys;
 
 /**
  * One seeded run: busy days with faults, spread over some weeks, and then calm days until every
@@ -150,7 +149,11 @@ final class Rehearsal {
       }
     }
     Check.WINDS_UP.that(
-        false, "after %d calm days there are the tasks %s and %s", CALM_DAYS_MAX, open, books.leftovers());
+        false,
+        "after %d calm days there are the tasks %s and %s",
+        CALM_DAYS_MAX,
+        open,
+        books.leftovers());
   }
 
   private void calmDay(LocalDate day, boolean membersLeave) {

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * @param failure empty if all checks held
  */
 record Run(int seed, Optional<Throwable> failure, String transcript) {
-  
 
   static Run of(int seed) {
     return of(seed, world -> world.ledger);
@@ -29,8 +28,7 @@ record Run(int seed, Optional<Throwable> failure, String transcript) {
    */
   static Run of(int seed, Function<World, Ledger> ledger) {
     try {
-      Path folder =
-          Files.createTempDirectory("rehearsal");
+      Path folder = Files.createTempDirectory("rehearsal");
       try {
         return play(seed, new World(seed, folder), ledger);
       } finally {

@@ -1,12 +1,11 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.cards.file.Arn;
+import io.tallystick.cards.file.Stage;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
-
-import io.tallystick.cards.file.Arn;
-import io.tallystick.cards.file.Stage;
 
 /** A card sale as its two members know it. Amounts are minor units. */
 final class Sale {
@@ -43,7 +42,10 @@ final class Sale {
     this.number = number;
     this.acquirer = acquirer;
     this.issuer =
-        Scheme.MEMBERS.stream().filter(one -> card.startsWith(Scheme.bin(one))).findFirst().orElseThrow();
+        Scheme.MEMBERS.stream()
+            .filter(one -> card.startsWith(Scheme.bin(one)))
+            .findFirst()
+            .orElseThrow();
     this.card = card;
     this.currency = currency;
     this.amount = amount;

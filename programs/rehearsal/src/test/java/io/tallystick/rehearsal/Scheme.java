@@ -105,7 +105,6 @@ final class Scheme {
         member ->
             "%s,Bank %s,%s,EUR GBP,%s"
                 .formatted(member, member, bic(member), left.contains(member) ? "left" : ""));
-    
   }
 
   private void cardTables() {

@@ -1,5 +1,6 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.nostro.table.Nostro;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
-import io.tallystick.nostro.table.Nostro;
 
 /** The bank that keeps the accounts of cards and desk. It receives every order that they write. */
 final class SettlementBank {

@@ -1,5 +1,12 @@
 package io.tallystick.rehearsal;
 
+import com.solab.iso8583.IsoMessage;
+import com.solab.iso8583.IsoType;
+import com.solab.iso8583.MessageFactory;
+import com.solab.iso8583.parse.FieldParseInfo;
+import io.tallystick.cards.acceptor.Acceptor;
+import io.tallystick.cards.acceptor.EmbeddedAcceptor;
+import io.tallystick.cards.token.CardKeys;
 import java.io.IOException;
 import java.text.ParseException;
 import java.time.ZoneOffset;
@@ -11,14 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-
-import com.solab.iso8583.IsoMessage;
-import com.solab.iso8583.IsoType;
-import com.solab.iso8583.MessageFactory;
-import com.solab.iso8583.parse.FieldParseInfo;
-import io.tallystick.cards.acceptor.Acceptor;
-import io.tallystick.cards.acceptor.EmbeddedAcceptor;
-import io.tallystick.cards.token.CardKeys;
 
 /** The acquirers' ISO 8583 link to the acceptor. */
 final class Switch implements Acceptor.Events {

@@ -1,11 +1,10 @@
 package io.tallystick.rehearsal;
 
+import io.tallystick.cards.token.CardKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-
-import io.tallystick.cards.token.CardKeys;
 
 /** The file {@code keys.p12} of a run. */
 final class TokenKeys {

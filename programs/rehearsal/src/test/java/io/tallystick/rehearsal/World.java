@@ -141,11 +141,18 @@ final class World {
     }
   }
 
-  /** The rows of a CSV file without commas in its cells, by the names of its columns; none without the file. */
+  /**
+   * The rows of a CSV file without commas in its cells, by the names of its columns; none without
+   * the file.
+   */
   static List<Map<String, String>> rows(Path file) {
     List<String[]> lines =
         Files.exists(file)
-            ? read(file).replaceAll("[\uFEFF\"]", "").lines().map(line -> line.split(",", -1)).toList()
+            ? read(file)
+                .replaceAll("[\uFEFF\"]", "")
+                .lines()
+                .map(line -> line.split(",", -1))
+                .toList()
             : List.of();
     List<Map<String, String>> rows = new ArrayList<>();
     for (int at = 1; at < lines.size(); at++) {

@@ -35,7 +35,9 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
   List<Task> all() {
     List<Task> tasks = new ArrayList<>(shortfalls((window, member) -> true));
     // A member that has left cannot send the file again, so its task would never end.
-    day.tables().members().values().stream().filter(member -> !member.left()).forEach(member -> tasks.addAll(refusal(member.code())));
+    day.tables().members().values().stream()
+        .filter(member -> !member.left())
+        .forEach(member -> tasks.addAll(refusal(member.code())));
     tasks.addAll(arbitrations());
     tasks.addAll(members().all());
     // The nostro accounts know only the debts of members that have paid through them.

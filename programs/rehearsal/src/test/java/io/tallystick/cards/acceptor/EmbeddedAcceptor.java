@@ -1,19 +1,18 @@
 package io.tallystick.cards.acceptor;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.tallystick.cards.token.CardKeys;
+import io.tallystick.client.RowResult;
+import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.tallystick.cards.token.CardKeys;
-import io.tallystick.iso8583.FrameDecoder;
-import io.tallystick.client.RowResult;
 
 /** An acceptor with one link, without a socket and on the caller's thread. No request is late. */
 public final class EmbeddedAcceptor {

@@ -1,12 +1,11 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-
-import io.tallystick.fx.bank.DeskBank;
 
 /** Opens the pages of {@code fx serve} without a port, for tests outside this package. */
 public final class PagesOfDesk {

@@ -24,7 +24,12 @@ public record OfferedStep(String task, String label, Action action, JsonNode dia
       String text = task.path("what").asText() + ". " + task.path("why").asText();
       for (JsonNode step : task.findParents("action")) {
         JsonNode dialog = step.path("action");
-        steps.add(new OfferedStep(text, step.path("label").asText(), actions.get(dialog.path("id").asText()), dialog));
+        steps.add(
+            new OfferedStep(
+                text,
+                step.path("label").asText(),
+                actions.get(dialog.path("id").asText()),
+                dialog));
       }
     }
     return steps;
