@@ -47,7 +47,7 @@ final class CardMembers {
     for (String member : Scheme.MEMBERS) {
       files.put(member, new ClearingFiles(world, member));
       for (String currency : Program.CARDS.currencies) {
-        long amount = 10_000 + world.random.nextInt(200_000);
+        long amount = 10_000L + world.random.nextInt(200_000);
         numbers.add(card(member, currency));
         tally.fund(card(member, currency), amount);
         rows.append("%s,%s,3912,%d,first\n".formatted(card(member, currency), currency, amount));

@@ -1,12 +1,20 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.base.SeedSource;
+import io.tallystick.base.Seeds;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class RehearsalTest {
+  /** With {@code -Drehearsal.seed=N}, only that one. */
+  static IntStream seeds() {
+    Integer given = Integer.getInteger(Run.SEED);
+    return given == null ? IntStream.of(Seeds.from(1, 2, 2_000)) : IntStream.of(given);
+  }
+
   @ParameterizedTest
-  @SeedSource(few = 3, many = 2_000)
+  @MethodSource("seeds")
   void everyAccountGoesBackToZero(int seed) throws IOException {
     Run.of(seed).requireAllChecks();
   }

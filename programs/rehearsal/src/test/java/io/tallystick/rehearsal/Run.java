@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 record Run(int seed, Optional<Throwable> failure, String transcript) {
 
+  /** The property that selects one seed, and keeps its transcript. */
+  static final String SEED = "rehearsal.seed";
+
   static Run of(int seed) {
     return of(seed, world -> world.ledger);
   }
@@ -59,11 +62,14 @@ record Run(int seed, Optional<Throwable> failure, String transcript) {
 
   /** Fails with the seed, and keeps the transcript in {@code target/rehearsal}. */
   void requireAllChecks() throws IOException {
-    if (failure.isPresent()) {
-      Path file = Files.createDirectories(Path.of("target/rehearsal")).resolve(seed + ".txt");
+    Path file = Path.of("target/rehearsal", seed + ".txt");
+    if (failure.isPresent() || System.getProperty(SEED) != null) {
+      Files.createDirectories(file.getParent());
       Files.writeString(file, transcript);
+    }
+    if (failure.isPresent()) {
       throw new AssertionError(
-          "seed %d: %s%nThe transcript is %s. Repeat it with -Dtest=RehearsalTest#everyAccount* -Drehearsal.seed=%d"
+          "seed %d: %s%nThe transcript is %s. Repeat it with -Dtest=RehearsalTest -Drehearsal.seed=%d"
               .formatted(seed, failure.get().getMessage(), file.toAbsolutePath(), seed),
           failure.get());
     }

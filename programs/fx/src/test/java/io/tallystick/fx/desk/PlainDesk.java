@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -222,7 +223,7 @@ final class PlainDesk {
       funds -= kept + own;
     }
     if (funds > 0) {
-      PlainDefaults.split(funds, rest).forEach((bank, part) -> shares.merge(bank, part, Long::sum));
+      split(funds, rest).forEach((bank, part) -> shares.merge(bank, part, Long::sum));
     }
     return shares;
   }
@@ -385,5 +386,18 @@ final class PlainDesk {
     Map<String, Long> held = new TreeMap<>(balances);
     held.values().removeIf(amount -> amount == 0);
     return held;
+  }
+
+  /** By largest remainders. */
+  private static Map<String, Long> split(long amount, Map<String, Long> weights) {
+    long total = weights.values().stream().mapToLong(Long::longValue).sum();
+    Map<String, Long> parts = new TreeMap<>();
+    weights.forEach((bank, weight) -> parts.put(bank, amount * weight / total));
+    weights.keySet().stream()
+        .sorted(Comparator.comparing(bank -> -(amount * weights.get(bank) % total)))
+        .limit(amount - parts.values().stream().mapToLong(Long::longValue).sum())
+        .forEach(bank -> parts.merge(bank, 1L, Long::sum));
+    parts.values().removeIf(part -> part == 0);
+    return parts;
   }
 }
