@@ -66,7 +66,13 @@ public final class ApprovalView {
   public void history(JsonNode ended, PrintWriter out) {
     for (JsonNode one : ended) {
       String result = Json.text(one, "state").equals("refused") ? Json.text(one, "result") : "";
-      out.println((Json.text(one, "id") + ": " + Json.text(one, "state") + ' ' + result).strip());
+      out.println(
+          (Json.text(one, "name", Json.text(one, "id"))
+                  + ": "
+                  + Json.text(one, "state")
+                  + ' '
+                  + result)
+              .strip());
       request(one, out);
       out.println("requested at: " + Json.text(one, "opened_at"));
       for (JsonNode vote : one.path("approved")) {

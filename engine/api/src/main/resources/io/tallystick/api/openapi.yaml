@@ -2921,7 +2921,7 @@ components:
     PastRequest:
       type: object
       additionalProperties: true
-      description: A request that has ended. It also has the fields of `Waiting`, except `approvals_counted`.
+      description: A request that has ended. Fields that `Waiting` has too mean the same.
       required: [id, kind, state, opened_at, expires_at, statement, approved]
       properties:
         id: {$ref: '#/components/schemas/Id'}
@@ -2934,7 +2934,22 @@ components:
         opened_at: {type: string}
         expires_at: {type: string}
         statement: {type: string}
-        approved: {type: array, items: {type: object, additionalProperties: true}}
+        debit_account_id: {$ref: '#/components/schemas/Id'}
+        credit_account_id: {$ref: '#/components/schemas/Id'}
+        amount: {$ref: '#/components/schemas/Digits'}
+        agent: {$ref: '#/components/schemas/Id'}
+        code: {type: integer}
+        condition: {type: string}
+        name: {type: string}
+        note: {type: string}
+        requester: {type: string}
+        requester_key: {type: string}
+        requester_name: {type: string}
+        proposed_by: {type: string}
+        approvals_needed: {type: integer}
+        names: {$ref: '#/components/schemas/Waiting/properties/names'}
+        legs: {$ref: '#/components/schemas/Waiting/properties/legs'}
+        approved: {$ref: '#/components/schemas/Waiting/properties/approved'}
         declined_by: {type: string, pattern: '^[0-9a-f]{32}$'}
         declined_by_name: {type: string}
         declined_at: {type: string}

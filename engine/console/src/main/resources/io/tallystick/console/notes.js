@@ -20,6 +20,7 @@ const NAMES = {
   720: 'Settlement of a window', 721: 'Collateral drawn', 722: 'Pay-in', 723: 'Pay-out', 740: 'Chargeback',
   741: 'Representment', 742: 'Pre-arbitration', 743: 'Arbitration', 744: 'Dispute accepted', 745: 'Interchange of a dispute',
   746: 'Dispute fee', 748: 'Step of a dispute', 800: 'Leg of a trade', 810: 'Short limit', 820: 'Pay-in', 821: 'Pay-out',
+  760: 'Suspension of a member', 761: 'Covered debt', 762: 'Write-off', 763: 'Return of collateral', 764: 'Net withheld',
   830: 'Step in a default', 833: 'Debt of a defaulter', 834: 'Cover', 835: 'Loss share', 836: 'Recovery', 845: 'Advance within a settlement',
   850: 'Trade captured', 851: 'Matching of a trade', 852: 'End of a trade', 853: 'UTI of a trade', 856: 'Trade amended',
   857: 'Request to change a trade', 858: 'Message about a trade', 859: 'Execution of a trade',
