@@ -349,6 +349,11 @@ final class ModelRun implements BankModelTest.Run {
               order.order().reference());
       long before = worth(books, payOut.member());
       OrderState state = program.find(payOut).state();
+      if (before < 0 && program.find(payOut).progress().mayBeUnsent()) {
+        // The bank may lack the first file, so a copy could pay a debtor.
+        assertThatThrownBy(() -> program.pay(payOut)).hasMessageContaining("not written again");
+        continue;
+      }
       Paid paid = program.pay(payOut);
       assertThat(paid.outcome()).isEqualTo(PaymentOutcome.DONE_BEFORE);
       assertThat(worth(books, payOut.member())).isEqualTo(before);
