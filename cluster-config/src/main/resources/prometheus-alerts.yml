@@ -233,6 +233,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A program's work keeps failing; its log gives the reason.
+      - alert: TallystickAuthorisationsFailing
+        expr: |
+          sum by (job, instance) (rate(tallystick_program_responses_total{code="91"}[5m]))
+          / sum by (job, instance) (rate(tallystick_program_responses_total[5m])) > 0.01
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: An acceptor answers over 1 % of its messages with 91. Check the ledger's latency and its limit on holds.
       - alert: TallystickPayOutsUndecided
         expr: max by (job, program) (tallystick_program_pay_outs_undecided) > 0
         for: 5m

@@ -655,6 +655,24 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="00"}', values: 0+980x40}
+      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="91"}', values: 0+20x40}
+    alert_rule_test:
+      - alertname: TallystickAuthorisationsFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: An acceptor answers over 1 % of its messages with 91. Check the ledger's latency and its limit on holds.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="00"}', values: 0+995x40}
+      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="91"}', values: 0+5x40}
+    alert_rule_test:
+      - {alertname: TallystickAuthorisationsFailing, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_program_pay_outs_undecided{job="t",instance="a",program="fx"}', values: 2x40}
     alert_rule_test:
       - alertname: TallystickPayOutsUndecided

@@ -155,6 +155,17 @@ class PresentmentRulesTest {
   }
 
   @Test
+  void anApprovedSaleSettlesAfterItsIssuerHasLeft() throws IOException {
+    issuing.play("a 0100 8000 -> 00; leave; present 1 8000 id=a -> matched");
+    long net = issuing.ledger.net("pos:A:EUR");
+
+    issuing.play("close; pay B 8000; settle 1; card 1000 0 0");
+
+    assertThat(issuing.ledger.net("set:A:EUR")).isPositive().isEqualTo(net);
+    assertThat(issuing.ledger.net("pos:B:EUR")).isZero();
+  }
+
+  @Test
   void aFileOfAnEarlierReleaseKeepsTheRejectionsThatItDidNotStore() throws IOException {
     String refund = "2 5 ORIGINAL_ARN=" + Disputes.arn(1);
     issuing.play(

@@ -9,6 +9,7 @@ import io.tallystick.cards.flow.Arbitrations;
 import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.flow.DisputeReads;
 import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.table.TableSamples;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,8 @@ class DisputeRulesTest {
       CB, RE, PRE, ARB, +999, A 1 c acceptance 6000     ;   9575 ;   -10175 ;     600
       CB, RE, B 1 c pre-arbitration 2000, A 1 c acceptance 2000 ; 5585 ; -6185 ;  600
       +120, CB, +45, RE, +30, PRE, +30, ARB             ;   3590 ;    -4190 ;     600
+      B 3 4000000000000002 chargeback 5000              ;   5050 ;    -5050 ;       0
+      B 3 378282246310006 chargeback 5000               ;   5050 ;    -5050 ;       0
       B 3 c chargeback 5000                             ;   5050 ;    -5050 ;       0
       """)
   void whatTheStagesMove(String script, long issuer, long acquirer, long network) {
@@ -96,6 +99,7 @@ class DisputeRulesTest {
       B 1 c chargeback 1 final, B 1 c acceptance 1   ; stage_out_of_order
       B 1 c chargeback 1 4837 USD                    ; original_differs
       B 1 4111-1111-1111-1111 chargeback 1           ; card_number_repeated
+      B 1 K-3782.822463.10005-1 chargeback 1         ; card_number_repeated|a case may not be a card number
       A 1 c chargeback 1                             ; stage_out_of_order
       RE                                             ; stage_out_of_order
       CB, CB                                         ; stage_out_of_order
@@ -123,6 +127,15 @@ class DisputeRulesTest {
       """)
   void whatIsRejected(String script, String rejection) {
     assertThat(play(script)).startsWith("R|2|").contains("|" + rejection);
+  }
+
+  @Test
+  void aCaseContinuesAlthoughItsReferenceHasBecomeACardNumber() {
+    play("B 1 4000000000000002 chargeback 5000 paid");
+    Clearer.load(scheme.ledger, Map.of(TableName.BINS, TableSamples.BINS + "400000,400000,C,,DE"));
+
+    assertThat(play("A 1 4000000000000002 representment 5000")).startsWith("A|");
+    assertThat(play("B 3 4000000000000002 chargeback 1")).contains("|case|card_number_repeated|");
   }
 
   @Test

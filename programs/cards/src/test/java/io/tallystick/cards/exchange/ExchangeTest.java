@@ -95,6 +95,32 @@ class ExchangeTest {
   }
 
   @Test
+  void bothPartiesLearnOfARefundDuringADisputeAlsoOnceThatHasEnded() throws IOException {
+    Clearer.load(ledger, Map.of(TableName.REASONS, Disputes.REASONS));
+    drop("x", Samples.file("A", 1, List.of(Samples.sale(1, "1000"))));
+    clear();
+    Clearer.clear(
+        ledger, Disputes.file("B", 1, "", List.of(Disputes.record("1 c chargeback 900"))));
+    RecordDraft refund =
+        Samples.sale(3, "400").set(Field.KIND, "refund").set(Field.ORIGINAL_ARN, Disputes.arn(1));
+
+    for (int run = 1; run <= 2; run++) {
+      drop("x", Samples.file("A", 2, List.of(refund)));
+      clear();
+      Clearer.clear(
+          ledger, Disputes.file("B", 2, "", List.of(Disputes.record("1 c acceptance 900"))));
+
+      for (String party : List.of("A", "B")) {
+        Path marks = folder.resolve("out").resolve(party).resolve("A-2.refunded.csv");
+        assertThat(marks)
+            .hasContent(
+                "arn,case,chargeback,refunded,currency\n" + Disputes.arn(1) + ",c,900,400,EUR");
+        Files.delete(marks);
+      }
+    }
+  }
+
+  @Test
   void bothPartiesLearnThatAChargedBackSaleWasRefunded() throws IOException {
     Clearer.load(ledger, Map.of(TableName.REASONS, Disputes.REASONS));
     RecordDraft refund =
