@@ -1,7 +1,9 @@
 package io.tallystick.cards.bank;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.flow.CollateralReturns;
 import io.tallystick.cards.flow.DuePayOuts;
 import io.tallystick.cards.flow.PayOutGate;
 import io.tallystick.cards.flow.WithheldNets;
@@ -74,6 +76,11 @@ public final class PayOutPlan {
     this.payOuts = payOuts;
     this.catalogue = new Catalogue(ledger);
     this.gate = new PayOutGate(ledger);
+  }
+
+  /** The returns of collateral that are approved, and that a server has yet to finish. */
+  public List<CardPayments.Payment> returns() {
+    return payOuts.due().stream().filter(new CollateralReturns(ledger)::isApproved).toList();
   }
 
   /** The plans of those of some currencies in which something is withheld. */

@@ -42,6 +42,7 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
         tasks.add(cashMissing(plan));
       }
     }
+    day.payOuts().returns().forEach(payment -> tasks.add(approved(payment)));
     members.stream().filter(Member::left).forEach(member -> tasks.addAll(collateral(member)));
     return tasks;
   }
@@ -149,8 +150,8 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
     for (String currency : member.currencies()) {
       Balances held = balance(Accounts.collateral(code, currency));
       if (held.available() > 0) {
-        CollateralReturns.Use use =
-            new CollateralReturns(day.ledger()).use(code, currency, day.clock().now());
+        CollateralReturns returns = new CollateralReturns(day.ledger());
+        CollateralReturns.Use use = returns.use(code, currency, day.clock().now());
         Task task =
             new Task(
                     Tone.INFO,
@@ -158,7 +159,11 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
                     "%s is free: %s."
                         .formatted(Cell.money(use.free(), currency).phrase(), use.text(currency)))
                 .see(code, Address.of(Links.MEMBERS, code));
-        if (use.free() > 0
+        if (returns.isWaiting(code, currency)) {
+          task.awaitsApproval("A return");
+        } else if (use.free() > 0
+            && day.payOuts().returns().stream()
+                .noneMatch(one -> one.member().equals(code) && one.currency().equals(currency))
             && new PayOutGate(day.ledger()).read(List.of(code)).refusal(code).isEmpty()) {
           task.step("If it asks for it, or has left", giveBack(code, currency, use.free()));
         }
@@ -196,6 +201,16 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
 
   private Balances balance(String account) {
     return day.ledger().balances(List.of(account), Ledger.NOW).get(account);
+  }
+
+  private static Task approved(CardPayments.Payment payment) {
+    return new Task(
+            Tone.INFO,
+            "%s of collateral is to be returned to %s"
+                .formatted(
+                    Cell.money(payment.amount(), payment.currency()).phrase(), payment.member()),
+            "It is paid once nothing needs it, the member may be paid, and any order is approved.")
+        .see(payment.member(), Address.of(Links.MEMBERS, payment.member()));
   }
 
   private static Task withheld(PayOutPlan.Line line) {

@@ -16,11 +16,13 @@ import io.tallystick.client.Balances;
 import io.tallystick.client.UserData;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Treasury;
 import io.tallystick.program.ledger.Treasury.Booking;
+import io.tallystick.program.ledger.WaitingRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Returns of collateral. Two people approve a row of 0 that makes the pay-out due. The money moves
@@ -138,30 +141,39 @@ public final class CollateralReturns {
   /** Requests a return that is not approved yet. */
   public PaymentOutcome request(Payment payment, Instant now, String who) {
     String currency = payment.currency();
+    String member = payment.member();
     String what =
-        "return of %s %s of collateral to %s as %s by "
+        "return of %s %s of collateral to %s as %s"
             .formatted(
-                Money.format(payment.amount(), currency),
-                currency,
-                payment.member(),
-                payment.reference());
+                Money.format(payment.amount(), currency), currency, member, payment.reference());
     // A repeat would state other figures, and so be taken for another request.
-    if (ledger.awaitingApproval().stream()
-        .anyMatch(row -> row.code() == Code.COLLATERAL_RETURNED && row.note().startsWith(what))) {
+    if (waiting(member, currency).anyMatch(note -> note.startsWith(what + " by "))) {
       return PaymentOutcome.WAITING;
     }
-    Use use = requireFree(payment, now);
-    String note =
-        "%s%s: %s. Sales of up to %s %s can still be charged back"
-            .formatted(
-                what,
-                who,
-                use.text(currency),
-                Money.format(disputable(payment.member(), currency, now), currency),
-                currency);
+    Evidence evidence =
+        Evidence.NONE
+            .and("A " + what + ": " + requireFree(payment, now).text(currency) + '.')
+            .and(
+                "Sales of up to %s %s can still be charged back."
+                    .formatted(
+                        Money.format(disputable(member, currency, now), currency), currency));
     List<Posting> due = List.of(DuePayOuts.row(Code.PAY_OUT_DUE, payment, ids));
     return treasury.payIn(
-        booking(payment, note), List.of(), (row, none) -> FourEyes.typed(row, due, ids));
+        booking(payment, what + " by " + who),
+        List.of(),
+        (row, none) -> evidence.on(FourEyes.typed(row, due, ids)));
+  }
+
+  /** Whether any return to a member waits for approval. */
+  public boolean isWaiting(String member, String currency) {
+    return waiting(member, currency).findAny().isPresent();
+  }
+
+  private Stream<String> waiting(String member, String currency) {
+    return ledger.awaitingApproval().stream()
+        .filter(row -> row.code() == Code.COLLATERAL_RETURNED)
+        .map(WaitingRow::note)
+        .filter(note -> note.contains(currency + " of collateral to " + member + " as "));
   }
 
   /** The member's sales and cash as an acquirer, within the longest deadline for a chargeback. */

@@ -15,6 +15,7 @@ import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -49,20 +50,23 @@ public final class MemberDebts {
     String funds = Accounts.settlement(member, currency);
     Movement movement =
         new Movement(Accounts.collateral(member, currency), funds, drawn.amount(), currency);
-    Booking booking = booking("debt-draw", drawn, Code.COLLATERAL_DRAWN, movement, " by " + who);
+    Booking booking = booking("debt-draw", drawn, Code.COLLATERAL_DRAWN, movement, who);
     if (treasury.isBooked(booking)) {
       return PaymentOutcome.DONE_BEFORE;
     }
-    requireOwed(drawn);
+    Evidence debt = requireOwed(drawn);
     long collateral = balance(movement.debit()).available();
     if (collateral < drawn.amount()) {
       throw refused("nothing_to_draw", member + " has collateral of " + text(collateral, currency));
     }
+    Evidence evidence = debt.and("Its collateral is " + text(collateral, currency) + '.');
     // Exact, so that the approval fails if the member has repaid the debt meanwhile.
     Movement repaid =
         new Movement(funds, Accounts.debt(member, currency), drawn.amount(), currency);
     return treasury.payIn(
-        booking, List.of(), (row, none) -> FourEyes.typed(row, List.of(repay(row, repaid)), ids));
+        booking,
+        List.of(),
+        (row, none) -> evidence.on(FourEyes.typed(row, List.of(repay(row, repaid)), ids)));
   }
 
   /**
@@ -75,12 +79,11 @@ public final class MemberDebts {
     AccountDraft network = MemberAccounts.debt(MemberName.NETWORK, currency);
     Movement movement =
         new Movement(network.name(), Accounts.debt(member, currency), lost.amount(), currency);
-    Booking booking =
-        booking("write-off", lost, Code.WRITE_OFF, movement, " by " + who + ": " + kept(member));
+    Booking booking = booking("write-off", lost, Code.WRITE_OFF, movement, who);
     if (treasury.isBooked(booking)) {
       return PaymentOutcome.DONE_BEFORE;
     }
-    requireOwed(lost);
+    Evidence evidence = requireOwed(lost).and(kept(member));
     long collateral = balance(Accounts.collateral(member, currency)).available();
     if (collateral > 0) {
       throw refused(
@@ -89,7 +92,8 @@ public final class MemberDebts {
               .formatted(member, text(collateral, currency)));
     }
     ledger.open(List.of(network));
-    return treasury.payIn(booking, List.of(), (row, none) -> FourEyes.typed(row, none, ids));
+    return treasury.payIn(
+        booking, List.of(), (row, none) -> evidence.on(FourEyes.typed(row, none, ids)));
   }
 
   /** For the approver: what a member can take out once it owes nothing. */
@@ -107,23 +111,25 @@ public final class MemberDebts {
         amounts.add(text(worth, currency));
       }
     }
-    return member + " keeps " + (amounts.isEmpty() ? "nothing" : String.join(", ", amounts));
+    return "It keeps " + (amounts.isEmpty() ? "nothing" : String.join(", ", amounts)) + '.';
   }
 
-  private Booking booking(String kind, Payment payment, int code, Movement movement, String rest) {
+  private Booking booking(String kind, Payment payment, int code, Movement movement, String who) {
     String key = String.join("/", kind, payment.member(), payment.currency(), payment.reference());
     return CardPayments.booking(
         attempt ->
             Posting.of(ids.of(key, attempt), code, movement)
-                .with(kind + ' ' + payment.reference() + rest));
+                .with(kind + ' ' + payment.reference() + " by " + who));
   }
 
-  private void requireOwed(Payment payment) {
+  /** Refuses more than the member owes. Returns its debt, for the approver. */
+  private Evidence requireOwed(Payment payment) {
     long debt = -balance(Accounts.debt(payment.member(), payment.currency())).net();
+    String owes = payment.member() + " owes " + text(debt, payment.currency());
     if (debt < payment.amount()) {
-      throw refused(
-          "amount_above_debt", payment.member() + " owes " + text(debt, payment.currency()));
+      throw refused("amount_above_debt", owes);
     }
+    return Evidence.NONE.and(owes + '.');
   }
 
   /**

@@ -8,6 +8,7 @@ import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
@@ -49,16 +50,15 @@ public final class Suspensions {
 
   /** Requests a member's suspension. A second person approves it. */
   public PaymentOutcome suspend(String member, String reason, String who) {
-    return change(member, /* suspends= */ true, "suspend " + member + ": " + reason + " by " + who);
+    return change(member, /* suspends= */ true, reason, who);
   }
 
   /** Requests the end of a member's suspension. A second person approves it. */
   public PaymentOutcome reinstate(String member, String reason, String who) {
-    return change(
-        member, /* suspends= */ false, "reinstate " + member + ": " + reason + " by " + who);
+    return change(member, /* suspends= */ false, reason, who);
   }
 
-  private PaymentOutcome change(String member, boolean suspends, String note) {
+  private PaymentOutcome change(String member, boolean suspends, String reason, String who) {
     String account = Accounts.suspended(member);
     Balances before = ledger.balances(List.of(account), Ledger.NOW).get(account);
     if ((before.net() > 0) == suspends) {
@@ -69,6 +69,8 @@ public final class Suspensions {
     String key = "suspension/" + member + '/' + (before.creditsPosted() + before.debitsPosted());
     Movement suspension = new Movement(Accounts.MARKED, account, 1, Ops.LEDGER);
     Movement movement = suspends ? suspension : suspension.back();
+    String note = (suspends ? "suspend " : "reinstate ") + member + ": " + reason + " by " + who;
+    Evidence evidence = Evidence.NONE.and("The requester's reason: " + reason);
     Booking booking =
         new Booking(
             attempt -> Posting.of(ids.of(key, attempt), Code.SUSPENSION, movement).with(note),
@@ -79,6 +81,6 @@ public final class Suspensions {
                     "another request for " + member + " waits: approve or decline that one first"),
             Answers::refused);
     return new Treasury(ledger)
-        .payIn(booking, List.of(), (row, following) -> FourEyes.typed(row, following, ids));
+        .payIn(booking, List.of(), (row, none) -> evidence.on(FourEyes.typed(row, none, ids)));
   }
 }

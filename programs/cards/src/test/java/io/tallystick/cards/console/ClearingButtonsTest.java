@@ -100,7 +100,7 @@ class ClearingButtonsTest {
     run("member pay-in BRAVO EUR 1000 --collateral --reference c");
     approved(button("Draw collateral"));
     assertThat(now()).doesNotContain("short by 4,250.00");
-    assertThat(now()).as("the network cannot pay it yet").doesNotContain("Request network cover");
+    assertThat(now()).as("the network cannot pay it yet").doesNotContain("window cover");
     approved(button("Record the network's pay-in"));
     button("Request network cover").run(ledger, this::execute);
     assertThat(PressedButton.remarks(pages()))

@@ -98,7 +98,7 @@ class CollateralReturnTest {
     assertThat(day.ledger.awaitingApproval())
         .map(WaitingRow::note)
         .anyMatch(
-            note -> note.endsWith("Sales of up to " + sales + " EUR can still be charged back"));
+            note -> note.endsWith("Sales of up to " + sales + " EUR can still be charged back."));
   }
 
   @Test
@@ -141,6 +141,9 @@ class CollateralReturnTest {
             "A,EUR,AAAAATWW,,AC-A"));
 
     day.press("Return collateral");
+    assertThat(day.now())
+        .contains("300.00 EUR of collateral is to be returned to A")
+        .doesNotContain("collateral-2");
     assertThat(day.serve()).containsExactly("collateral-1 waits");
     day.ledger.approveAll();
 

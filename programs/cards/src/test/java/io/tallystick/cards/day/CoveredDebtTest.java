@@ -103,7 +103,7 @@ class CoveredDebtTest {
     day.run("member write-off B EUR 1 --reference part");
     assertThat(day.ledger.awaitingApproval())
         .map(WaitingRow::note)
-        .contains("write-off part by anna: B keeps 90.00 USD");
+        .contains("B owes 450.00 EUR. It keeps 90.00 USD.");
     day.ledger.approveAll();
     day.press("Write off the debt");
     day.serve();
