@@ -81,9 +81,21 @@ record OrderSteps(NostroAccounts accounts) {
             RequestOptions.AGAIN);
     return new Action(
             "Request again", "Asks the approvers again for the order " + name(order) + '.', words)
-        .then(order.nostro().use() == Nostro.Use.COLLATERAL ? List.of("--collateral") : List.of())
+        .then(options(order.nostro().use()))
         .concerns(order.payOut())
         .previewed();
+  }
+
+  /**
+   * If no approval is required any more, the command writes the order, into the server's folder.
+   */
+  private List<String> options(Nostro.Use use) {
+    String out = "--out=" + accounts.orderFolder().toAbsolutePath().normalize();
+    return switch (use) {
+      case SETTLEMENT -> List.of(out);
+      case COLLATERAL -> List.of("--collateral", out);
+      case FX -> List.of();
+    };
   }
 
   /** Adds the one decision that fits an order whose fate is in doubt. */
