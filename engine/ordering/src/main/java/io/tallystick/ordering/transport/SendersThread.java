@@ -7,15 +7,22 @@ import com.typesafe.config.Config;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Runs an actor on its sender's thread, or on the thread already running it. For actors that only
  * forward messages: waking another thread would cost more than all their work, which senders must
  * be able to afford. Akka instantiates this class by name.
+ *
+ * <p>An actor that still has messages after its turn is scheduled again from within that turn. So
+ * beyond {@link #NESTED_MAX} turns a spare thread takes over, which frees the sender and its stack.
  */
 public final class SendersThread extends ExecutorServiceConfigurator {
+  private static final int NESTED_MAX = 32;
+  private static final long SPARE_IDLE_S = 10;
 
   /** Called by Akka; the parameters are not used. */
   public SendersThread(Config config, DispatcherPrerequisites prerequisites) {
@@ -27,17 +34,36 @@ public final class SendersThread extends ExecutorServiceConfigurator {
     return new ExecutorServiceFactory() {
       @Override
       public ExecutorService createExecutorService() {
-        return new Here();
+        return new Here(threads);
       }
     };
   }
 
   private static final class Here extends AbstractExecutorService {
+    private final ThreadLocal<int[]> nested = ThreadLocal.withInitial(() -> new int[1]);
+    private final ExecutorService spare;
     private volatile boolean ended;
+
+    Here(ThreadFactory threads) {
+      // Its thread ends when idle, so it needs no shutdown.
+      spare =
+          new ThreadPoolExecutor(
+              0, 1, SPARE_IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+    }
 
     @Override
     public void execute(Runnable work) {
-      work.run();
+      int[] turns = nested.get();
+      if (turns[0] >= NESTED_MAX) {
+        spare.execute(work);
+        return;
+      }
+      turns[0]++;
+      try {
+        work.run();
+      } finally {
+        turns[0]--;
+      }
     }
 
     @Override
