@@ -160,13 +160,19 @@ public record NodeSettings(
   /**
    * Limits of the actors of accounts.
    *
-   * @param singlesInFlightMax transfers in progress for an account that is not guarded, on this
-   *     node
-   * @param doorIdleMs time without use after which such an account's thin actor stops
+   * @param sharding whether an ordinary account has one actor in the cluster, or one on each node
+   * @param singlesInFlightMax transfers in progress at the actor of an ordinary account
+   * @param actorsMax such actors on this node
+   * @param doorIdleMs time without use after which such an actor stops
    * @param chainsInFlightMax chains for which grants are being collected, on this node
    */
   public record Accounts(
-      int singlesInFlightMax, long doorIdleMs, int chainsInFlightMax, Guarded guarded) {}
+      boolean sharding,
+      int singlesInFlightMax,
+      int actorsMax,
+      long doorIdleMs,
+      int chainsInFlightMax,
+      Guarded guarded) {}
 
   /**
    * Limits for the actor of each guarded account.

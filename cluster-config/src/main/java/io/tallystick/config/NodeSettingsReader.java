@@ -174,7 +174,9 @@ final class NodeSettingsReader {
   private static Accounts accounts(SettingsReader read) {
     Accounts accounts =
         new Accounts(
+            read.flag("accounts.sharding"),
             (int) read.number("accounts.singles-in-flight-max", 1, 1 << 20),
+            (int) read.number("accounts.actors-max", 1_024, 1 << 24),
             read.durationMs("accounts.door-idle", 1_000, 86_400_000),
             (int) read.number("accounts.chains-in-flight-max", 1, 8_192),
             new Guarded(

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts single transfers at this node's account actors. */
 public final class AccountActorStats {
   private final LongAdder passed = new LongAdder();
+  private final LongAdder bypassed = new LongAdder();
   private final LongAdder refused = new LongAdder();
   private final LongAdder guarded = new LongAdder();
   private final AtomicInteger active = new AtomicInteger();
@@ -22,13 +23,26 @@ public final class AccountActorStats {
     guarded.increment();
   }
 
-  public void active(int actors) {
-    active.set(actors);
+  public void bypass() {
+    bypassed.increment();
   }
 
-  /** Single transfers of unguarded accounts that were forwarded. */
+  public void started() {
+    active.incrementAndGet();
+  }
+
+  public void stopped() {
+    active.decrementAndGet();
+  }
+
+  /** Single transfers that the actors of ordinary accounts on this node submitted. */
   public long passed() {
     return passed.sum();
+  }
+
+  /** Single transfers that this node submitted itself, because their actor was unavailable. */
+  public long bypassed() {
+    return bypassed.sum();
   }
 
   /** Single transfers refused because their account had too many in flight. */
@@ -41,7 +55,7 @@ public final class AccountActorStats {
     return guarded.sum();
   }
 
-  /** Number of actors of unguarded accounts in memory. */
+  /** Number of actors of ordinary accounts in memory. */
   public int active() {
     return active.get();
   }

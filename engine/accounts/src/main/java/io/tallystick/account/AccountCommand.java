@@ -48,7 +48,16 @@ public interface AccountCommand {
    * @param body one row of transfers, without a grant
    * @param deadlineNanos {@link System#nanoTime()} of this node
    */
-  record Submit(Body body, long deadlineNanos, AccountReply reply) implements Request {}
+  record Submit(Body body, long deadlineNanos, AccountReply reply) implements Request {
+    /** Submits the transfer without any actor. */
+    public void sendTo(AccountEngine engine) {
+      try {
+        engine.submit(body, deadlineNanos).whenComplete(reply::ended);
+      } catch (RuntimeException problem) {
+        reply.ended(null, problem);
+      }
+    }
+  }
 
   /**
    * Proposes a policy.

@@ -1,6 +1,7 @@
 package io.tallystick.account;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.settlement.Outcome;
 
 /** Receives the response to a command. Called once, by any thread. */
@@ -21,4 +22,13 @@ public interface AccountReply {
 
   /** The command failed; the error's kind shows whether a body may have entered. */
   void failed(TallystickException problem);
+
+  /** Passes on the engine's outcome, or its failure if that is not null. */
+  default void ended(Outcome outcome, Throwable failure) {
+    if (failure == null) {
+      settled(outcome);
+    } else {
+      failed(WireErrors.ofEngine(failure));
+    }
+  }
 }

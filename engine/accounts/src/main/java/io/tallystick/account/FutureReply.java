@@ -13,6 +13,18 @@ public class FutureReply implements AccountReply {
     return answer;
   }
 
+  /** Passes the response to a single transfer on, once there is one. */
+  public final void passTo(AccountReply caller) {
+    answer.whenComplete(
+        (given, problem) -> {
+          if (problem == null && given.outcome() == null) {
+            caller.document(given.waits(), given.document());
+          } else {
+            caller.ended(problem == null ? given.outcome() : null, problem);
+          }
+        });
+  }
+
   @Override
   public final void settled(Outcome outcome) {
     answer.complete(AccountAnswer.settled(outcome));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
@@ -87,6 +88,21 @@ final class LostOutcomeTest {
     assertThat(retried.get(1).get("timestamp").asLong()).isGreaterThan(firstTimestamp.asLong());
     ((ObjectNode) retried.get(1)).set("timestamp", firstTimestamp);
     assertThat(retried).isEqualTo(lost);
+  }
+
+  @Test
+  void a_single_that_was_sent_to_a_sharded_actor_is_never_sent_again() throws Exception {
+    AtomicInteger sent = new AtomicInteger();
+    server.engine.intake =
+        body -> {
+          sent.incrementAndGet();
+          return CompletableFuture.failedFuture(
+              TallystickException.of(ErrorKind.OUTCOME_UNKNOWN, Accounts.SENT_TO_ACTOR, "lost"));
+        };
+    HttpResponse<String> response = server.post("/v1/transfers", row("with-actor"));
+    assertThat(response.statusCode()).isEqualTo(504);
+    assertThat(json(response).get("code").asText()).isEqualTo("outcome_unknown");
+    assertThat(sent).hasValue(1);
   }
 
   @Test

@@ -126,7 +126,7 @@ public final class AccountSpeed {
         system,
         new Instant(guarded),
         new MemoryJournal(),
-        new AccountSettings(4_096, 3_600_000, 1_024, GuardSettings.defaults()),
+        new AccountSettings(4_096, 32_768, 3_600_000, 1_024, GuardSettings.defaults()),
         new AccountActorStats());
   }
 

@@ -37,6 +37,9 @@ public final class SerializerIdentifiers {
   /** Commands to account actors; the class is the engine's {@code AccountSerializer}. */
   public static final int ACCOUNT = 1_861_014;
 
+  /** Transfers of ordinary accounts; the class is the engine's {@code BundleSerializer}. */
+  public static final int TRANSFER_BUNDLE = 1_861_015;
+
   /** Messages between nodes; the class is the engine's {@code MemberMessageSerializer}. */
   public static final int MEMBER_MESSAGE = 1_861_005;
 

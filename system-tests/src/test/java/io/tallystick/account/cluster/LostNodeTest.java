@@ -81,8 +81,14 @@ class LostNodeTest {
     Cluster.get(system).manager().tell(new JoinSeedNodes(List.of(OwnAddress.of(systems.get(0)))));
     TestLedger.Node engine = ledger.new Node(nodes.size());
     nodes.add(
-        ShardedAccounts.start(
-            system, engine, journal, AccountSettings.defaults(), new AccountActorStats()));
+        new ShardedAccounts(
+                system,
+                engine,
+                journal,
+                AccountSettings.defaults(),
+                new ShardingSettings(true, 5_000),
+                new AccountActorStats())
+            .accounts());
     Awaitility.await()
         .atMost(PATIENCE)
         .until(() -> Cluster.get(system).selfMember().status().equals(MemberStatus.up()));

@@ -67,12 +67,14 @@ class ShardedAccountsTest {
     List<akka.actor.Address> seeds = systems.stream().map(OwnAddress::of).toList();
     for (int i = 0; i < 2; i++) {
       nodes.add(
-          ShardedAccounts.start(
-              systems.get(i),
-              ledger.new Node(),
-              journal,
-              AccountSettings.defaults(),
-              stats.get(i)));
+          new ShardedAccounts(
+                  systems.get(i),
+                  ledger.new Node(),
+                  journal,
+                  AccountSettings.defaults(),
+                  new ShardingSettings(true, 5_000),
+                  stats.get(i))
+              .accounts());
     }
     early = nodes.get(1).show(TestLedger.VAULT);
     systems.forEach(system -> Cluster.get(system).manager().tell(new JoinSeedNodes(seeds)));

@@ -1,110 +1,131 @@
 package io.tallystick.account.actor;
 
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.ExtensibleBehavior;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.Props;
+import akka.actor.typed.Signal;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
+import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
-import io.tallystick.account.Debtor;
-import io.tallystick.protocol.Id;
-import java.util.ArrayDeque;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The thin actor of an account on one node. It determines once who owns the account and whether it
- * is guarded, and registers the {@linkplain TransferRouter router} that routes its single
- * transfers. It grants and claims nothing.
+ * The actor of an ordinary account, one that is not guarded. It submits the account's single
+ * transfers in their order of arrival, and limits the number in flight. It stores nothing and has
+ * no authority: the ledger decides, so a transfer that bypasses it is just as safe.
+ *
+ * <p>When told to stop, it first waits for its transfers in flight. Its parent holds further ones
+ * for its successor meanwhile, so the order and the limit also hold across an eviction.
  */
-final class AccountActor extends AbstractBehavior<AccountCommand> {
-  /** The account's properties; null if it is not known yet. */
-  private record Learned(Debtor debtor) implements AccountCommand {}
+public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
+  private static final long RETRY_AFTER_MS = 200;
 
-  private final Id account;
+  /** Interval at which a stopping actor checks for transfers in flight. */
+  private static final Duration DRAIN_CHECK = Duration.ofMillis(10);
+
   private final AccountEngine engine;
-  private final TransferRouters routers;
-  private final TransferRouter router;
+  private final int inFlightMax;
+  private final AccountActorStats stats;
 
-  /** Transfers that wait for the account's properties; null if none are being looked up. */
-  private ArrayDeque<AccountCommand.Submit> waiting;
+  /** Decremented by the thread that has the outcome, which saves a message for each transfer. */
+  private final AtomicInteger inFlight = new AtomicInteger();
 
-  private AccountActor(
-      ActorContext<AccountCommand> context,
-      Id account,
-      AccountEngine engine,
-      TransferRouters routers,
-      TransferRouter router) {
-    super(context);
-    this.account = account;
+  /** The latest deadline of a submitted transfer; no caller waits beyond it. */
+  private long busyUntilNanos = System.nanoTime();
+
+  private AccountActor(AccountEngine engine, int inFlightMax, AccountActorStats stats) {
     this.engine = engine;
-    this.routers = routers;
-    this.router = router;
+    this.inFlightMax = inFlightMax;
+    this.stats = stats;
   }
 
   /**
-   * Creates the actor.
-   *
-   * @param routers where it registers the account's router
+   * @param inFlightMax maximum number of transfers in flight; further ones get 429
    */
-  static Behavior<AccountCommand> create(
-      Id account, AccountEngine engine, TransferRouters routers, TransferRouter router) {
+  public static Behavior<AccountCommand> create(
+      AccountEngine engine, int inFlightMax, AccountActorStats stats) {
     return Behaviors.setup(
         context -> {
-          routers.register(account, router);
-          return new AccountActor(context, account, engine, routers, router);
+          stats.started();
+          return new AccountActor(engine, inFlightMax, stats);
         });
   }
 
+  /** Runs the actor on its sender's thread: waking another would cost more than its work. */
+  public static Props dispatcher() {
+    return DispatcherSelector.fromConfig("tallystick.accounts.doors-dispatcher");
+  }
+
   @Override
-  public Receive<AccountCommand> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(AccountCommand.Submit.class, this::onSubmit)
-        .onMessage(Learned.class, this::onLearned)
-        .onMessage(AccountCommand.Stop.class, stop -> Behaviors.stopped())
-        .onSignal(PostStop.class, stopped -> onStopped())
-        .build();
+  public Behavior<AccountCommand> receive(
+      TypedActorContext<AccountCommand> context, AccountCommand command) {
+    if (command instanceof AccountCommand.Submit submit) {
+      onSubmit(submit);
+      return Behaviors.same();
+    }
+    if (!(command instanceof AccountCommand.Stop)) {
+      return Behaviors.unhandled();
+    }
+    if (inFlight.get() == 0 || System.nanoTime() - busyUntilNanos > 0) {
+      return Behaviors.stopped();
+    }
+    context.asJava().scheduleOnce(DRAIN_CHECK, context.asJava().getSelf(), command);
+    return Behaviors.same();
   }
 
-  private Behavior<AccountCommand> onStopped() {
-    routers.remove(account, router);
-    return this;
+  @Override
+  public Behavior<AccountCommand> receiveSignal(
+      TypedActorContext<AccountCommand> context, Signal signal) {
+    if (signal instanceof PostStop) {
+      stats.stopped();
+    }
+    return Behaviors.same();
   }
 
-  private Behavior<AccountCommand> onSubmit(AccountCommand.Submit submit) {
-    if (router.pass(submit)) {
-      return this;
+  private void onSubmit(AccountCommand.Submit submit) {
+    if (submit.deadlineNanos() - System.nanoTime() <= 0) {
+      submit.reply().failed(late());
+    } else if (inFlight.get() >= inFlightMax) {
+      stats.refuse();
+      submit.reply().failed(busy());
+    } else {
+      stats.pass();
+      inFlight.incrementAndGet();
+      if (submit.deadlineNanos() - busyUntilNanos > 0) {
+        busyUntilNanos = submit.deadlineNanos();
+      }
+      engine
+          .submit(submit.body(), submit.deadlineNanos())
+          .whenComplete(
+              (outcome, problem) -> {
+                // Before the response, so that the caller's next transfer finds room.
+                inFlight.decrementAndGet();
+                submit.reply().ended(outcome, problem);
+              });
     }
-    if (!router.takePlace()) {
-      router.refuse(submit);
-      return this;
-    }
-    if (waiting == null) {
-      waiting = new ArrayDeque<>();
-      learn();
-    }
-    waiting.add(submit);
-    return this;
   }
 
-  private void learn() {
-    var self = getContext().getSelf();
-    // The lookup completes on the apply thread, which must not execute the waiting commands.
-    engine
-        .debtor(account)
-        .whenCompleteAsync(
-            (known, problem) -> self.tell(new Learned(problem == null ? known.orElse(null) : null)),
-            getContext().getSystem().executionContext());
+  private static TallystickException late() {
+    return TallystickException.retry(
+        ErrorKind.UNAVAILABLE,
+        "deadline_passed",
+        "the deadline passed before the transfer reached the actor of its account",
+        RETRY_AFTER_MS);
   }
 
-  private Behavior<AccountCommand> onLearned(Learned learned) {
-    router.know(learned.debtor);
-    ArrayDeque<AccountCommand.Submit> all = waiting;
-    waiting = null;
-    for (AccountCommand.Submit submit : all) {
-      router.leavePlace();
-      router.route(submit);
-    }
-    return this;
+  private static TallystickException busy() {
+    return TallystickException.retry(
+        ErrorKind.TOO_MANY,
+        "account_busy",
+        "too many transfers of this account are in flight; slow down, or send several"
+            + " transfers per request",
+        RETRY_AFTER_MS);
   }
 }

@@ -19,6 +19,12 @@ import java.util.concurrent.CompletionStage;
 /** Sends requests to account actors. Never blocks; fails like {@link Intake}. */
 public interface Accounts {
   /**
+   * Code of an unknown outcome after a transfer was sent to the sharded actor of an ordinary
+   * account. The actor may still submit it, so this node must not submit that request again.
+   */
+  String SENT_TO_ACTOR = "sent_to_actor";
+
+  /**
    * Whether a body must pass the actors of the accounts that it debits: a single transfer, or a
    * single chain as defined by {@link Chain#isOne}. Every other body goes directly to the engine,
    * which refuses its debits of guarded accounts.

@@ -10,17 +10,17 @@ import akka.actor.typed.javadsl.Receive;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.IntConsumer;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
 /**
- * Manages the account actors on this node by id: creates them on demand and stops idle ones. It
- * forwards all their commands, so no actor stops with unread commands.
+ * The parent of account actors that are not sharded; it does for them what a shard does. It creates
+ * an actor on demand, and holds the commands for one that is stopping until it has stopped. So an
+ * account never has two actors here, and no actor stops with unread commands.
  */
 final class LocalAccounts extends AbstractBehavior<LocalAccounts.Message> {
   sealed interface Message {}
@@ -30,110 +30,124 @@ final class LocalAccounts extends AbstractBehavior<LocalAccounts.Message> {
 
   private record Idle(Id account) implements Message {}
 
-  private record Gone(Id account, ActorRef<AccountCommand> actor) implements Message {}
+  private record Gone(Id account) implements Message {}
 
-  private enum Sweep implements Message {
-    NOW
-  }
+  private record Sweep(long idleNanos) implements Message {}
 
-  /** Creates an account's actor; the actor calls the runnable when it is idle. */
+  /** Creates an account's actor; the actor may call the runnable when it is idle. */
   interface Maker {
     Behavior<AccountCommand> make(Id account, Runnable onIdle);
   }
 
-  private final Maker maker;
-  private final Predicate<Id> isIdle;
-  private final IntConsumer active;
-  private final Map<Id, ActorRef<AccountCommand>> children = new HashMap<>();
+  private static final class Child {
+    private final ActorRef<AccountCommand> actor;
+    private long usedAtNanos;
 
-  private LocalAccounts(
-      ActorContext<Message> context, Maker maker, Predicate<Id> isIdle, IntConsumer active) {
+    Child(ActorRef<AccountCommand> actor) {
+      this.actor = actor;
+    }
+  }
+
+  private final Maker maker;
+  private final int actorsMax;
+
+  /** The least recently used comes first. */
+  private final Map<Id, Child> running = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** The commands for the successors of actors that were told to stop. */
+  private final Map<Id, List<Deliver>> stopping = new HashMap<>();
+
+  private LocalAccounts(ActorContext<Message> context, Maker maker, int actorsMax) {
     super(context);
     this.maker = maker;
-    this.isIdle = isIdle;
-    this.active = active;
+    this.actorsMax = actorsMax;
   }
 
   /**
-   * For actors that are stopped after a time without use.
+   * For actors that are stopped after a time without use, or to make room for others.
    *
-   * @param usedAtNanos when an account was last used, as {@link System#nanoTime()}
+   * @param actorsMax beyond this number, the least recently used actor is stopped
    */
-  static Behavior<Message> thin(
-      Function<Id, Behavior<AccountCommand>> maker,
-      ToLongFunction<Id> usedAtNanos,
-      long idleMs,
-      IntConsumer active) {
-    long idleNanos = TimeUnit.MILLISECONDS.toNanos(idleMs);
+  static Behavior<Message> evicting(Behavior<AccountCommand> actor, int actorsMax, long idleMs) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(
-                      Sweep.NOW, Duration.ofMillis(Math.max(1, idleMs / 4)));
-                  return new LocalAccounts(
-                      context,
-                      (id, onIdle) -> maker.apply(id),
-                      id -> System.nanoTime() - usedAtNanos.applyAsLong(id) > idleNanos,
-                      active);
+                      new Sweep(TimeUnit.MILLISECONDS.toNanos(idleMs)),
+                      Duration.ofMillis(Math.max(1, idleMs / 4)));
+                  return new LocalAccounts(context, (account, onIdle) -> actor, actorsMax);
                 }));
   }
 
   /** For actors that report when they are idle. */
   static Behavior<Message> guarding(Maker maker) {
-    return Behaviors.setup(context -> new LocalAccounts(context, maker, id -> false, count -> {}));
+    return Behaviors.setup(context -> new LocalAccounts(context, maker, Integer.MAX_VALUE));
   }
 
   @Override
   public Receive<Message> createReceive() {
     return newReceiveBuilder()
         .onMessage(Deliver.class, this::onDeliver)
-        .onMessage(Idle.class, this::onIdle)
+        .onMessage(Idle.class, idle -> stop(idle.account))
         .onMessage(Gone.class, this::onGone)
         .onMessage(Sweep.class, this::onSweep)
         .build();
   }
 
   private Behavior<Message> onDeliver(Deliver delivery) {
-    ActorRef<AccountCommand> actor = children.get(delivery.account);
-    if (actor == null) {
-      ActorRef<Message> self = getContext().getSelf();
-      Runnable idle = () -> self.tell(new Idle(delivery.account));
-      actor =
-          getContext()
-              .spawnAnonymous(
-                  maker.make(delivery.account, idle), DispatcherSelector.sameAsParent());
-      children.put(delivery.account, actor);
-      getContext().watchWith(actor, new Gone(delivery.account, actor));
-      active.accept(children.size());
+    Child child = running.get(delivery.account);
+    if (child == null) {
+      List<Deliver> held = stopping.get(delivery.account);
+      if (held != null) {
+        held.add(delivery);
+        return this;
+      }
+      child = start(delivery.account);
     }
-    actor.tell(delivery.command);
+    child.usedAtNanos = System.nanoTime();
+    child.actor.tell(delivery.command);
     return this;
   }
 
-  private Behavior<Message> onIdle(Idle idle) {
-    ActorRef<AccountCommand> actor = children.remove(idle.account);
-    if (actor != null) {
-      actor.tell(new AccountCommand.Stop());
+  private Child start(Id account) {
+    if (running.size() >= actorsMax) {
+      stop(running.keySet().iterator().next());
+    }
+    ActorRef<Message> self = getContext().getSelf();
+    Behavior<AccountCommand> actor = maker.make(account, () -> self.tell(new Idle(account)));
+    Child child = new Child(getContext().spawnAnonymous(actor, DispatcherSelector.sameAsParent()));
+    running.put(account, child);
+    getContext().watchWith(child.actor, new Gone(account));
+    return child;
+  }
+
+  private Behavior<Message> stop(Id account) {
+    Child child = running.remove(account);
+    if (child != null) {
+      stopping.put(account, new ArrayList<>(0));
+      child.actor.tell(new AccountCommand.Stop());
     }
     return this;
   }
 
-  /** An actor that failed can be replaced by a new one. */
+  /** The actor has stopped as it was told to, or has failed. */
   private Behavior<Message> onGone(Gone gone) {
-    children.remove(gone.account, gone.actor);
+    running.remove(gone.account);
+    List<Deliver> held = stopping.remove(gone.account);
+    if (held != null) {
+      held.forEach(this::onDeliver);
+    }
     return this;
   }
 
   private Behavior<Message> onSweep(Sweep sweep) {
-    for (var all = children.entrySet().iterator(); all.hasNext(); ) {
-      Map.Entry<Id, ActorRef<AccountCommand>> child = all.next();
-      if (isIdle.test(child.getKey())) {
-        child.getValue().tell(new AccountCommand.Stop());
-        all.remove();
-      }
-    }
-    active.accept(children.size());
+    long now = System.nanoTime();
+    running.entrySet().stream()
+        .takeWhile(child -> now - child.getValue().usedAtNanos > sweep.idleNanos)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(this::stop);
     return this;
   }
 }

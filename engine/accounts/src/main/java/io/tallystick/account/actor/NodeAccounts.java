@@ -2,7 +2,6 @@ package io.tallystick.account.actor;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountAnswer;
@@ -35,17 +34,16 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The entry point to the account actors of a node. A single transfer passes the thin actor of the
- * debited account on this node, which works without other nodes. Each guarded account has a single
- * actor in the whole cluster. This node also collects the grants of chains that it receives.
+ * The entry point to the account actors on a node. A single transfer goes to the actor of the
+ * account that it debits. This node also collects the grants of chains that it receives.
  */
 public final class NodeAccounts implements Accounts {
-  private static final String DISPATCHER = "tallystick.accounts.doors-dispatcher";
+  /** A node receives transfers for the actors of all nodes, and a cached account is small. */
+  private static final int CACHED_ACCOUNTS_PER_ACTOR = 4;
 
   private final AccountEngine engine;
   private final EntityJournal journal;
-  private final ActorRef<LocalAccounts.Message> actors;
-  private final TransferRouters routers;
+  private final TransferIntake transfers;
   private final ChainIntake chains;
   private final BiConsumer<Id, AccountCommand.Sent> guards;
   private final Supplier<FutureReply> replies;
@@ -53,21 +51,18 @@ public final class NodeAccounts implements Accounts {
   private NodeAccounts(
       AccountEngine engine,
       EntityJournal journal,
-      ActorRef<LocalAccounts.Message> actors,
-      TransferRouters routers,
+      TransferIntake transfers,
       ChainIntake chains,
-      BiConsumer<Id, AccountCommand.Sent> guards,
-      Supplier<FutureReply> replies) {
+      AccountActors actors) {
     this.engine = engine;
     this.journal = journal;
-    this.actors = actors;
-    this.routers = routers;
+    this.transfers = transfers;
     this.chains = chains;
-    this.guards = guards;
-    this.replies = replies;
+    this.guards = actors.guarded();
+    this.replies = actors.replies();
   }
 
-  /** For a single node, which also hosts the actors of guarded accounts. */
+  /** For a single node, which hosts all actors. */
   public static NodeAccounts alone(
       ActorSystem<?> system,
       AccountEngine engine,
@@ -84,58 +79,53 @@ public final class NodeAccounts implements Accounts {
                         account, engine, journal, chains, settings.guard(), self -> onIdle.run())),
             "guarded-accounts",
             Props.empty());
-    NodeAccounts node =
-        start(
-            system,
-            engine,
-            journal,
+    AccountActors actors =
+        new AccountActors(
+            localActors(system, engine, settings, stats),
             (account, command) -> guarded.tell(new LocalAccounts.Deliver(account, command)),
-            FutureReply::new,
-            settings,
-            stats);
+            FutureReply::new);
+    NodeAccounts node = start(system, engine, journal, actors, settings, stats);
     approved.complete(node::submitApproved);
     return node;
   }
 
-  /**
-   * For a node of a cluster.
-   *
-   * @param guarded routes commands to the actors of guarded accounts
-   */
+  /** Starts the parent of ordinary accounts' actors that are not sharded. */
+  public static BiConsumer<Id, AccountCommand.Submit> localActors(
+      ActorSystem<?> system,
+      AccountEngine engine,
+      AccountSettings settings,
+      AccountActorStats stats) {
+    ActorRef<LocalAccounts.Message> parent =
+        system.systemActorOf(
+            LocalAccounts.evicting(
+                AccountActor.create(engine, settings.inFlightMax(), stats),
+                settings.actorsMax(),
+                settings.idleMs()),
+            "ordinary-accounts",
+            AccountActor.dispatcher());
+    return (account, transfer) -> parent.tell(new LocalAccounts.Deliver(account, transfer));
+  }
+
+  /** For actors that may run on any node. */
   public static NodeAccounts start(
       ActorSystem<?> system,
       AccountEngine engine,
       EntityJournal journal,
-      BiConsumer<Id, AccountCommand.Sent> guards,
-      Supplier<FutureReply> replies,
+      AccountActors actors,
       AccountSettings settings,
       AccountActorStats stats) {
-    TransferRouters routers = new TransferRouters();
-    ActorRef<LocalAccounts.Message> actors =
-        system.systemActorOf(
-            LocalAccounts.thin(
-                account ->
-                    AccountActor.create(
-                        account,
-                        engine,
-                        routers,
-                        new TransferRouter(
-                            engine,
-                            submit -> guards.accept(account, submit),
-                            stats,
-                            settings.inFlightMax())),
-                routers::usedAtNanos,
-                settings.idleMs(),
-                stats::active),
-            "account-doors",
-            DispatcherSelector.fromConfig(DISPATCHER));
     ActorRef<ChainSubmitter.Message> chains =
         system.systemActorOf(
-            ChainSubmitter.create(engine, guards, replies, settings.chainsMax()),
+            ChainSubmitter.create(engine, actors.guarded(), actors.replies(), settings.chainsMax()),
             "guarded-chains",
             Props.empty());
+    int cachedMax = CACHED_ACCOUNTS_PER_ACTOR * settings.actorsMax();
     return new NodeAccounts(
-        engine, journal, actors, routers, new ChainIntake(engine, chains, guards), guards, replies);
+        engine,
+        journal,
+        new TransferIntake(engine, actors, stats, system.executionContext(), cachedMax),
+        new ChainIntake(engine, chains, actors.guarded()),
+        actors);
   }
 
   /**
@@ -163,12 +153,8 @@ public final class NodeAccounts implements Accounts {
     if (Chain.resolves(row, 0)) {
       return engine.submit(body, deadlineNanos).thenApply(AccountAnswer::settled);
     }
-    FutureReply reply = replies.get();
-    Id account = Chain.debtor(row, 0);
-    AccountCommand.Submit submit = new AccountCommand.Submit(body, deadlineNanos, reply);
-    if (!routers.pass(account, submit)) {
-      actors.tell(new LocalAccounts.Deliver(account, submit));
-    }
+    FutureReply reply = new FutureReply();
+    transfers.submit(Chain.debtor(row, 0), new AccountCommand.Submit(body, deadlineNanos, reply));
     return reply.answer();
   }
 

@@ -54,7 +54,7 @@ public final class RingAccountEngine implements AccountEngine {
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
     CompletionStage<Outcome> outcome = intake.submit(body, deadlineNanos);
-    // The transfer may have been forwarded by an account's thin actor on another node.
+    // The transfer may come from another node, which must be able to read the outcome.
     return isAnnotated() ? outcome : outcome.thenApply(Outcome::withoutAmounts);
   }
 
@@ -73,11 +73,6 @@ public final class RingAccountEngine implements AccountEngine {
   @Override
   public boolean allows(int version) {
     return format.allows(version);
-  }
-
-  @Override
-  public boolean hasGuardsOrParticipants() {
-    return pipelines.anyGuardedAccount() || pipelines.members().hasParticipants();
   }
 
   @Override

@@ -314,9 +314,7 @@ final class AccountCodec implements WireCodec<AccountMessage> {
           case SETTLED, DOCUMENT, PROBLEM, GRANTED -> readAnswer(in, kind, in.i64());
           default -> readCommand(in, kind, in.i64());
         };
-    if (kind != SUBMIT) {
-      in.end();
-    }
+    in.end();
     return message;
   }
 

@@ -11,6 +11,7 @@ import io.tallystick.account.AccountMessage;
 import io.tallystick.account.FutureReply;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,18 +37,23 @@ final class PendingReplies {
   private static final long OVERDUE_MS = 2_000;
 
   /** Maximum number of waiting commands; further ones get 429. */
-  private static final int WAITING_MAX = 16_384;
+  static final int WAITING_MAX = 16_384;
 
   private enum Sweep implements AccountMessage {
     NOW
   }
 
-  private final AtomicLong sequences = new AtomicLong();
+  /** Begins at random, so that a response to this node's previous run matches no command. */
+  private final AtomicLong sequences = new AtomicLong(new SecureRandom().nextLong());
+
   private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
   private final ActorRef<RemoteAnswer> home;
 
-  PendingReplies(ActorSystem<?> system) {
-    this.home = system.systemActorOf(taking(), "account-replies", Props.empty()).narrow();
+  /**
+   * @param name of the actor that receives the responses
+   */
+  PendingReplies(ActorSystem<?> system, String name) {
+    this.home = system.systemActorOf(taking(), name, Props.empty()).narrow();
   }
 
   private final class Waiting extends FutureReply implements Addressed {
@@ -94,15 +100,23 @@ final class PendingReplies {
     return reply;
   }
 
-  /** A command is being sent to a shard's node. */
-  void sent(AccountCommand.Request command, int shard, Address node) {
+  /**
+   * A command is about to be sent to a shard's node.
+   *
+   * @return false if it must not be sent, because its caller already has an error
+   */
+  boolean sent(AccountCommand.Request command, int shard, Address node) {
     if (command.reply() instanceof Waiting one) {
+      if (one.answer().isDone()) {
+        return false;
+      }
       one.shard = shard;
       one.sentTo = node;
       if (command instanceof AccountCommand.Submit submit) {
         one.expireBy(submit.deadlineNanos() + TimeUnit.MILLISECONDS.toNanos(OVERDUE_MS));
       }
     }
+    return true;
   }
 
   /** A shard has moved: its former node responds soon or never. */
@@ -155,7 +169,8 @@ final class PendingReplies {
         });
   }
 
-  private void take(RemoteAnswer remote) {
+  /** Completes a reply; ignores a response that nothing waits for. */
+  void take(RemoteAnswer remote) {
     Waiting reply = waiting.get(remote.sequence());
     if (reply == null) {
       return;

@@ -5,27 +5,37 @@ import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountReply;
 import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Outcome;
+import java.util.function.Consumer;
 
-/** The reply to a command from another node, which is sent back there. */
-record ReturnedReply(ActorRef<RemoteAnswer> home, long sequence)
+/**
+ * The reply to a command from another node, which is sent back there.
+ *
+ * @param send sends the response from this node
+ */
+record ReturnedReply(ActorRef<RemoteAnswer> home, long sequence, Consumer<RemoteAnswer> send)
     implements AccountReply, Addressed {
+  /** Sends the response as a message of its own. */
+  ReturnedReply(ActorRef<RemoteAnswer> home, long sequence) {
+    this(home, sequence, home::tell);
+  }
+
   @Override
   public void settled(Outcome outcome) {
-    home.tell(new RemoteAnswer(sequence, AccountAnswer.settled(outcome), null));
+    send.accept(new RemoteAnswer(sequence, AccountAnswer.settled(outcome), null));
   }
 
   @Override
   public void document(boolean waits, byte[] json) {
-    home.tell(new RemoteAnswer(sequence, AccountAnswer.document(waits, json), null));
+    send.accept(new RemoteAnswer(sequence, AccountAnswer.document(waits, json), null));
   }
 
   @Override
   public void granted(AccountAnswer.Granted granted) {
-    home.tell(new RemoteAnswer(sequence, AccountAnswer.granted(granted), null));
+    send.accept(new RemoteAnswer(sequence, AccountAnswer.granted(granted), null));
   }
 
   @Override
   public void failed(TallystickException problem) {
-    home.tell(new RemoteAnswer(sequence, null, problem));
+    send.accept(new RemoteAnswer(sequence, null, problem));
   }
 }

@@ -45,6 +45,9 @@ final class ShardLocations {
    */
   static final long FIRST_PLACE_MS = 8_000;
 
+  /** How long a shard stays closed after its handoff was announced; a handoff takes less. */
+  static final long HANDOFF_MS = 2_500;
+
   enum Way {
     /** Its shard has responded. */
     SEND,
@@ -59,6 +62,7 @@ final class ShardLocations {
     private Address home;
     private long askedIn;
     private long askedAtNanos;
+    private long closedUntilNanos;
   }
 
   private final Shard[] shards;
@@ -71,6 +75,7 @@ final class ShardLocations {
     shards = new Shard[count];
     for (int shard = 0; shard < count; shard++) {
       shards[shard] = new Shard();
+      shards[shard].closedUntilNanos = nowNanos;
     }
     begunAtNanos = nowNanos;
     unrestAtNanos = nowNanos;
@@ -86,6 +91,14 @@ final class ShardLocations {
 
   /** Records a change after which shards may move although all nodes are reachable. */
   void unrest(long nowNanos) {
+    unrestAtNanos = nowNanos;
+  }
+
+  /** A shard is about to be handed off: it is closed until it responds after that. */
+  void moving(int number, long nowNanos) {
+    Shard shard = at(number);
+    shard.answeredIn = 0;
+    shard.closedUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(HANDOFF_MS);
     unrestAtNanos = nowNanos;
   }
 
@@ -119,10 +132,12 @@ final class ShardLocations {
    * @return whether this opens it, which a response to an earlier round does not
    */
   boolean answered(ShardReport here, long nowNanos) {
-    if (here.round() != round || unreachable.contains(here.home())) {
+    Shard shard = at(here.shard());
+    if (here.round() != round
+        || unreachable.contains(here.home())
+        || nowNanos - shard.closedUntilNanos < 0) {
       return false;
     }
-    Shard shard = at(here.shard());
     if (moves(here)) {
       unrestAtNanos = nowNanos;
     }

@@ -9,4 +9,4 @@ import io.tallystick.account.AccountMessage;
  * @param round of the query
  */
 record ShardReport(int shard, long round, Address home)
-    implements AccountMessage, GuardedRouter.Message {}
+    implements AccountMessage, ShardWatch.Message {}

@@ -38,7 +38,7 @@ class AccountActorTest {
           kit.system(),
           node,
           new MemoryJournal(),
-          new AccountSettings(1, 60_000, 1, GuardSettings.defaults()),
+          new AccountSettings(1, 10, 60_000, 1, GuardSettings.defaults()),
           new AccountActorStats());
 
   @AfterEach
@@ -100,13 +100,5 @@ class AccountActorTest {
         .as("the ledger was asked: the desk has no euros")
         .isEqualTo("accounts_must_have_the_same_ledger");
     assertThat(node.lookups()).isEqualTo(1);
-  }
-
-  @Test
-  void accountsAreNotLookedUpWithoutGuardsAndParticipants() throws Exception {
-    node.setPlain();
-    assertThat(result(submit(TestLedger.transfer(TestLedger.DESK, 1, 100))))
-        .isEqualTo("accounts_must_have_the_same_ledger");
-    assertThat(node.lookups()).isZero();
   }
 }

@@ -20,7 +20,7 @@ class PendingRepliesTest {
   private static final int SHARD = 7;
 
   private final ActorTestKit kit = ActorTestKit.create();
-  private final PendingReplies replies = new PendingReplies(kit.system());
+  private final PendingReplies replies = new PendingReplies(kit.system(), "replies");
 
   @AfterEach
   void stop() {
@@ -54,6 +54,17 @@ class PendingRepliesTest {
 
     assertEndsWithUnknownOutcome(overdue);
     assertThat(inTime.answer()).isNotDone();
+  }
+
+  @Test
+  void aCommandWhoseCallerWasRefusedMustNotBeSent() {
+    for (int i = 0; i < PendingReplies.WAITING_MAX; i++) {
+      assertThat(replies.sent(new AccountCommand.Show(replies.next()), SHARD, NODE)).isTrue();
+    }
+    FutureReply refused = replies.next();
+
+    assertThat(refused.answer()).isCompletedExceptionally();
+    assertThat(replies.sent(new AccountCommand.Show(refused), SHARD, NODE)).isFalse();
   }
 
   @Test

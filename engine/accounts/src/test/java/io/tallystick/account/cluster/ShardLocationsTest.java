@@ -28,6 +28,20 @@ class ShardLocationsTest {
   }
 
   @Test
+  void aShardThatIsAboutToMoveStaysClosedUntilItRespondsAfterItsHandoff() {
+    answer(0, A);
+    answer(1, A);
+    locations.moving(0, now);
+    assertThat(locations.home(1)).contains(A);
+    pass(ShardLocations.HANDOFF_MS - 1);
+    assertThat(answer(0, A)).isFalse();
+    pass(1);
+    assertThat(locations.home(0)).isEmpty();
+    assertThat(answer(0, B)).isTrue();
+    assertThat(locations.home(0)).contains(B);
+  }
+
+  @Test
   void commandsWaitForAShardsAnswerAndNotForEver() {
     assertThat(answer(0, A)).isTrue();
     assertThat(way(0)).isEqualTo(ShardLocations.Way.SEND);

@@ -14,13 +14,12 @@ public final class BodyBytes {
     return BodyCodec.bytes(body);
   }
 
-  /** Writes a body, which must be the last part of its message. */
   public static void write(WireWriter out, Body body) {
     BodyCodec.write(out, body);
   }
 
   /**
-   * Reads a body up to the end of the message.
+   * Reads a body.
    *
    * @throws io.tallystick.base.TallystickException DAMAGED
    */

@@ -128,7 +128,6 @@ final class BodyCodec {
     }
     Submitter submitter = beside == 0 ? Submitter.NOBODY : Submitter.ofKey(in.i32());
     List<Body.Value> values = values(in, rows, Math.max(0, beside - Integer.BYTES));
-    in.end();
     return new Body(kind, rows, records, names, (flags & BALANCES) != 0, values, submitter);
   }
 

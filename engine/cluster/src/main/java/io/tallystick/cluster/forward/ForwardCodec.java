@@ -8,6 +8,7 @@ import io.tallystick.cluster.wire.WireCodec;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.cluster.wire.WireReader;
 import io.tallystick.cluster.wire.WireWriter;
+import io.tallystick.settlement.Body;
 import java.nio.ByteBuffer;
 
 /**
@@ -108,7 +109,9 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     long history = in.i64();
     int remainingMs = in.i32();
     try {
-      return new Forward(sender, sequence, address, history, remainingMs, BodyCodec.read(in));
+      Body body = BodyCodec.read(in);
+      in.end();
+      return new Forward(sender, sequence, address, history, remainingMs, body);
     } catch (BodyCodec.Unknown unknown) {
       return new Unreadable(sender, sequence, address, unknown.getMessage());
     }

@@ -10,11 +10,13 @@ import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.actor.NodeAccounts;
 import io.tallystick.account.cluster.ShardedAccounts;
+import io.tallystick.account.cluster.ShardingSettings;
 import io.tallystick.account.guard.GuardSettings;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.cluster.membership.ClusterMembership;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeOptions;
+import io.tallystick.node.Teardown;
 import io.tallystick.node.cluster.OrderedSide;
 import io.tallystick.node.journal.WaitingWatch;
 import io.tallystick.ordering.Ordering;
@@ -29,6 +31,7 @@ final class NodeAccountActors {
   private final ActorSystem<?> system;
   private final NodeOptions.Place place;
   private final AccountSettings bounds;
+  private final ShardingSettings sharding;
   private final EntityJournal policies;
   private final MeterRegistry registry;
   private final AccountActorStats stats = new AccountActorStats();
@@ -36,12 +39,15 @@ final class NodeAccountActors {
   NodeAccountActors(
       ActorSystem<?> system,
       NodeOptions.Place place,
-      NodeSettings.Accounts settings,
+      NodeSettings settings,
       EntityJournal policies,
       MeterRegistry registry) {
     this.system = system;
     this.place = place;
-    this.bounds = bounds(settings);
+    this.bounds = bounds(settings.accounts());
+    // The actors of a lost leader are bypassed by the time that its successor is elected.
+    this.sharding =
+        new ShardingSettings(settings.accounts().sharding(), settings.log().electionTimeoutMaxMs());
     this.policies = policies;
     this.registry = registry;
     NodeMeters.bind(registry, stats);
@@ -59,7 +65,8 @@ final class NodeAccountActors {
       AccountEngine engine,
       Pipelines pipelines,
       CompletionStage<?> started,
-      Runnable downed) {
+      Runnable downed,
+      Teardown teardown) {
     BooleanSupplier leads = () -> ordering.status().role() == Role.LEADER;
     new PolicyWarmUp(system, pipelines::anyGuardedAccount, policies, PolicyWarmUp.LOOK_INTERVAL)
         .begin();
@@ -77,7 +84,10 @@ final class NodeAccountActors {
           downed,
           ClusterMembership.LOOK_INTERVAL);
       NodeMeters.bind(registry, Cluster.get(system));
-      accounts = ShardedAccounts.start(system, engine, policies, bounds, stats);
+      ShardedAccounts sharded =
+          new ShardedAccounts(system, engine, policies, bounds, sharding, stats);
+      teardown.add("account actors", sharded);
+      accounts = sharded.accounts();
     }
     WaitingWatch.begin(system, leads, anyClaimed, accounts, WaitingWatch.INTERVAL);
     return accounts;
@@ -87,6 +97,7 @@ final class NodeAccountActors {
     NodeSettings.Guarded guarded = settings.guarded();
     return new AccountSettings(
         settings.singlesInFlightMax(),
+        settings.actorsMax(),
         settings.doorIdleMs(),
         settings.chainsInFlightMax(),
         new GuardSettings(

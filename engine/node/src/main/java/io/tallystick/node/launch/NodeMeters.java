@@ -173,13 +173,18 @@ final class NodeMeters {
     gauge(
         registry,
         "tallystick.accounts.doors",
-        "actors of unguarded accounts in memory",
+        "actors of ordinary accounts in memory",
         actors::active);
     gauge(
         registry,
         "tallystick.accounts.passed",
         "single-transfer requests passed on by them",
         actors::passed);
+    gauge(
+        registry,
+        "tallystick.accounts.bypassed",
+        "single-transfer requests submitted directly because their sharded actor was unavailable",
+        actors::bypassed);
     gauge(
         registry,
         "tallystick.accounts.guarded",

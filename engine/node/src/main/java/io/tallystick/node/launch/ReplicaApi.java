@@ -68,9 +68,8 @@ final class ReplicaApi {
             parts.cassandra(), options.place().isAlone(), folder, parts.identity(), teardown);
     EntityJournal policies = parts.archive().recovering(journal, pipelines);
     Accounts accounts =
-        new NodeAccountActors(
-                parts.system(), options.place(), settings.accounts(), policies, registry)
-            .open(parts.ordering(), accountEngine(queries), pipelines, started, downed);
+        new NodeAccountActors(parts.system(), options.place(), settings, policies, registry)
+            .open(parts.ordering(), accountEngine(queries), pipelines, started, downed, teardown);
     parts.group().meters().accept(registry);
     PublicLog log =
         publicLog.start(

@@ -140,12 +140,20 @@ public final class Submissions {
               if (failure == null) {
                 return answer(answered, body, ids, encode);
               }
-              return LostOutcome.concerns(failure)
-                  ? lookUp(body, ids, encode)
-                      .thenCompose(found -> repeat(found, body, ids, deadlineNanos, encode))
-                  : CompletableFuture.<Answer>completedStage(Problem.from(failure));
+              if (!LostOutcome.concerns(failure)) {
+                return CompletableFuture.<Answer>completedStage(Problem.from(failure));
+              }
+              CompletionStage<Answer> found = lookUp(body, ids, encode);
+              return isWithActor(failure)
+                  ? found
+                  : found.thenCompose(answer -> repeat(answer, body, ids, deadlineNanos, encode));
             })
         .thenCompose(Function.identity());
+  }
+
+  private static boolean isWithActor(Throwable failure) {
+    return Problem.unwrap(failure) instanceof TallystickException unknown
+        && unknown.code().equals(Accounts.SENT_TO_ACTOR);
   }
 
   private CompletionStage<AccountAnswer> attempt(Body body, long deadlineNanos) {
@@ -173,8 +181,8 @@ public final class Submissions {
       return waits.answer(answered, body.submitter(), id);
     }
     checkAuthorised(answered.outcome());
-    // Binary responses contain the ledger's own results.
-    return ids == null
+    // Binary responses contain the ledger's own results, and a single row is no chain.
+    return ids == null || body.rows() == 1
         ? CompletableFuture.completedStage(encode.apply(answered.outcome()))
         : told(body, answered.outcome()).thenApply(encode);
   }
@@ -190,9 +198,9 @@ public final class Submissions {
   }
 
   /**
-   * Resubmits a body whose rows were not found, as clients are told to do, since an account's actor
-   * may just have moved to another node. A refusal of this second attempt says nothing about the
-   * first, which can still settle unless the refusal has used up the id.
+   * Resubmits a body whose rows were not found, as clients are told to do, since the leader or a
+   * guarded account's actor may just have moved to another node. A refusal of this second attempt
+   * says nothing about the first, which can still settle unless the refusal has used up the id.
    */
   private CompletionStage<Answer> repeat(
       Answer found,

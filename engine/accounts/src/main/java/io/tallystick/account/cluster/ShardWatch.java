@@ -1,0 +1,120 @@
+package io.tallystick.account.cluster;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.cluster.ClusterEvent.ClusterDomainEvent;
+import akka.cluster.ClusterEvent.MemberEvent;
+import akka.cluster.ClusterEvent.MemberRemoved;
+import akka.cluster.ClusterEvent.MemberUp;
+import akka.cluster.ClusterEvent.ReachableMember;
+import akka.cluster.ClusterEvent.UnreachableMember;
+import akka.cluster.MemberStatus;
+import akka.cluster.sharding.typed.ShardingEnvelope;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Subscribe;
+import io.tallystick.account.AccountCommand;
+import java.time.Duration;
+
+/**
+ * Keeps the {@link ShardLocations} of one entity type up to date, and ends the wait for replies
+ * that cannot arrive any more. Confined to the actor that sends commands to those shards, which
+ * passes on its {@link Changed} and {@link ShardReport} messages and calls {@link #askAll} at every
+ * {@link #TICK}.
+ */
+final class ShardWatch {
+  static final Duration TICK = Duration.ofMillis(100);
+
+  /** Messages to an actor that watches shards. */
+  interface Message {}
+
+  record Changed(ClusterDomainEvent event) implements Message {}
+
+  private final Cluster cluster;
+  private final ActorRef<ShardReport> self;
+  private final AccountShards shards;
+  private final ActorRef<ShardingEnvelope<AccountCommand>> region;
+  private final PendingReplies replies;
+  private final ShardLocations locations;
+  private boolean joined;
+
+  /** Subscribes the actor to the cluster's events. */
+  ShardWatch(
+      ActorContext<Message> context,
+      AccountShards shards,
+      ActorRef<ShardingEnvelope<AccountCommand>> region,
+      PendingReplies replies) {
+    this.cluster = Cluster.get(context.getSystem());
+    this.self = context.getSelf().narrow();
+    this.shards = shards;
+    this.region = region;
+    this.replies = replies;
+    this.locations = new ShardLocations(shards.count(), System.nanoTime());
+    cluster
+        .subscriptions()
+        .tell(
+            Subscribe.create(
+                context.messageAdapter(ClusterDomainEvent.class, Changed::new),
+                ClusterDomainEvent.class));
+  }
+
+  ShardLocations locations() {
+    return locations;
+  }
+
+  /** Whether this node was a full member and no longer is, so that it can reach no account. */
+  boolean hasLeft() {
+    return joined && !isUp();
+  }
+
+  private boolean isUp() {
+    return cluster.selfMember().status().equals(MemberStatus.up());
+  }
+
+  /** Returns whether the report opens its shard. */
+  boolean onReport(ShardReport here) {
+    boolean moved = locations.moves(here);
+    boolean open = locations.answered(here, System.nanoTime());
+    if (open && moved) {
+      replies.moved(here.shard(), here.home());
+    }
+    return open;
+  }
+
+  /** Returns whether a new round has begun, in which all shards must be queried. */
+  boolean onChanged(Changed changed) {
+    long now = System.nanoTime();
+    long before = locations.round();
+    if (changed.event instanceof UnreachableMember gone) {
+      Address node = gone.member().address();
+      locations.unreachable(node, now);
+      replies.lost(node);
+    } else if (changed.event instanceof ReachableMember back) {
+      locations.reachable(back.member().address(), now);
+    } else if (changed.event instanceof MemberRemoved removed) {
+      locations.removed(removed.member().address(), now);
+    } else if (changed.event instanceof MemberUp up
+        && up.member().address().equals(cluster.selfMember().address())) {
+      joined = true;
+      locations.begin(now);
+    } else if (changed.event instanceof MemberEvent) {
+      locations.unrest(now);
+    }
+    return locations.round() != before;
+  }
+
+  /** Queries all shards in advance, so that each is assigned to a node known here. */
+  void askAll() {
+    if (!isUp()) {
+      return;
+    }
+    long now = System.nanoTime();
+    for (int shard = 0; shard < shards.count(); shard++) {
+      if (locations.ask(shard, now)) {
+        ShardQuery where =
+            new ShardQuery(self, shard, locations.round(), cluster.selfMember().address());
+        region.tell(new ShardingEnvelope<>(AccountShards.witness(shard), where));
+      }
+    }
+  }
+}
