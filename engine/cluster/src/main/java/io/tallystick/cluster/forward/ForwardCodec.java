@@ -1,15 +1,19 @@
 package io.tallystick.cluster.forward;
 
 import io.tallystick.cluster.forward.ForwardMessage.Answer;
+import io.tallystick.cluster.forward.ForwardMessage.Bundle;
 import io.tallystick.cluster.forward.ForwardMessage.Forward;
 import io.tallystick.cluster.forward.ForwardMessage.Refusal;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
+import io.tallystick.cluster.wire.Bundler;
 import io.tallystick.cluster.wire.WireCodec;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.cluster.wire.WireReader;
 import io.tallystick.cluster.wire.WireWriter;
 import io.tallystick.settlement.Body;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Bytes of forwarded bodies and their answers (little-endian, behind the head that {@code
@@ -20,6 +24,7 @@ import java.nio.ByteBuffer;
  * kind 1, body:     address text; then, by version: history i64, remaining ms i32, body
  * kind 2, answer:   outcome
  * kind 3, refusal:  error
+ * kind 4, bundle:   i32 messages; each: i32 length, a whole message of another kind
  * </pre>
  *
  * Sender, sequence and address of a body stand in every version: one that is not known here can
@@ -32,11 +37,21 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
   private static final int BODY = 1;
   private static final int ANSWER = 2;
   private static final int REFUSAL = 3;
+  private static final int BUNDLE = 4;
   private static final int HEAD_BYTES = WireWriter.HEADER_BYTES + 2 * Long.BYTES;
 
   @Override
   public int bytes(ForwardMessage message) {
+    return bytesMax(message);
+  }
+
+  static int bytesMax(ForwardMessage message) {
     return switch (kind(message)) {
+      case BUNDLE ->
+          HEAD_BYTES
+              + Integer.BYTES
+              + ((Bundle) message)
+                  .messages().stream().mapToInt(one -> Integer.BYTES + bytesMax(one)).sum();
       case BODY -> bodyBytes((Forward) message);
       case ANSWER -> HEAD_BYTES + OutcomeCodec.bytesMax(((Answer) message).outcome());
       default -> HEAD_BYTES + WireErrors.bytes(((Refusal) message).reason());
@@ -61,6 +76,9 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     if (message instanceof Refusal) {
       return REFUSAL;
     }
+    if (message instanceof Bundle) {
+      return BUNDLE;
+    }
     throw WireReader.damaged("an unreadable body is never forwarded");
   }
 
@@ -75,6 +93,9 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
       OutcomeCodec.write(out, answer.outcome());
     } else if (message instanceof Refusal refusal) {
       WireErrors.write(out, refusal.reason());
+    } else if (message instanceof Bundle bundle) {
+      out.i32(bundle.messages().size());
+      bundle.messages().forEach(one -> out.nested(this, one));
     }
     out.finish();
   }
@@ -82,6 +103,21 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
   @Override
   public ForwardMessage read(ByteBuffer source) {
     WireReader in = WireReader.of(source);
+    return in.kind() == BUNDLE && in.version() == VERSION ? bundle(in) : single(in);
+  }
+
+  private static Bundle bundle(WireReader in) {
+    // The first message repeats sender and sequence.
+    in.bytes(2 * Long.BYTES);
+    List<ForwardMessage> messages = new ArrayList<>();
+    for (int left = in.count(1, Bundler.BYTES_MAX, "messages of a bundle"); left > 0; left--) {
+      messages.add(single(in.nested()));
+    }
+    in.end();
+    return new Bundle(messages);
+  }
+
+  private static ForwardMessage single(WireReader in) {
     long sender = in.i64();
     long sequence = in.i64();
     if (in.kind() == BODY) {

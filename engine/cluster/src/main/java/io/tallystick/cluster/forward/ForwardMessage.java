@@ -3,6 +3,7 @@ package io.tallystick.cluster.forward;
 import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
+import java.util.List;
 
 /** Messages between a node that received a body and the leader. */
 sealed interface ForwardMessage extends ForwarderCommand {
@@ -32,4 +33,20 @@ sealed interface ForwardMessage extends ForwarderCommand {
   /** The error; its kind shows whether the body may have entered. */
   record Refusal(long sender, long sequence, TallystickException reason)
       implements ForwardMessage {}
+
+  /**
+   * Messages that travel together, at least one. Releases up to 0.5.0 cannot read it, so only a
+   * body that came in a bundle gets its response in one.
+   */
+  record Bundle(List<ForwardMessage> messages) implements ForwardMessage {
+    @Override
+    public long sender() {
+      return messages.get(0).sender();
+    }
+
+    @Override
+    public long sequence() {
+      return messages.get(0).sequence();
+    }
+  }
 }

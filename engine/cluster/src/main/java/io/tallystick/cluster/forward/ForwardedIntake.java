@@ -8,16 +8,20 @@ import akka.actor.typed.Props;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.forward.ForwardMessage.Bundle;
 import io.tallystick.cluster.forward.ForwardMessage.Forward;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
 import io.tallystick.cluster.forward.LeaderView.Leader;
+import io.tallystick.cluster.wire.Bundler;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,19 +93,27 @@ public final class ForwardedIntake implements AutoCloseable {
       this.history = history;
       this.local = local;
       this.leaders = leaders;
-      this.answerers = new Answerers(ActorRefResolver.get(system), settings);
+      this.answerers = new Answerers(system, settings);
     }
 
     Behavior<ForwarderCommand> receive(ForwarderCommand message) {
+      if (message instanceof Bundle bundle) {
+        bundle.messages().forEach(one -> take(one, true));
+      } else {
+        take(message, false);
+      }
+      return Behaviors.same();
+    }
+
+    private void take(ForwarderCommand message, boolean bundled) {
       if (message instanceof Forward forward && isNew(forward)) {
-        submit(forward);
+        submit(forward, answerers.of(forward.address(), bundled));
       } else if (message instanceof Unreadable unreadable && isNew(unreadable)) {
         LOG.warn("{} sent an unsupported message: {}", unreadable.address(), unreadable.why());
         answerers
-            .of(unreadable.address())
+            .of(unreadable.address(), bundled)
             .refuse(unreadable, ForwardErrors.unreadable(unreadable.why()));
       }
-      return Behaviors.same();
     }
 
     /** Duplicates get no response; the original does. */
@@ -113,8 +125,7 @@ public final class ForwardedIntake implements AutoCloseable {
       return isNew;
     }
 
-    private void submit(Forward forward) {
-      Answerer answerer = answerers.of(forward.address());
+    private void submit(Forward forward, Answerer answerer) {
       if (forward.history() != history) {
         LOG.warn("{} sent bodies of another history of this group", forward.address());
         answerer.refuse(forward, ForwardErrors.otherHistory());
@@ -158,43 +169,56 @@ public final class ForwardedIntake implements AutoCloseable {
   private static final class Answerers {
     private static final int KEPT_MAX = 256;
 
+    private record Key(String address, boolean bundled) {}
+
     private final ActorRefResolver resolver;
+    private final Executor executor;
     private final ForwardSettings settings;
-    private final Map<String, Answerer> known =
+    private final Map<Key, Answerer> known =
         new LinkedHashMap<>(16, 0.75f, true) {
           private static final long serialVersionUID = 1L;
 
           @Override
-          protected boolean removeEldestEntry(Map.Entry<String, Answerer> eldest) {
+          protected boolean removeEldestEntry(Map.Entry<Key, Answerer> eldest) {
             return size() > KEPT_MAX;
           }
         };
 
-    Answerers(ActorRefResolver resolver, ForwardSettings settings) {
-      this.resolver = resolver;
+    Answerers(ActorSystem<?> system, ForwardSettings settings) {
+      this.resolver = ActorRefResolver.get(system);
+      this.executor = system.executionContext();
       this.settings = settings;
     }
 
-    Answerer of(String address) {
-      return known.computeIfAbsent(
-          address,
-          key ->
-              new Answerer(
-                  resolver.resolveActorRef(key + "/system/" + settings.answersName()),
-                  resolver.resolveActorRef(key + "/system/" + settings.largeAnswersName())));
+    Answerer of(String address, boolean bundled) {
+      return known.computeIfAbsent(new Key(address, bundled), this::create);
+    }
+
+    private Answerer create(Key key) {
+      String system = key.address + "/system/";
+      ActorRef<ForwardMessage> ordinary = resolver.resolveActorRef(system + settings.answersName());
+      Bundler<ForwardMessage> bundler =
+          new Bundler<>(executor, ForwardCodec::bytesMax, all -> ordinary.tell(new Bundle(all)));
+      return new Answerer(
+          key.bundled ? bundler::add : ordinary::tell,
+          resolver.resolveActorRef(system + settings.largeAnswersName()));
     }
   }
 
-  /** The actors for responses to one node. */
-  private record Answerer(ActorRef<ForwarderCommand> ordinary, ActorRef<ForwarderCommand> large) {
+  /** Sends responses to one node. */
+  private record Answerer(Consumer<ForwardMessage> ordinary, ActorRef<ForwardMessage> large) {
     void answer(Forward forward, Outcome outcome) {
-      boolean fits = OutcomeCodec.bytesMax(outcome) <= ForwardSettings.ORDINARY_BYTES_MAX;
-      (fits ? ordinary : large)
-          .tell(new ForwardMessage.Answer(forward.sender(), forward.sequence(), outcome));
+      ForwardMessage answer =
+          new ForwardMessage.Answer(forward.sender(), forward.sequence(), outcome);
+      if (OutcomeCodec.bytesMax(outcome) <= ForwardSettings.ORDINARY_BYTES_MAX) {
+        ordinary.accept(answer);
+      } else {
+        large.tell(answer);
+      }
     }
 
     void refuse(ForwardMessage forward, TallystickException reason) {
-      ordinary.tell(new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason));
+      ordinary.accept(new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason));
     }
   }
 }

@@ -13,11 +13,13 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.tallystick.cluster.forward.ForwarderCommand.Send;
 import io.tallystick.cluster.forward.ForwarderCommand.Signal;
+import io.tallystick.cluster.wire.Bundler;
 import io.tallystick.cluster.wire.OwnAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Sends numbered bodies and waits for their responses. */
 final class Forwarder extends AbstractBehavior<ForwarderCommand> {
@@ -26,6 +28,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
 
   private final ForwardSettings settings;
   private final LeaderView leaders;
+  private final BooleanSupplier bundles;
   private final TimerScheduler<ForwarderCommand> timers;
   private final ActorRefResolver resolver;
   private final String ownAddress;
@@ -33,28 +36,35 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
   private final long sender = new SecureRandom().nextLong();
   private final Outstanding outstanding;
   private akka.actor.Address target;
-  private ActorRef<ForwardMessage> intake;
+  private Bundler<ForwardMessage> toIntake;
   private long sequence;
 
   private Forwarder(
       ActorContext<ForwarderCommand> context,
       TimerScheduler<ForwarderCommand> timers,
       ForwardSettings settings,
-      LeaderView leaders) {
+      LeaderView leaders,
+      BooleanSupplier bundles) {
     super(context);
     this.settings = settings;
     this.leaders = leaders;
+    this.bundles = bundles;
     this.timers = timers;
     this.resolver = ActorRefResolver.get(context.getSystem());
     this.ownAddress = OwnAddress.of(context.getSystem()).toString();
     this.outstanding = new Outstanding(settings.leaderLostGraceMs());
   }
 
-  static Behavior<ForwarderCommand> create(ForwardSettings settings, LeaderView leaders) {
+  /**
+   * @param bundles whether every possible leader can read bundles
+   */
+  static Behavior<ForwarderCommand> create(
+      ForwardSettings settings, LeaderView leaders, BooleanSupplier bundles) {
     Behavior<ForwarderCommand> forwarder =
         Behaviors.setup(
             context ->
-                Behaviors.withTimers(timers -> new Forwarder(context, timers, settings, leaders)));
+                Behaviors.withTimers(
+                    timers -> new Forwarder(context, timers, settings, leaders, bundles)));
     return Behaviors.supervise(forwarder).onFailure(SupervisorStrategy.restart());
   }
 
@@ -62,8 +72,8 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
   public Receive<ForwarderCommand> createReceive() {
     return newReceiveBuilder()
         .onMessage(Send.class, this::send)
-        .onMessage(ForwardMessage.Answer.class, this::answered)
-        .onMessage(ForwardMessage.Refusal.class, this::refused)
+        .onMessage(ForwarderCommand.Flush.class, this::flush)
+        .onMessage(ForwardMessage.class, this::received)
         .onMessageEquals(Signal.LOOK, this::look)
         .onMessageEquals(Signal.STOP, Behaviors::stopped)
         .onSignal(PostStop.class, signal -> lost("the node stopped"))
@@ -84,7 +94,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
     // Recorded first: if anything fails after this, the body may have been sent.
     outstanding.add(sequence, send.body(), send.deadlineNanos(), send.leader(), send.reply());
     intakeAt(send.address())
-        .tell(
+        .add(
             new ForwardMessage.Forward(
                 sender,
                 sequence,
@@ -95,26 +105,50 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
     return this;
   }
 
-  private ActorRef<ForwardMessage> intakeAt(akka.actor.Address address) {
+  private Bundler<ForwardMessage> intakeAt(akka.actor.Address address) {
     if (!address.equals(target)) {
-      intake = resolver.resolveActorRef(address + "/system/" + settings.intakeName());
+      ActorRef<ForwardMessage> intake =
+          resolver.resolveActorRef(address + "/system/" + settings.intakeName());
+      ActorRef<ForwarderCommand> self = getContext().getSelf();
+      toIntake =
+          new Bundler<>(
+              send -> self.tell(new ForwarderCommand.Flush(send)),
+              ForwardCodec::bytesMax,
+              bodies -> {
+                if (bundles.getAsBoolean()) {
+                  intake.tell(new ForwardMessage.Bundle(bodies));
+                } else {
+                  bodies.forEach(intake::tell);
+                }
+              });
       target = address;
     }
-    return intake;
+    return toIntake;
   }
 
-  private Behavior<ForwarderCommand> answered(ForwardMessage.Answer answer) {
-    if (answer.sender() == sender) {
-      outstanding.answered(answer.sequence(), answer.outcome());
+  private Behavior<ForwarderCommand> flush(ForwarderCommand.Flush flush) {
+    flush.send().run();
+    return this;
+  }
+
+  private Behavior<ForwarderCommand> received(ForwardMessage message) {
+    if (message instanceof ForwardMessage.Bundle bundle) {
+      bundle.messages().forEach(this::take);
+    } else {
+      take(message);
     }
     return restIfIdle();
   }
 
-  private Behavior<ForwarderCommand> refused(ForwardMessage.Refusal refusal) {
-    if (refusal.sender() == sender) {
+  private void take(ForwardMessage response) {
+    if (response.sender() != sender) {
+      return;
+    }
+    if (response instanceof ForwardMessage.Answer answer) {
+      outstanding.answered(answer.sequence(), answer.outcome());
+    } else if (response instanceof ForwardMessage.Refusal refusal) {
       outstanding.refused(refusal.sequence(), refusal.reason());
     }
-    return restIfIdle();
   }
 
   private Behavior<ForwarderCommand> look() {

@@ -18,6 +18,9 @@ sealed interface ForwarderCommand permits ForwardMessage, ForwarderCommand.Own {
       CompletableFuture<Outcome> reply)
       implements Own {}
 
+  /** Sends the bodies that the actor has accepted by now. */
+  record Flush(Runnable send) implements Own {}
+
   /** Check for bodies that must be given up. */
   enum Signal implements Own {
     LOOK,

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Accepts bodies on any node: if this node leads, they go into its own ring, otherwise to the
@@ -50,14 +51,15 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
       ForwardSettings settings,
       Intake local,
       LeaderView leaders,
-      PeerAddresses addresses) {
+      PeerAddresses addresses,
+      BooleanSupplier bundles) {
     this.settings = settings;
     this.local = local;
     this.leaders = leaders;
     this.addresses = addresses;
     this.forwarder =
         system.systemActorOf(
-            Forwarder.create(settings, leaders), settings.answersName(), Props.empty());
+            Forwarder.create(settings, leaders, bundles), settings.answersName(), Props.empty());
     // The receiver's name determines the lane of a message, so large responses require a separate
     // actor.
     this.largeAnswers =
@@ -79,17 +81,22 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
    * Starts forwarding on a node with its own ring.
    *
    * @param local this node's ring
+   * @param bundles whether all nodes of the group can read bundles of bodies
    */
   public static ForwardingIntake onReplica(
       ActorSystem<?> system,
       ForwardSettings settings,
       Intake local,
       LeaderView leaders,
-      PeerAddresses addresses) {
-    return new ForwardingIntake(system, settings, local, leaders, addresses);
+      PeerAddresses addresses,
+      BooleanSupplier bundles) {
+    return new ForwardingIntake(system, settings, local, leaders, addresses, bundles);
   }
 
-  /** Starts forwarding on a node without a ring, which never leads. */
+  /**
+   * Starts forwarding on a node without a ring, which never leads. It does not know the group's
+   * format, so it sends no bundles.
+   */
   public static ForwardingIntake onGateway(
       ActorSystem<?> system,
       ForwardSettings settings,
@@ -98,7 +105,7 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     Intake none =
         (body, deadlineNanos) ->
             CompletableFuture.failedFuture(ForwardErrors.notLeader(settings.electionMs()));
-    return new ForwardingIntake(system, settings, none, leaders, addresses);
+    return new ForwardingIntake(system, settings, none, leaders, addresses, () -> false);
   }
 
   @Override

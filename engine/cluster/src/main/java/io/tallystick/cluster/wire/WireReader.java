@@ -92,6 +92,15 @@ public final class WireReader {
     return bytes;
   }
 
+  /** Checks and opens what {@link WireWriter#nested} wrote. */
+  public WireReader nested() {
+    int length = i32();
+    need(length);
+    ByteBuffer message = in.slice(in.position(), length);
+    in.position(in.position() + length);
+    return of(message);
+  }
+
   /** Reads a text, which may be null. */
   public String text() {
     int length = count(-1, WireWriter.TEXT_BYTES_MAX, "bytes of a text");

@@ -62,6 +62,14 @@ public final class WireWriter {
     return this;
   }
 
+  /** Writes a whole message of its own, preceded by its length. */
+  public <M> WireWriter nested(WireCodec<M> codec, M message) {
+    int lengthAt = out.position();
+    codec.write(message, out.putInt(0));
+    out.putInt(lengthAt, out.position() - lengthAt - Integer.BYTES);
+    return this;
+  }
+
   /** Writes a text in UTF-8, preceded by its length; null has the length -1. */
   public WireWriter text(String text) {
     if (text == null) {

@@ -40,6 +40,7 @@ abstract class ForwardingCase {
   final FakeRing ring2 = new FakeRing();
   volatile int leaderNode = 1;
   volatile long term = 1;
+  volatile boolean bundles = true;
   ForwardingIntake node1;
   ForwardingIntake node2;
   ForwardingIntake gateway;
@@ -78,8 +79,12 @@ abstract class ForwardingCase {
     addresses.put(3, TestSystems.address(system3));
     open.add(ForwardedIntake.start(system1, settings, HISTORY, ring1, view(1)));
     open.add(ForwardedIntake.start(system2, settings, HISTORY, ring2, view(2)));
-    node1 = ForwardingIntake.onReplica(system1, settings, ring1, view(1), addresses::get);
-    node2 = ForwardingIntake.onReplica(system2, settings, ring2, view(2), addresses::get);
+    node1 =
+        ForwardingIntake.onReplica(
+            system1, settings, ring1, view(1), addresses::get, () -> bundles);
+    node2 =
+        ForwardingIntake.onReplica(
+            system2, settings, ring2, view(2), addresses::get, () -> bundles);
     gateway = ForwardingIntake.onGateway(system3, settings, view(3), addresses::get);
     open.addAll(List.of(node1, node2, gateway));
   }

@@ -386,7 +386,14 @@ public final class NodeCluster implements AutoCloseable {
         "forwarded bodies",
         ForwardedIntake.start(
             system, forward, history(), readableAnswers(pipelines.intake()), leader));
-    intake = ForwardingIntake.onReplica(system, forward, pipelines.intake(), leader, directory);
+    intake =
+        ForwardingIntake.onReplica(
+            system,
+            forward,
+            pipelines.intake(),
+            leader,
+            directory,
+            () -> format.allows(GroupFormat.SALTED));
     parts.add("forwarding", intake);
     return intake;
   }

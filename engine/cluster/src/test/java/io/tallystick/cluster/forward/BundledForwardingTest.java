@@ -1,0 +1,83 @@
+package io.tallystick.cluster.forward;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import io.tallystick.cluster.wire.TestSystems;
+import io.tallystick.settlement.Body;
+import io.tallystick.settlement.BodyKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Bodies and responses travel in bundles, but never to a node that cannot read them. */
+class BundledForwardingTest extends ForwardingCase {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private static Body body(int rows) {
+    return new Body(BodyKind.TRANSFERS, rows, new byte[rows * Body.RECORD_BYTES], List.of(), false);
+  }
+
+  /** Starts an actor that receives one message. */
+  private static CompletableFuture<ForwardMessage> listen(ActorSystem<?> system, String name) {
+    CompletableFuture<ForwardMessage> received = new CompletableFuture<>();
+    system.systemActorOf(
+        Behaviors.<ForwardMessage>receiveMessage(
+            message -> {
+              received.complete(message);
+              return Behaviors.stopped();
+            }),
+        name,
+        Props.empty());
+    return received;
+  }
+
+  @Test
+  void eachBodyOfABurstEntersInOrderAndGetsItsOwnResponse() {
+    List<Integer> rows = List.of(1, 2, 3, 8_190, 4, 200, 5, 6);
+    var outcomes = rows.stream().map(count -> node2.submit(body(count), inMs(20_000))).toList();
+
+    assertThat(outcomes).map(outcome -> join(outcome).results().length).isEqualTo(rows);
+    assertThat(ring1.submitted).map(Body::rows).isEqualTo(rows);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBodyIsBundledOnlyIfAllNodesCanReadThat(boolean upgraded) {
+    bundles = upgraded;
+    leaderNode = 3;
+    CompletableFuture<ForwardMessage> received = listen(system3, settings.intakeName());
+
+    node2.submit(body(1), inMs(20_000));
+
+    assertThat(received)
+        .succeedsWithin(PATIENCE)
+        .isInstanceOf(upgraded ? ForwardMessage.Bundle.class : ForwardMessage.Forward.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aResponseIsBundledOnlyIfItsBodyWas(boolean bundled) {
+    ActorSystem<Void> sender = systems.start();
+    CompletableFuture<ForwardMessage> received = listen(sender, settings.answersName());
+    ActorRef<ForwardMessage> intake =
+        ActorRefResolver.get(sender)
+            .resolveActorRef(addresses.get(1) + "/system/" + settings.intakeName());
+    ForwardMessage forward =
+        new ForwardMessage.Forward(
+            1, 1, TestSystems.address(sender).toString(), HISTORY, 20_000, body(1));
+
+    intake.tell(bundled ? new ForwardMessage.Bundle(List.of(forward)) : forward);
+
+    assertThat(received)
+        .succeedsWithin(PATIENCE)
+        .isInstanceOf(bundled ? ForwardMessage.Bundle.class : ForwardMessage.Answer.class);
+  }
+}
