@@ -11,6 +11,7 @@ import io.tallystick.api.auth.PassedGate;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.endpoint.Edge;
 import io.tallystick.api.endpoint.EdgeContext;
+import io.tallystick.api.endpoint.LoopResults;
 import io.tallystick.api.endpoint.OpenStreams;
 import io.tallystick.api.endpoint.batch.BatchStream;
 import io.tallystick.api.endpoint.batch.PublicLog;
@@ -108,14 +109,15 @@ public final class ApiServer {
       PublicLog log,
       DiscardedTransfers discarded,
       PrometheusMeterRegistry registry) {
-    Edge edge = edge(system, settings, gate);
+    EventLoopGroup threads = Listener.newThreads();
+    Edge edge = edge(system, settings, gate, threads);
     EdgeContext context = EdgeContext.of(edge, intake, queries).withAccounts(accounts);
     BatchStream streams = new BatchStream(context, queries);
     Activity activity = new Activity(queries, registry, InstantSource.system());
     Router router =
         Routes.ofReplica(context, queries, streams, members, log, activity, discarded, registry);
     Served served = new Served(edge, queries, router, streams, activity::begin);
-    return bind(Listener.newThreads(), served, registry);
+    return bind(threads, served, registry);
   }
 
   /**
@@ -135,7 +137,7 @@ public final class ApiServer {
       ReplicaUrls replicas,
       ReplicaClient client,
       PrometheusMeterRegistry registry) {
-    Edge edge = edge(system, settings, Gate.OPEN);
+    Edge edge = edge(system, settings, Gate.OPEN, client.threads());
     ReplicaProxy proxy = new ReplicaProxy(edge, replicas, client);
     EdgeContext context = EdgeContext.of(edge, intake, lookups);
     Router router = Routes.ofGateway(context, proxy, registry);
@@ -159,7 +161,7 @@ public final class ApiServer {
       ReplicaUrls replicas,
       ReplicaClient client,
       PrometheusMeterRegistry registry) {
-    Edge edge = edge(system, settings, signed ? new PassedGate() : Gate.OPEN);
+    Edge edge = edge(system, settings, signed ? new PassedGate() : Gate.OPEN, client.threads());
     ReplicaProxy proxy = new ReplicaProxy(edge, replicas, client);
     Router router =
         Routes.ofRelay(
@@ -167,11 +169,12 @@ public final class ApiServer {
     return bind(client.threads(), Served.idle(edge, node, router, proxy), registry);
   }
 
-  private static Edge edge(ActorSystem system, ApiSettings settings, Gate gate) {
+  private static Edge edge(
+      ActorSystem system, ApiSettings settings, Gate gate, EventLoopGroup threads) {
     Materializer materializer = Materializer.matFromSystem(system);
     BodyBudget budget = new BodyBudget(settings.limits().bodyBytesInFlightMax());
     Bodies bodies = new Bodies(budget, gate);
-    return new Edge(system, materializer, settings, bodies);
+    return new Edge(system, materializer, settings, bodies, LoopResults.of(threads));
   }
 
   /**

@@ -99,7 +99,7 @@ final class OpenApiTest {
 
   private static EdgeContext context() {
     return EdgeContext.of(
-        new Edge(server.system, null, ApiSettings.development(0), null),
+        new Edge(server.system, null, ApiSettings.development(0), null, List.of()),
         server.engine,
         server.engine);
   }

@@ -165,13 +165,14 @@ public final class Submissions {
   }
 
   private <T> CompletionStage<T> inTime(CompletionStage<T> answer, long deadlineNanos) {
-    return Deadline.within(
-        context.system(),
-        answer,
-        remaining(deadlineNanos).plusMillis(GRACE_MS),
-        () ->
-            TallystickException.of(
-                ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the engine did not respond"));
+    return context
+        .edge()
+        .await(
+            answer,
+            deadlineNanos + TimeUnit.MILLISECONDS.toNanos(GRACE_MS),
+            () ->
+                TallystickException.of(
+                    ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the engine did not respond"));
   }
 
   private CompletionStage<Answer> answer(
