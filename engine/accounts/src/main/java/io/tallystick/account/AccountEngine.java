@@ -33,14 +33,6 @@ public interface AccountEngine {
     return true;
   }
 
-  /**
-   * Whether guarded accounts or participants exist, as applied on this node. Otherwise the operator
-   * owns every account, and no debit requires a grant. Fast and thread-safe.
-   */
-  default boolean hasGuardsOrParticipants() {
-    return true;
-  }
-
   /** An account as applied on this node; empty if it is unknown here. */
   CompletionStage<Optional<Debtor>> debtor(Id account);
 

@@ -208,7 +208,6 @@ public final class TestLedger {
     private boolean losesAnswers;
     private long aheadNanos;
     private TallystickException refusal;
-    private boolean plain;
     private int lookups;
 
     public Node() {
@@ -281,19 +280,9 @@ public final class TestLedger {
       aheadNanos = seconds * 1_000_000_000L;
     }
 
-    /** Reports neither guarded accounts nor participants from now on. */
-    public synchronized void setPlain() {
-      plain = true;
-    }
-
     /** Number of times an account's owner was looked up. */
     public synchronized int lookups() {
       return lookups;
-    }
-
-    @Override
-    public synchronized boolean hasGuardsOrParticipants() {
-      return !plain;
     }
 
     @Override

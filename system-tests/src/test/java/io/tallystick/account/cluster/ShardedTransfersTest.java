@@ -33,9 +33,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The actors of ordinary accounts on several nodes. */
+@Tag("cluster")
 class ShardedTransfersTest {
   private static final int FIRST = 100;
   private static final int ACCOUNTS = 60;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sharded actors of ordinary accounts in three processes, with the default timers. */
+@Tag("cluster")
 @Tag("elections")
 class OrdinaryAccountsTest {
   private static final int ACCOUNTS = 24;
