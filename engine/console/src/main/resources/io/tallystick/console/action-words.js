@@ -19,6 +19,7 @@ const WORDS = {
     [/^suspend (\S+)/, 'Suspend $1'],
     [/^reinstate (\S+)/, 'Reinstate $1'],
     [/^share-loss (\S+) (\S+) (\S+)/, 'Share a loss of up to $3 $2 among the counterparties of $1'],
+    [/^write-off (\S+) (\S+) (\S+) (leaving .* to \S+)/, 'Write off claims of $3 $2 against $1, $4'],
     [/^write-off (\S+) (\S+) (\S+)/, 'Write off claims of $3 $2 against $1'],
     [/^cover (\S+) (\S+) (\S+) from (\S+) for (\S+) (\S+) at (\S+ [\d.]+)/, 'Cover $1: $4 pays $3 $2 for its $6 $5, at $7'],
   ]),
