@@ -6,10 +6,9 @@ import picocli.CommandLine.Option;
 
 /** The options of every command by which a person requests an approval. */
 public final class RequestOptions extends WaitingOption {
-  /** Requests a declined step again. */
-  public static final String AGAIN = "--again";
-
-  @Option(names = AGAIN, description = "Request it again, although an approver has declined it.")
+  @Option(
+      names = "--again",
+      description = "Request it again, although an approver has declined it.")
   boolean isAgain;
 
   Requester requester() {

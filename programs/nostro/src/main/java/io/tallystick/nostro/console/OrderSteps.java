@@ -5,7 +5,6 @@ import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
@@ -78,7 +77,7 @@ record OrderSteps(NostroAccounts accounts) {
             order.payee().currency(),
             amount(order).number().toPlainString(),
             "--reference=" + order.reference(),
-            RequestOptions.AGAIN);
+            "--again");
     return new Action(
             "Request again", "Asks the approvers again for the order " + name(order) + '.', words)
         .then(options(order.nostro().use()))
