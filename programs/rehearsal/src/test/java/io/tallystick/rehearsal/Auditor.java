@@ -27,7 +27,7 @@ final class Auditor {
   /** Accounts of a member's own money, and those of money that is at the bank or has left it. */
   private static final Pattern OF_MEMBER = Pattern.compile("(set|col|fx|\\w+-owes):(\\w+):\\w+");
 
-  private static final Pattern OF_BANK = Pattern.compile("(ext|\\w+-(suspense|forward)):.*");
+  private static final Pattern OF_BANK = Pattern.compile("(ext|\\w+-(suspense|forward|world)):.*");
 
   private final World world;
   private final SettlementBank bank;
@@ -127,7 +127,7 @@ final class Auditor {
   private void read(Settled transfer) {
     Movement money = transfer.movement();
     int code = transfer.code();
-    String[] note = transfer.note().split(" ", -1);
+     String[] note = transfer.note().split(" ", -1);
     if (code == Codes.QUEUE_PAID || (PAY_OUTS.contains(code) && isOrder(transfer))) {
       judgePayOut(transfer);
     }
@@ -261,7 +261,8 @@ final class Auditor {
 
   private void judgeWriteOff(String defaulter) {
     for (String currency : Program.FX.currencies) {
-      long unsold = deskBalance(defaulter, currency);
+      // Its debts and uncollected loss shares in the same currency offset its balance.
+      long unsold = deskBalance(defaulter, currency) + balance("fx-share", defaulter, currency) + balance("fx-owes", defaulter, currency);
       Check.NO_BYSTANDER_LOSES.that(
           unsold <= 0 || mayKeepBalances.contains(defaulter),
           "the debt of %s is written off, and it keeps %s %s",

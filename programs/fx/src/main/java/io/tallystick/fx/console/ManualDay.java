@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Without the table {@code day}, an operator opens and closes value dates, and pays out. */
+/** Without the table {@code day}, an operator opens and closes value dates, and pays out. With it, an operator opens only those that the server has missed. */
 record ManualDay(DeskDay day, DeskActions actions) {
   private static final String CAUSE =
       "The table day is not loaded, so the server does not do this.";
@@ -25,19 +25,13 @@ record ManualDay(DeskDay day, DeskActions actions) {
   private static final int PAY_OUTS_MAX = 8;
 
   List<Task> tasks() {
+    LocalDate today = day.desk().today();
     if (day.rules().hours().isPresent()) {
-      return List.of();
+      // Until such a date is closed, its trades keep their banks' balances back.
+      return openings(today.minusDays(1), "The server did not run during its hours.");
     }
     List<LocalDate> open = day.desk().openDays();
-    List<Task> tasks = new ArrayList<>();
-    day.desk()
-        .settleable()
-        .map(MatchedTrade::valueDate)
-        .distinct()
-        .filter(date -> !date.isAfter(day.desk().today()))
-        .filter(date -> !open.contains(date) && !day.desk().isClosed(date))
-        .sorted()
-        .forEach(date -> tasks.add(opening(date)));
+    List<Task> tasks = new ArrayList<>(openings(today, CAUSE));
     open.stream()
         .filter(date -> !day.desk().defaults().book().held().contains(date))
         .filter(this::isOver)
@@ -47,19 +41,32 @@ record ManualDay(DeskDay day, DeskActions actions) {
         : tasks;
   }
 
+  /** The tasks of value dates up to {@code last} that have trades, but were never opened. */
+  private List<Task> openings(LocalDate last, String cause) {
+    List<LocalDate> open = day.desk().openDays();
+    return day.desk()
+        .settleable()
+        .map(MatchedTrade::valueDate)
+        .distinct()
+        .filter(date -> !date.isAfter(last) && !open.contains(date) && !day.desk().isClosed(date))
+        .sorted()
+        .map(date -> opening(date, cause))
+        .toList();
+  }
+
   /** While its trades can still settle on the day, a close would fail them. */
   private boolean isOver(LocalDate date) {
     return date.isBefore(day.desk().today())
         || day.desk().settleable().noneMatch(trade -> trade.valueDate().equals(date));
   }
 
-  private Task opening(LocalDate date) {
+  private Task opening(LocalDate date, String cause) {
     Action open =
         new Action(
             "Open " + date,
             "Lets the trades of " + date + " settle.",
             fx("value-date", "open", date.toString()));
-    return new Task(Tone.WARN, "Value date " + date + " has to be opened", CAUSE)
+    return new Task(Tone.WARN, "Value date " + date + " has to be opened", cause)
         .step("Open it with", actions.atDesk(open));
   }
 
