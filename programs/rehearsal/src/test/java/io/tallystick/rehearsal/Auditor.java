@@ -127,7 +127,7 @@ final class Auditor {
   private void read(Settled transfer) {
     Movement money = transfer.movement();
     int code = transfer.code();
-     String[] note = transfer.note().split(" ", -1);
+    String[] note = transfer.note().split(" ", -1);
     if (code == Codes.QUEUE_PAID || (PAY_OUTS.contains(code) && isOrder(transfer))) {
       judgePayOut(transfer);
     }
@@ -262,7 +262,10 @@ final class Auditor {
   private void judgeWriteOff(String defaulter) {
     for (String currency : Program.FX.currencies) {
       // Its debts and uncollected loss shares in the same currency offset its balance.
-      long unsold = deskBalance(defaulter, currency) + balance("fx-share", defaulter, currency) + balance("fx-owes", defaulter, currency);
+      long unsold =
+          deskBalance(defaulter, currency)
+              + balance("fx-share", defaulter, currency)
+              + balance("fx-owes", defaulter, currency);
       Check.NO_BYSTANDER_LOSES.that(
           unsold <= 0 || mayKeepBalances.contains(defaulter),
           "the debt of %s is written off, and it keeps %s %s",

@@ -16,7 +16,7 @@ record Books(
   /** Kinds of accounts that are at zero once all members have left. */
   private static final Pattern EMPTIED =
       Pattern.compile(
-          "(pos|set|col|pay|nostro|lsm|withheld|quarantine|\\w+-(owes|overdraft|share|covered|suspense|forward|network|bank)):.*");
+          "(pos|set|col|pay|lsm|withheld|quarantine|\\w+-(owes|share|covered|suspense|forward|network|bank)):.*");
 
   /** Requires that all reports are loaded. */
   void checkCash() {
@@ -32,8 +32,7 @@ record Books(
     }
     for (String currency : Program.FX.currencies) {
       BankAccount account = bank.account(currency);
-      long believed =
-          world.ledger.net("nostro:" + currency) + world.ledger.net("fx-overdraft:" + currency);
+      long believed = recordedFunds(currency);
       long there = account.balance();
       boolean isShown = !office.query("fx bank item list " + currency).isEmpty();
       Check.CASH_IS_THERE.that(
@@ -43,6 +42,11 @@ record Books(
           Scheme.decimal(believed),
           Scheme.decimal(there));
     }
+  }
+
+  /** The desk keeps them on two accounts, since the first cannot be overdrawn. */
+  private long recordedFunds(String currency) {
+    return world.ledger.net("nostro:" + currency) + world.ledger.net("fx-overdraft:" + currency);
   }
 
   /** Requires that all reports are loaded, and that no task is open. */
@@ -70,6 +74,9 @@ record Books(
           .filter(currency -> auditor.deskBalance(member, currency) != 0)
           .forEach(currency -> left.add("fx:" + member + ':' + currency));
     }
+    Program.FX.currencies.stream()
+        .filter(currency -> recordedFunds(currency) != 0)
+        .forEach(currency -> left.add("nostro:" + currency));
     world.ledger.cardholderBalances(cards.tokens.values()).entrySet().stream()
         .filter(card -> card.getValue().debitsPending() != 0)
         .forEach(card -> left.add("a hold on " + card.getKey()));

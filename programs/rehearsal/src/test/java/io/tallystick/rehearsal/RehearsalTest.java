@@ -3,8 +3,10 @@ package io.tallystick.rehearsal;
 import io.tallystick.base.Seeds;
 import java.io.IOException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RehearsalTest {
   /** With {@code -Drehearsal.seed=N}, only that one. */
@@ -16,6 +18,14 @@ class RehearsalTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void everyAccountGoesBackToZero(int seed) throws IOException {
+    Run.of(seed).requireAllChecks();
+  }
+
+  /** In seed 7 the server misses a value date that has a trade. */
+  @ParameterizedTest
+  @Tag("ci")
+  @ValueSource(ints = {7})
+  void seedsThatFoundSomethingHold(int seed) throws IOException {
     Run.of(seed).requireAllChecks();
   }
 }

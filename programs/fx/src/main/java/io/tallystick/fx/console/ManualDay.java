@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Without the table {@code day}, an operator opens and closes value dates, and pays out. With it, an operator opens only those that the server has missed. */
+/**
+ * Without the table {@code day}, an operator opens and closes value dates, and pays out. With it,
+ * an operator opens only those that the server has missed.
+ */
 record ManualDay(DeskDay day, DeskActions actions) {
   private static final String CAUSE =
       "The table day is not loaded, so the server does not do this.";
