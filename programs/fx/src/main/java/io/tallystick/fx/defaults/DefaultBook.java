@@ -37,6 +37,9 @@ public final class DefaultBook {
   /** By currency and bank. */
   private final Map<String, Map<String, Long>> own = new TreeMap<>();
 
+  /** By currency and bank. */
+  private final Map<String, Map<String, Long>> withdrawn = new TreeMap<>();
+
   /** By currency. */
   private final Map<String, Long> countedNs = new TreeMap<>();
 
@@ -78,6 +81,7 @@ public final class DefaultBook {
           set(dues, new Position(words[1], words[2], LocalDate.parse(words[3])), words[4]);
       case DefaultNotes.ALLOTTED -> setOfBank(allotments, words);
       case DefaultNotes.OWN -> setOfBank(own, words);
+      case DefaultNotes.WITHDRAWN -> setOfBank(withdrawn, words);
       case DefaultNotes.COUNTED -> set(countedNs, words[1], words[2]);
       case DefaultNotes.DONE -> approved.remove(Order.read(note.split(" ", 2)[1]));
       case DefaultNotes.LAPSED -> approved.remove(Order.read(note.split(" ", 3)[2]));
@@ -121,6 +125,10 @@ public final class DefaultBook {
     own.forEach(
         (currency, byBank) ->
             byBank.forEach((bank, amount) -> notes.add(DefaultNotes.own(bank, currency, amount))));
+    withdrawn.forEach(
+        (currency, byBank) ->
+            byBank.forEach(
+                (bank, amount) -> notes.add(DefaultNotes.withdrawn(bank, currency, amount))));
     countedNs.forEach((currency, atNs) -> notes.add(DefaultNotes.counted(currency, atNs)));
     overdue.forEach(bank -> notes.add(DefaultNotes.overdue(bank)));
     return notes;
@@ -212,6 +220,11 @@ public final class DefaultBook {
   /** See {@link DefaultNotes#own}; by bank. */
   public Map<String, Long> own(String currency) {
     return Collections.unmodifiableMap(own.getOrDefault(currency, Map.of()));
+  }
+
+  /** See {@link DefaultNotes#withdrawn}; by bank. */
+  public Map<String, Long> withdrawn(String currency) {
+    return Collections.unmodifiableMap(withdrawn.getOrDefault(currency, Map.of()));
   }
 
   /** See {@link DefaultNotes#counted}. */

@@ -19,6 +19,7 @@ public final class DefaultNotes {
   static final String DUE = "due";
   static final String ALLOTTED = "allotted";
   static final String OWN = "own";
+  static final String WITHDRAWN = "withdrawn";
   static final String COUNTED = "counted";
   static final String OVERDUE = "overdue";
   static final String DONE = "done";
@@ -95,6 +96,11 @@ public final class DefaultNotes {
   /** What a bank had paid in during a shortage and not used, when it was last {@link #counted}. */
   public static String own(String bank, String currency, long amount) {
     return OWN + ' ' + bank + ' ' + currency + ' ' + amount;
+  }
+
+  /** What a bank had been paid of its {@link #own} part, less refunds, at the same time. */
+  public static String withdrawn(String bank, String currency, long amount) {
+    return WITHDRAWN + ' ' + bank + ' ' + currency + ' ' + amount;
   }
 
   /**

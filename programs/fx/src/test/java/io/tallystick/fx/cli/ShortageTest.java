@@ -45,6 +45,10 @@ class ShortageTest extends BankedDesk {
           a stranger's credit is not shared | in nobody 5000                    | A 3600, B 2400
           a charge is shared                | charge 100                        | A 3540, B 2360
           but not by the provider           | in P 500, out B 2400, charge 100  | A 3500, B 0, P 500
+          a refunded share stays a share    | out A 3600, reject, charge 100    | A 3540, B 2360
+          and ranks after a provider        | out A 3600, reject, charge 5000, in P 9000 | A 600, B 400, P 9000
+          a refunded pay-in stays its own   | in P 500, out P 500, reject, charge 100 | A 3540, B 2360, P 500
+          a refund of both, counted between | in A 1000, out A 4600, allot, reject, allot, charge 100 | A 4540, B 2360
           """)
   void theCashIsShared(String name, String events, String payable) throws IOException {
     closeWithDShort();
@@ -56,6 +60,7 @@ class ShortageTest extends BankedDesk {
         case "in" -> payIn(words[1], "HKD", Long.parseLong(last));
         case "out" -> approved("member pay-out %s HKD %s --reference o".formatted(words[1], last));
         case "reject" -> approved("bank order reject o");
+        case "allot" -> desk().defaults().payOuts().allot();
         case "charge" -> entry("HKD", "D", Long.parseLong(last), "CHARGE//C1");
         case "cover" ->
             approved(

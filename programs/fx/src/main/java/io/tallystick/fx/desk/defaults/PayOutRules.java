@@ -148,7 +148,7 @@ public final class PayOutRules {
       String bank = stake.bank();
       long unshared = Math.max(stake.ownFree(), paid.getOrDefault(bank, 0L));
       long share = Math.max(0, division.shares.get(bank) - unshared);
-      if (share != stake.allotted()) {
+      if (share != book.allotments(currency).getOrDefault(bank, 0L)) {
         entries.note(DefaultNotes.allotted(bank, currency, share));
       }
     }
@@ -259,7 +259,8 @@ public final class PayOutRules {
               balance,
               Math.min(balance, needed.of(bank, currency, through)),
               own.of(bank),
-              book.allotments(currency).getOrDefault(bank, 0L)));
+              book.allotments(currency).getOrDefault(bank, 0L)
+                  + own.refunded().getOrDefault(bank, 0L)));
     }
     long cash = funds.cash.get(currency);
     return new Division(stakes, ProRata.covers(cash, stakes), ProRata.payOuts(cash, stakes), own);
