@@ -116,9 +116,25 @@ final class Clerk {
           when(givesUpOn(dialog, dialog.argument(0)), complete(dialog));
       case "member draw" -> when(givesUpOn(dialog, dialog.argument(0)), dialog);
       case "member suspend" -> when(world.fault(20), complete(dialog));
+      case "default reinstate" -> when(!world.isCalm() || isNoLossAhead(), complete(dialog));
       case "default cover" -> cover(dialog);
       default -> Optional.of(complete(dialog));
     };
+  }
+
+  /**
+   * Two banks that never pay would otherwise be reinstated in turn, and share each other's loss.
+   */
+  private boolean isNoLossAhead() {
+    return Scheme.MEMBERS.stream()
+        .allMatch(
+            member ->
+                Program.FX.currencies.stream()
+                    .allMatch(
+                        currency ->
+                            auditor.deskBalance(member, currency) >= 0
+                                && auditor.balance("fx-owes", member, currency) == 0
+                                && auditor.balance("fx-share", member, currency) == 0));
   }
 
   private Dialog complete(Dialog dialog) {

@@ -4,6 +4,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.HistoryRead;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -41,7 +42,7 @@ enum Defect {
           : row;
     }
   },
-  /** The queue does not see the desk's defaults. */
+  /** A suspension pays a cent of the bank's balance in the queue out. */
   QUEUE_PAYS_THE_DEFAULTER(Check.NO_DEFAULTER_IS_PAID) {
     @Override
     void after(Posting row, Ledger ledger) {
@@ -64,9 +65,7 @@ enum Defect {
   HOLDS_ARE_NOT_FOUND(Check.APPROVED_SALES_CLEAR) {
     @Override
     Balances read(String account, Balances real) {
-      return account.startsWith("suspended:")
-          ? new Balances(0, 0, 0, 1)
-          : account.startsWith("tok:") ? Balances.ZERO : real;
+      return account.startsWith("suspended:") ? new Balances(0, 0, 0, 1) : real;
     }
   },
   /** Every scheme fee is a cent too high. */
@@ -78,7 +77,7 @@ enum Defect {
           : row;
     }
   },
-  /** The return of collateral moves no money. */
+  /** Collateral looks empty, so it can be neither drawn nor returned. */
   COLLATERAL_IS_STRANDED(Check.WINDS_UP) {
     @Override
     Balances read(String account, Balances real) {
@@ -145,8 +144,8 @@ enum Defect {
       }
 
       @Override
-      public Map<String, Balances> cardholderBalances(Collection<String> accounts) {
-        return altered(super.cardholderBalances(accounts));
+      public void histories(List<HistoryRead> reads) {
+        super.histories(Defect.this == HOLDS_ARE_NOT_FOUND ? List.of() : reads);
       }
 
       private Map<String, Balances> altered(Map<String, Balances> balances) {
