@@ -76,6 +76,7 @@ export function consequences(row) {
 export function failureText(output) {
   if (/\brole_missing\b/.test(output)) return 'Your key lacks the role for this step.';
   const text = output.replace(/\s*See: \.\/tallystick .*/g, '').replace(/^(tallystick|cards|fx): /gm, '').replace(/^[a-z]+(_[a-z]+)+: /gm, '')
-    .replace('confirm it with --rates-checked', 'accept it with the box above').trim();
+    .replace('confirm it with --rates-checked', 'accept it with the box above')
+    .replace('confirm with --leave-balances', 'confirm with the box above').trim();
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -253,14 +253,14 @@ final class Clerk {
 
   private Optional<Dialog> writeOff(Dialog dialog) {
     String defaulter = dialog.argument(0);
-    if (!dialog.hasArgument("--leave-balances")) {
+    if (!dialog.asksFor("--leave-balances")) {
       return when(givesUpOn(dialog, defaulter), dialog);
     }
     boolean isWanted = givesUpOn(dialog, defaulter) && world.chance(30);
     if (isWanted) {
       auditor.allowToKeepBalances(defaulter);
     }
-    return when(isWanted, dialog);
+    return when(isWanted, dialog.with("--leave-balances", "yes"));
   }
 
   private Optional<Dialog> cover(Dialog dialog) {

@@ -16,6 +16,7 @@ import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Field;
 import io.tallystick.program.console.action.Term;
+import io.tallystick.program.ledger.Codes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
         yield task;
       }
       case SHARE_LOSS -> task.or(label, shareLoss(step.debt().orElseThrow()));
-      case WRITE_OFF -> task.or(label, writeOff(step));
+      case WRITE_OFF -> task.or(label, writeOff(step.debt().orElseThrow()));
       case FUND_PROVIDER -> {
         actions.addProviderPayIn(task, providers(), step.debt().orElseThrow().currency());
         yield task;
@@ -98,39 +99,49 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
                     + loss.phrase()
                     + ", in proportion to their trades with it: "
                     + new OrderEffects(day).shares(bank(), debt.currency(), debt.unshared())
-                    + " Whatever it pays in later returns to them.",
+                    + " Whatever it pays in later returns to them."
+                    + (defaulter.unsold().isEmpty()
+                        ? ""
+                        : " A cover could still sell its " + unsold() + '.'),
                 fx("default", "share-loss", bank(), debt.currency())),
             "share-loss " + bank() + ' ' + debt.currency() + ' ' + loss.number().toPlainString())
         .books(Term.marker(Code.SHARES_SHOWN, "shares in " + debt.currency() + ": ", ""))
         .drastic();
   }
 
-  private Action writeOff(Step step) {
-    Debt debt = step.debt().orElseThrow();
+  private Action writeOff(Debt debt) {
     String currency = debt.currency();
     Cell loss = day.money(debt.unrecovered(), currency);
-    String left =
-        defaulter.unsold().entrySet().stream()
-            .map(
-                one ->
-                    " %s keeps %s %s."
-                        .formatted(bank(), one.getKey(), one.getValue().toPlainString()))
-            .collect(Collectors.joining());
+    Action action =
+        new Action(
+            "Write off " + currency,
+            "Ends the claims of %s against %s, for good: %s"
+                .formatted(loss.phrase(), bank(), new OrderEffects(day).losses(bank(), currency)),
+            fx("default", "write-off", bank(), currency));
+    if (!defaulter.unsold().isEmpty()) {
+      action =
+          action.asks(
+              Field.flag(
+                  "--leave-balances", "Let " + bank() + " keep its unsold " + unsold(), false));
+    }
     Order order =
         new Order.WriteOff(
             bank(), currency, loss.number(), defaulter.unsold(), new Order.Serial(0, ""));
-    return order(
-            new Action(
-                "Write off " + currency,
-                "Ends the claims of %s against %s, for good: %s%s"
-                    .formatted(
-                        loss.phrase(),
-                        bank(),
-                        new OrderEffects(day).losses(bank(), currency),
-                        left),
-                step.words()),
-            order.note().substring(0, order.note().indexOf(" as order ")))
-        .drastic();
+    return order(action, order.note().substring(0, order.note().indexOf(" as order "))).drastic();
+  }
+
+  /** The bank's long balances as a phrase. */
+  private String unsold() {
+    return defaulter.unsold().entrySet().stream()
+        .map(
+            one ->
+                day.money(
+                        one.getValue()
+                            .movePointRight(day.rules().scales().of(one.getKey()))
+                            .longValueExact(),
+                        one.getKey())
+                    .phrase())
+        .collect(Collectors.joining(" and "));
   }
 
   /**
@@ -143,7 +154,8 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
         .books(
             Term.marker(Code.DEFAULT_ORDER, note + " as order ", ""),
             Term.approval(Code.DEFAULT_APPROVAL, Accounts.TURNED),
-            Term.routine(Code.DEFAULT_APPROVAL));
+            Term.routine(Code.DEFAULT_APPROVAL),
+            Term.routine(Codes.EVIDENCE));
   }
 
   private Action cover(Offer offer) {

@@ -252,6 +252,18 @@ class DefaultCommandsTest {
   }
 
   @Test
+  void theButtonLeavesUnsoldBalancesOnlyIfItsBoxIsTicked() {
+    approved("suspend D");
+    assertThat(button("Share the loss in USD").effect()).contains("still sell its 100.00 EUR");
+    press(button("Share the loss in USD"));
+    ledger.approveAll();
+    run("settle");
+
+    assertThat(button("Write off USD").words()).doesNotContain("--leave-balances");
+    assertThat(press(button("Write off USD").with("--leave-balances", "yes"))).contains("waits");
+  }
+
+  @Test
   void aValueDateWithoutHoursIsOpenedAndClosedByButtons() throws IOException {
     capture("5,A,B,buy,EUR,USD,10,11,1.1", "5,B,A,sell,EUR,USD,10,11,1.1");
     now = now.plusSeconds(86_400);

@@ -175,12 +175,17 @@ class ShortageTest extends BankedDesk {
   void aWriteOffLeavesBalancesOnlyIfTheApproverSeesThem() throws IOException {
     closeWithDShort();
     approved("default suspend D");
+    ok("default share-loss D HKD");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().startsWith("D still has SGD 10000.00"));
     assertThat(approved("default share-loss D HKD")).contains("write-off D HKD --leave-balances");
     assertThat(refused("default write-off D HKD")).contains("balances_unsold", "SGD 10000.00");
 
     ok("default write-off D HKD --leave-balances");
     assertThat(ledger.awaitingApproval().get(0).note())
         .startsWith("write-off D HKD 54000.00 leaving SGD 10000.00 to D as order");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().startsWith("D keeps SGD 10000.00"));
     ledger.approveAll();
     approved("default reinstate D");
     assertThat(payable("SGD")).isEqualTo("D 10000");
