@@ -88,6 +88,16 @@ final class CbprOrdersTest {
         /* isCompany= */ false);
   }
 
+  @Test
+  void theApproverOfAReturnIsWarnedOfAnEqualManualPayIn() throws IOException {
+    bank.money.type("NORTH", 11_00, "EUR", "in-1");
+    credit("<Pty><Nm>Bakery</Nm>" + ADDRESS + "</Pty>");
+
+    returned(Counterparty.UNKNOWN);
+
+    assertThat(evidence).contains("may be the manual pay-in NORTH/in-1");
+  }
+
   @ParameterizedTest
   @CsvSource({"out-1, out-1", "123456789012345/7, 123456789012345.7", "/a//ü_, .a/.u."})
   void aPayOutNamesTheReleaseInForce(String reference, String sent) throws IOException {

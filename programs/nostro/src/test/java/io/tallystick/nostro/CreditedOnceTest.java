@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.ManualPayIn;
 import io.tallystick.nostro.ledger.NostroFunds;
 import io.tallystick.nostro.ledger.OpenItems;
 import io.tallystick.nostro.load.BankFileLoading;
@@ -105,12 +104,13 @@ final class CreditedOnceTest {
         .hasMessageContaining("its report has replaced the pay-in in-1");
   }
 
-  @Test
-  void aStatementThatComesDaysLateStillFindsThePayIn() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "8"})
+  void aStatementOrABookingThatComesDaysLateStillFindsThePayIn(String day) throws IOException {
     bank.money.type("NORTH", AMOUNT, "EUR", "in-1");
     bank.passTo(9);
 
-    report("NORTH");
+    bank.load(statement(day, 100, 150, day + " C50 NORTH B1"));
 
     assertThat(bank.has("NORTH")).isEqualTo(AMOUNT);
     assertThat(bank.item(AMOUNT).what()).contains("possible duplicate");
@@ -150,10 +150,10 @@ final class CreditedOnceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void twoPeopleConfirmAFurtherEqualPayment(boolean isBooked) throws IOException {
+  @CsvSource({"-, true", "-, false", "NORTH, true", "NORTH, false"})
+  void twoPeopleConfirmAFurtherEqualPayment(String payer, boolean isBooked) throws IOException {
     bank.requestPayIn("NORTH", AMOUNT, "in-1");
-    report("-");
+    report(payer);
     if (isBooked) {
       bank.ledger.approveAll();
       assertThatThrownBy(() -> bank.decisions().assign(item(), "NORTH"))
@@ -165,6 +165,17 @@ final class CreditedOnceTest {
     assertThat(evidence()).contains("Possible duplicate: NORTH also gets this amount");
     assertThat(bank.ledger.approveAll()).containsOnly("created");
     assertThat(bank.has("NORTH")).isEqualTo(2 * AMOUNT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SOUTH", "NETWORK"})
+  void theApproverIsWarnedIfThePayInsMoneyMayGoElsewhere(String owner) throws IOException {
+    bank.money.type("NORTH", AMOUNT, "EUR", "in-1");
+    report("-");
+
+    bank.decisions().assign(item(), owner);
+
+    assertThat(evidence()).contains("may be the manual pay-in NORTH/in-1");
   }
 
   @Test
@@ -275,18 +286,11 @@ final class CreditedOnceTest {
       case 3 -> report(payer);
       case 4 -> bank.load(notice("910", "B1", "50,", payer.equals("-") ? "" : ":52A:NORTATWW"));
       case 5 -> open.forEach(one -> bank.decisions().match(one.name(), List.of("in-1")));
-      // To assign a listed duplicate of a booked pay-in is to state that it is a further payment.
-      case 6 ->
-          open.stream()
-              .filter(one -> one.member().isEmpty() || isAllWaiting())
-              .forEach(one -> bank.decisions().assign(one.name(), "NORTH"));
+      case 6 -> open.forEach(one -> bank.decisions().assign(one.name(), "NORTH"));
       case 7 -> waiting.stream().skip(random.nextInt(2)).limit(1).forEach(bank.ledger::approve);
       case 8 -> waiting.stream().skip(random.nextInt(4)).limit(1).forEach(bank.ledger::decline);
       default -> bank.ledger.expireAll();
     }
   }
 
-  private boolean isAllWaiting() {
-    return items(bank.ledger).bank().manualPayIns(AMOUNT).stream().allMatch(ManualPayIn::isWaiting);
-  }
 }

@@ -39,7 +39,7 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
           .filter(line -> line.rest() > 0 && line.share() == line.payable())
           .forEach(line -> tasks.add(withheld(line)));
       if (plan.missing() > 0) {
-        tasks.add(cashMissing(plan));
+        tasks.addAll(cashMissing(plan));
       }
     }
     day.payOuts().returns().forEach(payment -> tasks.add(approved(payment)));
@@ -224,18 +224,35 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
         .see(member, Address.of(Links.MEMBERS, member));
   }
 
-  private Task cashMissing(PayOutPlan.Plan plan) {
+  /** Drawn collateral is the scheme's own cash on another account, so the network owes only the rest. */
+  private List<Task> cashMissing(PayOutPlan.Plan plan) {
     String currency = plan.currency();
+    long drawn = day.nostros().drawsToTransfer(currency);
+    List<Task> tasks = new ArrayList<>();
+    if (drawn > 0) {
+      tasks.add(
+          new Task(
+              Tone.BAD,
+              "Transfer " + Cell.money(drawn, currency).phrase() + " of drawn collateral",
+              "Pay-outs wait for it. Have the bank transfer it from the collateral account to the settlement account, and match both entries with the draw."));
+    }
+    if (plan.missing() > drawn) {
+      tasks.add(networkPayIn(currency, plan.missing() - drawn));
+    }
+    return tasks;
+  }
+
+  private Task networkPayIn(String currency, long missing) {
     Task task =
         new Task(
             Tone.BAD,
-            "The bank lacks " + Cell.money(plan.missing(), currency).phrase() + " for pay-outs",
+            "The bank lacks " + Cell.money(missing, currency).phrase() + " for pay-outs",
             "Creditors share what is there, and get the rest once the network has paid this in.");
     if (day.networkClears(currency)) {
       actions.addPayIn(
           task,
-          new CardPayments.Payment(MemberName.NETWORK, currency, plan.missing(), "cash"),
-          actions.takeWaiting(MemberName.NETWORK, currency, plan.missing()));
+          new CardPayments.Payment(MemberName.NETWORK, currency, missing, "cash"),
+          actions.takeWaiting(MemberName.NETWORK, currency, missing));
     }
     return task;
   }

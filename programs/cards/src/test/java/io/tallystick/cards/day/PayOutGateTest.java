@@ -174,6 +174,21 @@ class PayOutGateTest {
   }
 
   @Test
+  void theNetworkIsNotAskedForDrawnCollateralThatTheBankHasYetToTransfer() throws IOException {
+    day.approved("member pay-in B EUR 300 --collateral --reference pledge");
+    BankDay bank = fundAtTheBank();
+    day.owe("B", "A", 300_00, "EUR");
+    bank.charge("EUR", 25_00);
+    bank.close();
+    day.settle();
+    day.press("Draw collateral");
+    approveOrders();
+
+    assertThat(day.now())
+        .contains("Transfer 300.00 EUR of drawn collateral", "The bank lacks 25.00 EUR");
+  }
+
+  @Test
   void anOrderThatAChargeOvertakesIsWithdrawnAndPaidInParts() throws IOException {
     BankDay bank = fundAtTheBank();
     day.settle();

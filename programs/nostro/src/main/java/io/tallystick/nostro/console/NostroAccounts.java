@@ -147,6 +147,14 @@ public final class NostroAccounts {
     return openItems(nostro).bank().manualPayIns(amount);
   }
 
+  /** Minor units of drawn collateral that have yet to reach the settlement account. */
+  public long drawsToTransfer(String currency) {
+    return tables
+        .payingFrom(currency, Nostro.Use.SETTLEMENT)
+        .map(nostro -> openItems(nostro).bank().drawsToTransfer())
+        .orElse(0L);
+  }
+
   List<Item> items(Nostro nostro) {
     return openItems(nostro).list().stream().map(item -> new Item(nostro, item)).toList();
   }

@@ -127,7 +127,8 @@ public final class Returns {
 
     @Override
     public Evidence evidence() {
-      return ReturnPayee.evidence(order, credit(items, name).party());
+      Evidence payee = ReturnPayee.evidence(order, credit(items, name).party());
+      return items.bank().warnOfPayIns(payee, order.amount(), PaymentOrder.PAYER);
     }
 
     @Override

@@ -16,15 +16,18 @@ import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The ledger's view of one nostro account. Members' money is not kept by bank account, so it is
@@ -32,6 +35,9 @@ import java.util.Optional;
  * thread-safe.
  */
 public final class BankLedger {
+  /** How long a credit of the bank refuses an equal manual pay-in. */
+  private static final Duration LAG = Duration.ofDays(5);
+
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final Ledger ledger;
@@ -193,7 +199,23 @@ public final class BankLedger {
 
   /** The manual pay-ins that a credit of this amount may repeat, booked ones first. */
   public List<ManualPayIn> manualPayIns(long amount) {
-    return duplicates().manualPayIns(any -> true, amount, LocalDate.EPOCH);
+    return duplicates().manualPayIns(any -> true, amount);
+  }
+
+  /**
+   * Warns the approver if a credit that goes to another payee may be a member's manual pay-in,
+   * which would then stand without its money.
+   */
+  public Evidence warnOfPayIns(Evidence evidence, long amount, String payee) {
+    String payIns =
+        duplicates().manualPayIns(member -> !member.equals(payee), amount).stream()
+            .map(ManualPayIn::name)
+            .collect(Collectors.joining(", "));
+    return payIns.isEmpty()
+        ? evidence
+        : evidence.and(
+            "Warning: this credit may be the manual pay-in %s, which no entry of the bank is matched with. If it is, the member keeps the amount although the money goes elsewhere."
+                .formatted(payIns));
   }
 
   /**
@@ -217,7 +239,7 @@ public final class BankLedger {
     }
     Id id = money.payInId(member, nostro.currency(), reference);
     List<Posting> rows = duplicates.supersede(member, amount, one -> !one.isPayIn(), id);
-    long sinceNs = register.catchUp().readToNs() - DuplicateCredits.LAG.toNanos();
+    long sinceNs = register.catchUp().readToNs() - LAG.toNanos();
     register.books().payments().stream()
         .filter(one -> one.place().isOfMember() && one.placement().subject().equals(member))
         .filter(one -> one.amount() == amount && isRecent(one, sinceNs))
@@ -260,6 +282,12 @@ public final class BankLedger {
       register.catchUp();
     }
     return unmatched(typed);
+  }
+
+  /** Minor units of drawn collateral that no entry of this account is matched with. */
+  public long drawsToTransfer() {
+    long atNs = register.catchUp().readToNs();
+    return unmatched(money.draws(nostro, firstNs(), atNs)).stream().mapToLong(Typed::amount).sum();
   }
 
   private List<Typed> unmatched(List<Typed> typed) {

@@ -15,7 +15,6 @@ import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -39,9 +38,6 @@ import java.util.function.Predicate;
  * <p>All answers are as of one moment, until {@link #readAgain}. Not thread-safe.
  */
 final class DuplicateCredits {
-  /** Maximum time between a manual pay-in and the bank's booking. */
-  static final Duration LAG = Duration.ofDays(5);
-
   /** A request waits for at most 30 days, and a repeat announces it again once a day. */
   private static final long ANNOUNCED_NS = Duration.ofDays(31).toNanos();
 
@@ -116,17 +112,14 @@ final class DuplicateCredits {
 
   /**
    * The manual pay-ins that a credit of this amount may repeat, booked ones first. A declined or
-   * expired request is none of them.
-   *
-   * @param day of the bank's entry; a booked pay-in counts from {@link #LAG} before it
+   * expired request is none of them. A booked one counts until it is matched or cancelled, since its money
+   * may arrive at any time.
    */
-  List<ManualPayIn> manualPayIns(Predicate<String> members, long amount, LocalDate day) {
+  List<ManualPayIn> manualPayIns(Predicate<String> members, long amount) {
     read();
-    long since = day.atStartOfDay(nostro.zone()).minus(LAG).toEpochSecond();
     List<ManualPayIn> all = new ArrayList<>();
     booked.getOrDefault(amount, List.of()).stream()
         .filter(one -> members.test(one.member()) && isUnmatched.test(one))
-        .filter(one -> Duration.ofNanos(one.timestampNs()).toSeconds() >= since)
         .forEach(one -> all.add(new ManualPayIn(one.member(), one.reference(), false)));
     List<CreditRequest> requests =
         unsettled(amount, one -> one.isPayIn() && members.test(one.member()));

@@ -142,9 +142,8 @@ final class EntryClassifier {
    * @param payer empty if the credit names no member
    */
   private List<String> typedBy(String payer, Report credit) {
-    LocalDate day = LocalDate.ofEpochDay(credit.earliestDay());
     return duplicates
-        .manualPayIns(member -> payer.isEmpty() || payer.equals(member), credit.amount(), day)
+        .manualPayIns(member -> payer.isEmpty() || payer.equals(member), credit.amount())
         .stream()
         .map(ManualPayIn::member)
         .toList();

@@ -72,17 +72,11 @@ public final class ItemDecisions {
             ItemKind.GAP,
             ItemKind.DIFFERENCE);
     Placement to = owner(member.toUpperCase(Locale.ROOT));
-    // An item that is listed as a possible duplicate has warned the operator of a booked pay-in.
-    boolean isWarned =
-        finding
-            .payment()
-            .map(one -> one.placement().atOnce())
-            .equals(Optional.of(Placement.of(Place.SUSPENSE, to.subject())));
     return requests.submit(
         finding.item().name() + " assigned to " + member.toUpperCase(Locale.ROOT),
-        assignment(finding, member),
+        assignment(finding, member, finding.item().amount()),
         rows -> {
-          rows.sameAs(payIn -> !isFurther && (payIn.isWaiting() || !isWarned));
+          rows.sameAs(payIn -> !isFurther);
           if (finding.item().kind() == ItemKind.DIFFERENCE) {
             rows.useDifference();
             rows.money(finding.item().amount(), Placement.of(Place.HELD, ""), to);
@@ -116,7 +110,7 @@ public final class ItemDecisions {
     long signed = item.amount() < 0 ? -part : part;
     return requests.submit(
         "part of " + item.name() + " assigned to " + member.toUpperCase(Locale.ROOT),
-        assignment(finding, member).typed("Amount", text(part), ENTRY, text(item.amount())),
+        assignment(finding, member, signed).typed("Amount", text(part), ENTRY, text(item.amount())),
         rows -> {
           rows.sameAs(payIn -> !isFurther);
           rows.move(rows.payment(finding), new Placement(Place.CLOSED, "", "split", false));
@@ -128,9 +122,10 @@ public final class ItemDecisions {
         });
   }
 
-  private Evidence assignment(Finding finding, String member) {
+  private Evidence assignment(Finding finding, String member, long amount) {
     OpenItem item = items.worded(finding);
-    return original(item).typed("Member", member.toUpperCase(Locale.ROOT), ENTRY, item.member());
+    String owner = member.toUpperCase(Locale.ROOT);
+    return items.bank().warnOfPayIns(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
   }
 
   /** What the bank has reported, since the rows of a decision name an item only by its key. */

@@ -13,7 +13,6 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +106,7 @@ final class ItemRequests {
     DuplicateCredits duplicates = items.bank().duplicates();
     duplicates.announce(credit);
     for (ManualPayIn twin :
-        duplicates.manualPayIns(credit.member()::equals, credit.amount(), LocalDate.EPOCH)) {
+        duplicates.manualPayIns(credit.member()::equals, credit.amount())) {
       if (!rows.isSameAs(twin)) {
         rows.show(
             evidence ->
