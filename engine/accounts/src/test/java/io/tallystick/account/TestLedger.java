@@ -7,6 +7,7 @@ import io.tallystick.ledger.LedgerReads;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.ledger.guard.GuardView;
+import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
@@ -209,6 +210,7 @@ public final class TestLedger {
     private long aheadNanos;
     private TallystickException refusal;
     private int lookups;
+    private volatile int format = GroupFormat.NEWEST;
 
     public Node() {
       this(1);
@@ -216,6 +218,16 @@ public final class TestLedger {
 
     public Node(int number) {
       this.number = number;
+    }
+
+    /** Sets the newest format that all nodes of its group can read. */
+    public void groupReads(int newest) {
+      format = newest;
+    }
+
+    @Override
+    public boolean allows(int version) {
+      return version <= format;
     }
 
     /** Holds everything that it submits from now on. */

@@ -292,5 +292,4 @@ final class CreditedOnceTest {
       default -> bank.ledger.expireAll();
     }
   }
-
 }

@@ -224,7 +224,10 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
         .see(member, Address.of(Links.MEMBERS, member));
   }
 
-  /** Drawn collateral is the scheme's own cash on another account, so the network owes only the rest. */
+  /**
+   * Drawn collateral is the scheme's own cash on another account, so the network owes only the
+   * rest.
+   */
   private List<Task> cashMissing(PayOutPlan.Plan plan) {
     String currency = plan.currency();
     long drawn = day.nostros().drawsToTransfer(currency);

@@ -24,7 +24,7 @@ record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
     WindowPages windows = new WindowPages(day);
     PageContent page =
         new PageContent("Now", day.clock())
-            .allTasks(new ClearingTasks(day).all())
+            .allTasks(new ClearingTasks(day).all(), day.ledger().approvalPolicy())
             .row(tiles(files))
             .row(windows.timeline(midnight))
             .row(windows.latestNets(), new MemberPages(day).caps())

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  */
 public final class EarlierCredits {
   private static final int ROWS_MAX = 5_000;
+  private static final String WAITING = "awaits approval";
 
   private final List<WaitingRow> waiting;
   private final List<Settled> booked;
@@ -45,12 +46,16 @@ public final class EarlierCredits {
     this.clock = clock;
   }
 
+  private static boolean isReported(String note) {
+    return note.startsWith("bank:");
+  }
+
   /** Newest first. */
   private Stream<Credit> of(String account) {
     return Stream.concat(
         waiting.stream()
             .filter(row -> row.credit().equals(account))
-            .map(row -> new Credit(row.amount(), row.note(), "awaits approval")),
+            .map(row -> new Credit(row.amount(), row.note(), WAITING)),
         booked.stream()
             .filter(row -> row.movement().credit().equals(account))
             .map(
@@ -90,6 +95,11 @@ public final class EarlierCredits {
   public List<RequestRemark> repeats(WaitingRow request, String account, long amount) {
     return of(account)
         .filter(other -> other.amount == amount && !other.note.equals(request.note()))
+        // A decision on the bank's entry excludes a waiting pay-in, or its evidence warns of it.
+        .filter(
+            other ->
+                !other.state.equals(WAITING)
+                    || !(isReported(other.note) || isReported(request.note())))
         .limit(1)
         .map(
             twin ->

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.program.console.action.Action;
+import io.tallystick.program.ledger.ApprovalPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -46,9 +47,18 @@ public final class PageContent {
     return this;
   }
 
-  /** Adds all tasks of the program. Only such a page says that nothing needs attention. */
-  public PageContent allTasks(Collection<Task> all) {
+  /**
+   * Adds all tasks of the program, and one for a flaw of the policy. Only such a page says that
+   * nothing needs attention.
+   */
+  public PageContent allTasks(Collection<Task> all, ApprovalPolicy policy) {
     hasAllTasks = true;
+    policy
+        .flaw()
+        .ifPresent(
+            flaw ->
+                tasks.add(
+                    new Task(Tone.BAD, "The approval policy is unsafe", "Cause: " + flaw.text())));
     return tasks(all);
   }
 

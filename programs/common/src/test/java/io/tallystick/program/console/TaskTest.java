@@ -2,11 +2,20 @@ package io.tallystick.program.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.WaitingRow;
+import io.tallystick.program.memory.InMemoryLedger;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TaskTest {
+  private static final PageClock CLOCK = new PageClock(Instant.EPOCH, ZoneOffset.UTC);
+
   @Test
   void usersTextStaysOneWordOfACommand() {
     Task task =
@@ -14,6 +23,25 @@ class TaskTest {
     assertThat(task.toJson(List.of("--url", "http://127.0.0.1:8081")).findValuesAsText("line"))
         .containsExactly(
             "./tallystick fx --folder 'Anna'\\''s desk; $x' '' --url http://127.0.0.1:8081");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pay-in w-2 by anna, 2", "bank: f79e matched with w-1 by anna, 0"})
+  void onlyWaitingManualPayInsRepeatEachOther(String note, int warnings) {
+    List<WaitingRow> waiting =
+        List.of(
+            new WaitingRow(1, "A", 700, "pay-in w-1 by anna"), new WaitingRow(1, "A", 700, note));
+    assertThat(
+            new EarlierCredits(InMemoryLedger.unsigned(any -> true), waiting, 1, CLOCK).repeats())
+        .hasSize(warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "100000, 1"})
+  void anUnsafePolicyNeedsAttention(long approvalsAbove, int tasks) {
+    ApprovalPolicy policy = new ApprovalPolicy(true, 1, approvalsAbove, 1, Map.of());
+    PageContent page = new PageContent("Now", CLOCK).allTasks(List.of(), policy);
+    assertThat(page.toJson(Address.parse("now"), List.of()).path("tasks")).hasSize(tasks);
   }
 
   @Test

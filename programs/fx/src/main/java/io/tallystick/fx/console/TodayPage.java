@@ -19,7 +19,7 @@ record TodayPage(DeskDay day) {
     TradeTables trades = new TradeTables(day);
     return new PageContent("Now", day.clock())
         .subtitle("Value date " + date + " is " + state(date) + '.')
-        .allTasks(new DeskTasks(day).all())
+        .allTasks(new DeskTasks(day).all(), day.ledger().approvalPolicy())
         .row(tiles(date))
         .row(
             funding

@@ -112,8 +112,8 @@ final class DuplicateCredits {
 
   /**
    * The manual pay-ins that a credit of this amount may repeat, booked ones first. A declined or
-   * expired request is none of them. A booked one counts until it is matched or cancelled, since its money
-   * may arrive at any time.
+   * expired request is none of them. A booked one counts until it is matched or cancelled, since
+   * its money may arrive at any time.
    */
   List<ManualPayIn> manualPayIns(Predicate<String> members, long amount) {
     read();

@@ -125,7 +125,9 @@ public final class ItemDecisions {
   private Evidence assignment(Finding finding, String member, long amount) {
     OpenItem item = items.worded(finding);
     String owner = member.toUpperCase(Locale.ROOT);
-    return items.bank().warnOfPayIns(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
+    return items
+        .bank()
+        .warnOfPayIns(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
   }
 
   /** What the bank has reported, since the rows of a decision name an item only by its key. */

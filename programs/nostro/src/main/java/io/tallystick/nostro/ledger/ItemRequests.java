@@ -105,8 +105,7 @@ final class ItemRequests {
   private List<Posting> withoutDuplicates(CreditRequest credit, ItemRows rows) {
     DuplicateCredits duplicates = items.bank().duplicates();
     duplicates.announce(credit);
-    for (ManualPayIn twin :
-        duplicates.manualPayIns(credit.member()::equals, credit.amount())) {
+    for (ManualPayIn twin : duplicates.manualPayIns(credit.member()::equals, credit.amount())) {
       if (!rows.isSameAs(twin)) {
         rows.show(
             evidence ->
