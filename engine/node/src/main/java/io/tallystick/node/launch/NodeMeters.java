@@ -178,7 +178,7 @@ final class NodeMeters {
     gauge(
         registry,
         "tallystick.accounts.passed",
-        "single-transfer requests passed on by them",
+        "single-transfer requests passed on by the actors of ordinary accounts on this node",
         actors::passed);
     gauge(
         registry,
