@@ -173,6 +173,7 @@ class ShortageTest extends BankedDesk {
 
   @Test
   void aWriteOffLeavesBalancesOnlyIfTheApproverSeesThem() throws IOException {
+    approved("queue pay-in D SGD 500 --reference in");
     closeWithDShort();
     approved("default suspend D");
     ok("default share-loss D HKD");
@@ -185,7 +186,8 @@ class ShortageTest extends BankedDesk {
     assertThat(ledger.awaitingApproval().get(0).note())
         .startsWith("write-off D HKD 54000.00 leaving SGD 10000.00 to D as order");
     assertThat(ledger.awaitingApproval())
-        .anyMatch(row -> row.note().startsWith("D keeps SGD 10000.00"));
+        .anyMatch(row -> row.note().startsWith("D keeps SGD 10000.00"))
+        .anyMatch(row -> row.note().contains("D has SGD 500.00 in the payment queue"));
     ledger.approveAll();
     approved("default reinstate D");
     assertThat(payable("SGD")).isEqualTo("D 10000");

@@ -146,7 +146,8 @@ public final class DefaultProcedure {
         : request(
             new Order.ShareLoss(
                 bank, currency, desk.units(debt, currency), serial(bank, reference)),
-            ofUnsold(bank, "%s still has %s, which a cover could sell to reduce the loss."));
+            orders.warningOfBalances(
+                bank, "%s still has %s, which a cover could sell to reduce the loss."));
   }
 
   /**
@@ -168,21 +169,8 @@ public final class DefaultProcedure {
                 desk.units(open, currency),
                 leavesBalances ? orders.unsold(bank) : new TreeMap<>(),
                 serial(bank, reference)),
-            ofUnsold(
+            orders.warningOfBalances(
                 bank, "%s keeps %s, which a cover could sell for the members who bear its loss."));
-  }
-
-  /**
-   * Warns the second person of each long balance that the bank still has.
-   *
-   * @param sentence a format for the bank and the amount
-   */
-  private Evidence ofUnsold(String bank, String sentence) {
-    return new Evidence(
-        orders.unsold(bank).entrySet().stream()
-            .map(one -> desk.text(one.getKey(), desk.minor(one.getValue(), one.getKey())))
-            .map(amount -> sentence.formatted(bank, amount))
-            .toList());
   }
 
   /** Sells a suspended bank's long balance for the currency that it owes. */

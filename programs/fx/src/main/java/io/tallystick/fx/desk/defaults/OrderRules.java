@@ -15,11 +15,14 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Treasury;
+import io.tallystick.queue.settle.chain.QueueAccounts;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -233,6 +236,30 @@ final class OrderRules {
     book.claims(bank, currency)
         .forEach(claim -> entries.note(DefaultNotes.claim(claim.writeOff())));
     return entries;
+  }
+
+  /**
+   * Warns the second person of what a bank still has at the desk and in the payment queue.
+   *
+   * @param sentence for each unsold balance; a format for the bank and the amount
+   */
+  Evidence warningOfBalances(String bank, String sentence) {
+    List<String> sentences = new ArrayList<>();
+    unsold(bank)
+        .forEach(
+            (currency, units) ->
+                sentences.add(
+                    sentence.formatted(bank, desk.text(currency, desk.minor(units, currency)))));
+    for (String currency : desk.currencies()) {
+      String account = QueueAccounts.paying(bank, currency);
+      long queued = desk.ledger().balances(List.of(account), Ledger.NOW).get(account).net();
+      if (queued > 0) {
+        sentences.add(
+            "%s has %s in the payment queue, which no cover can sell. It can take that out once it is reinstated."
+                .formatted(bank, desk.text(currency, queued)));
+      }
+    }
+    return new Evidence(sentences);
   }
 
   /** A bank's long balances that it does not owe in their own currency, in whole units. */
