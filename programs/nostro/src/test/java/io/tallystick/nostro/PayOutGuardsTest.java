@@ -37,6 +37,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Collections;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.ledger.BankTables;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -300,13 +303,12 @@ final class PayOutGuardsTest {
   void afterTheLossOfThePolicyEveryApprovalWaitsUntilItIsSetAgain() throws IOException {
     bank.load(mt940("1", "100,", "125,", ":61:DAYC25,NTRFNONREF"));
     Counterparty payer = new Counterparty("DE02120300000000202051", "", "Baker", "BYLADEM1001");
-    NostroChanges changes = new NostroChanges(bank.ledger, bank.money, currency -> 2);
     bank.ledger.setPolicy(Policy.LOST);
 
     assertThat(program.pay(PAY_OUT).outcome()).isEqualTo(PaymentOutcome.WAITING);
     assertThat(program.returns().giveBack(bank.items().get(0).name(), payer, "anna").outcome())
         .isEqualTo(PaymentOutcome.WAITING);
-    assertThat(changes.isApproved(List.of(NOSTRO), List.of(NOSTRO, row("EUR2", "77")), "1"))
+    assertThat(isApproved(List.of(NOSTRO), List.of(NOSTRO, row("EUR2", "77")), "1"))
         .isFalse();
     program.serve();
     assertThat(bank.has("NORTH")).isEqualTo(100_00);
@@ -379,22 +381,57 @@ final class PayOutGuardsTest {
         NOSTRO.openingBalance());
   }
 
+  private boolean isApproved(List<Nostro> before, List<Nostro> after, String version) {
+    return isApproved(new BankTables(before, List.of(), List.of()), new BankTables(after, List.of(), List.of()), version);
+  }
+
+  private boolean isApproved(BankTables before, BankTables after, String version) {
+    return new NostroChanges(bank.ledger, bank.money, currency -> 2).isApproved(before, after, version);
+  }
+
+  private static BankTables paying(String... accounts) {
+    List<Instruction> rows = new ArrayList<>();
+    for (String account : accounts) {
+      rows.add(new Instruction("M" + rows.size(), "EUR", "NORTATWW", "", account));
+    }
+    return new BankTables(List.of(NOSTRO), rows, List.of());
+  }
+
+  @Test
+  void aMembersNewAccountIsApprovedBesideItsOldOne() {
+    assertThat(isApproved(paying("OLD"), paying(), "1")).isTrue();
+    assertThat(isApproved(paying("OLD"), paying("NEW"), "1")).isFalse();
+    assertThat(bank.ledger.awaitingApproval())
+        .anySatisfy(row -> assertThat(row.note()).contains("M0 in EUR", ",NEW", ",OLD"));
+    bank.ledger.approveAll();
+
+    assertThat(isApproved(paying("OLD"), paying("NEW"), "1")).isTrue();
+    assertThat(isApproved(paying("OLD"), paying("OTHER"), "1")).isFalse();
+    assertThat(isApproved(paying(), paying("NEW"), "2")).isFalse();
+  }
+
+  @Test
+  void theAccountsOfManyMembersFitIntoOneRequest() {
+    String[] accounts = Collections.nCopies(1_000, "9".repeat(34)).toArray(String[]::new);
+    assertThat(isApproved(paying(), paying(accounts), "1")).isFalse();
+    assertThat(bank.ledger.awaitingApproval()).hasSizeBetween(2, 256);
+  }
+
   @Test
   void aChangeOfNostrosNeedsItsOwnApprovalAndKeepsAccountsInUse() {
-    NostroChanges changes = new NostroChanges(bank.ledger, bank.money, currency -> 2);
     List<Nostro> table = List.of(NOSTRO);
-    assertThat(changes.isApproved(table, table, "1")).isTrue();
-    assertThat(changes.isApproved(table, List.of(), "1")).isFalse();
+    assertThat(isApproved(table, table, "1")).isTrue();
+    assertThat(isApproved(table, List.of(), "1")).isFalse();
     bank.ledger.approveAll();
-    assertThat(changes.isApproved(table, List.of(), "1")).isTrue();
-    assertThat(changes.isApproved(table, List.of(), "3")).isFalse();
+    assertThat(isApproved(table, List.of(), "1")).isTrue();
+    assertThat(isApproved(table, List.of(), "3")).isFalse();
 
     program.payApproved(PAY_OUT);
 
     for (List<Nostro> next :
         List.of(List.<Nostro>of(), List.of(row("MAIN", "123")), List.of(row("EUR1", "456")))) {
-      assertThat(refusal(() -> changes.isApproved(table, next, "1"))).isEqualTo("nostro_lost");
+      assertThat(refusal(() -> isApproved(table, next, "1"))).isEqualTo("nostro_lost");
     }
-    assertThat(changes.isApproved(table, List.of(row("EUR1", "37040044/123")), "1")).isFalse();
+    assertThat(isApproved(table, List.of(row("EUR1", "37040044/123")), "1")).isFalse();
   }
 }

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Connects card clearing to its settlement banks. A process has one instance. */
 public final class CardBank implements BankProgram {
@@ -53,7 +55,10 @@ public final class CardBank implements BankProgram {
       // A server may start before its tables are loaded.
       return new BankTables(List.of(), List.of(), List.of());
     }
-    Tables tables = catalogue.latest(BANK_TABLES);
+    return ofBanks(catalogue.latest(BANK_TABLES));
+  }
+
+  private static BankTables ofBanks(Tables tables) {
     return new BankTables(tables.nostros(), tables.instructions(), tables.members().keySet());
   }
 
@@ -69,17 +74,18 @@ public final class CardBank implements BankProgram {
   }
 
   /**
-   * Puts tables in force. A change of {@code nostros} is subject to approval.
+   * Puts tables in force. A change of {@code nostros} or {@code settlement-instructions} is subject to approval.
    *
    * @return tables that have a new version now; empty while the approval is pending
    */
   public Optional<List<TableName>> load(
       Ledger ledger, Map<TableName, List<Row>> files, String who) {
-    int version =
-        new Catalogue(ledger, parsed)
-            .inForce(TableName.NOSTROS, Long.MAX_VALUE)
-            .map(change -> change.data().data32())
-            .orElse(0);
+    Catalogue catalogue = new Catalogue(ledger, parsed);
+    String version =
+        Stream.of(TableName.NOSTROS, TableName.SETTLEMENT_INSTRUCTIONS)
+            .map(table -> catalogue.inForce(table, Long.MAX_VALUE))
+            .map(change -> change.map(one -> one.data().data32()).orElse(0).toString())
+            .collect(Collectors.joining("/"));
     List<Nostro> former = tables(ledger).nostros();
     Optional<List<TableName>> changed =
         new TableLoading(ledger)
@@ -91,7 +97,7 @@ public final class CardBank implements BankProgram {
                             ledger,
                             new CardMoney(ledger, books, after.members().values()),
                             Money::scale)
-                        .isApproved(before.nostros(), after.nostros(), Integer.toString(version)));
+                        .isApproved(ofBanks(before), ofBanks(after), version));
     if (changed.isPresent()) {
       new AccountClaims(ledger, money(ledger)).update(former, tables(ledger).nostros());
     }

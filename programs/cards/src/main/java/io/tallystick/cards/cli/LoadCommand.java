@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "Load reference data: members, bins, interchange, scheme-fees, caps, days, reasons, closes,"
           + " funding, links, holds (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. Creates the members' accounts.",
-      "If control has approvers, a change of nostros needs them; load again once it is approved."
+      "If control has approvers, a change of nostros or settlement-instructions needs them; load again once it is approved."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} tables"})
 final class LoadCommand extends LedgerCommand {
@@ -110,7 +110,7 @@ final class LoadCommand extends LedgerCommand {
       changed.orElse(List.of()).forEach(table -> names.add(table.wireName()));
       print(changed.isEmpty() ? answer.put("nostros_waiting", true) : answer);
     } else if (changed.isEmpty()) {
-      print("nostros waits for a second person, and the other tables with it: " + APPROVALS);
+      print("a change of settlement-instructions or nostros waits for a second person, and the other tables with it: " + APPROVALS);
       print("once it is approved, run this command again");
     } else {
       files.forEach(

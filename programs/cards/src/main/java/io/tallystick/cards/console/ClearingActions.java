@@ -14,6 +14,7 @@ import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Term;
 import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.WaitingRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ final class ClearingActions {
     return earlier;
   }
 
-  /** For the second person: repeated pay-ins, and the amounts behind a cover or a carry. */
+  /** For the second person: repeated pay-ins, outdated write-offs, and the amounts behind a cover or a carry. */
   List<RequestRemark> remarks() {
     List<RequestRemark> remarks = new ArrayList<>(earlierPayIns().repeats());
     for (WindowLog.Window window : day.windows().unsettled()) {
@@ -64,6 +65,12 @@ final class ClearingActions {
           .filter(row -> row.code() == Code.WINDOW_STATE && row.note().startsWith(next))
           .map(row -> new RequestRemark(row, RequestRemark.Kind.EFFECT, shortfalls(window)))
           .forEach(remarks::add);
+    }
+    for (WaitingRow row : requested()) {
+      if (row.code() == Code.WRITE_OFF
+          && row.amount() > -day.ledger().balances(List.of(row.credit()), Ledger.NOW).get(row.credit()).net()) {
+        remarks.add(new RequestRemark(row, RequestRemark.Kind.STALE, "It is out of date: the debt is smaller now. Decline it."));
+      }
     }
     return remarks;
   }

@@ -23,6 +23,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import io.tallystick.program.console.ShownPage;
+import io.tallystick.cards.console.CardsPages;
+
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -95,8 +98,13 @@ class CollateralDrawTest {
     String open = run(1, "bank", "reconcile", "EUR", day(3));
     assertThat(open).doesNotContain("NOT EXPLAINED");
     Matcher entry = Pattern.compile("only the bank has +([0-9a-f]{12})").matcher(open);
+    assertThat(ShownPage.text(new CardsPages(ledger, new CardBank(), folder, () -> NOW).all(), "now"))
+        .contains("If it is the collateral drawn from B as draw-1");
     while (entry.find()) {
-      run(0, "bank", "match", entry.group(1), "draw-1");
+      run(0, "bank", "assign", entry.group(1), "B");
+      assertThat(ledger.awaitingApproval()).anyMatch(row -> row.note().contains("may be the draw B/draw-1"));
+      ledger.declineAll();
+      run(0, "bank", "match", entry.group(1), "B/draw-1");
       ledger.approveAll();
     }
     assertThat(run(0, "bank", "reconcile", "EUR", day(3))).doesNotContain("only the");

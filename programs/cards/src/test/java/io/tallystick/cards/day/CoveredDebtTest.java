@@ -16,6 +16,7 @@ import io.tallystick.program.ledger.WaitingRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import io.tallystick.program.console.ShownPage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,19 @@ class CoveredDebtTest {
     assertThat(new Audit(day.ledger).unbacked())
         .map(ForeignTransfer::code)
         .containsOnly(Code.CORRECTION);
+  }
+
+  @Test
+  void aWriteOffAboveWhatIsStillOwedIsOutOfDate() throws IOException {
+    cover();
+    day.run("member write-off B EUR 600 --reference lost");
+    assertThat(ShownPage.json(day.pages(), "requests").findValuesAsText("kind")).doesNotContain("STALE");
+
+    day.run("member pay-in B EUR 200 --reference late");
+    day.ledger.approve(day.ledger.waiting().get(1));
+    day.serve();
+
+    assertThat(ShownPage.json(day.pages(), "requests").findValuesAsText("kind")).contains("STALE");
   }
 
   @Test

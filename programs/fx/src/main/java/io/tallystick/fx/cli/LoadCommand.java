@@ -21,9 +21,9 @@ import io.tallystick.fx.report.HolidayTrades;
 import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.nostro.ledger.AccountClaims;
+import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.MemberMoney;
 import io.tallystick.nostro.ledger.NostroChanges;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +48,7 @@ import picocli.CommandLine.Parameters;
       "Load reference data: members, limits, rates, currencies, matching, holidays, nostros,"
           + " settlement-instructions, day, fix-sessions (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. If the policy of control asks for approval of"
-          + " new limits or nostros, load again once they are approved. The tables apply to every desk on"
+          + " new limits, nostros or settlement instructions, load again once they are approved. The tables apply to every desk on"
           + " this ledger."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} tables"})
@@ -95,17 +96,18 @@ final class LoadCommand extends LedgerCommand {
       FixSessionTable.warnings(loaded.rules().fixSessions()).forEach(context.err()::println);
     }
     MemberMoney money = new DeskBank(new OpenDesk(desk, loaded.rules())).money(ledger);
-    List<Nostro> former =
-        loaded.tables().before().isEmpty() ? List.of() : place.rules(ledger).banks().nostros();
-    List<Nostro> nostros = loaded.rules().banks().nostros();
-    if (!former.equals(nostros)
-        && !new NostroChanges(ledger, money, loaded.rules().scales()::of)
-            .isApproved(former, nostros, nostrosVersion(ledger))) {
+    BankTables former =
+        loaded.tables().before().isEmpty()
+            ? new BankTables(List.of(), List.of(), List.of())
+            : place.rules(ledger).banks();
+    BankTables banks = loaded.rules().banks();
+    if (!new NostroChanges(ledger, money, loaded.rules().scales()::of)
+        .isApproved(former, banks, banksVersion(ledger))) {
       return nostrosWait(loaded.names());
     }
     LimitResult limits = desk.load(loaded.tables());
     if (desk.isUpToDate()) {
-      new AccountClaims(ledger, money).update(former, nostros);
+      new AccountClaims(ledger, money).update(former.nostros(), banks.nostros());
       // Updates the folder's copies, which fx calendar show reads without a server.
       place.rules(ledger);
     }
@@ -117,11 +119,9 @@ final class LoadCommand extends LedgerCommand {
     return waiting.exitCode(!limits.waiting().isEmpty());
   }
 
-  private static String nostrosVersion(Ledger ledger) {
-    return new SharedTables(ledger)
-        .since()
-        .getOrDefault(TableFiles.NOSTROS, Instant.EPOCH)
-        .toString();
+  private static String banksVersion(Ledger ledger) {
+    Map<String, Instant> since = new SharedTables(ledger).since();
+    return since.getOrDefault(TableFiles.NOSTROS, Instant.EPOCH) + "/" + since.getOrDefault(TableFiles.INSTRUCTIONS, Instant.EPOCH);
   }
 
   private int nostrosWait(Collection<String> names) {
@@ -130,7 +130,7 @@ final class LoadCommand extends LedgerCommand {
           json(names, false, new LimitResult(List.of(), List.of(), null))
               .put("nostros_waiting", true));
     } else {
-      print("nostros waits for a second person, and the other tables with it: " + APPROVALS);
+      print("a change of settlement-instructions or nostros waits for a second person, and the other tables with it: " + APPROVALS);
       print("once it is approved, run this command again");
     }
     return waiting.exitCode(true);

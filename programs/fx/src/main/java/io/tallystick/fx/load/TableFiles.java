@@ -36,7 +36,7 @@ public final class TableFiles {
   public static final String NOSTROS = "nostros";
 
   /** Optional table: members' settlement instructions. */
-  static final String INSTRUCTIONS = "settlement-instructions";
+  public static final String INSTRUCTIONS = "settlement-instructions";
 
   /** Optional table: the hours that {@code fx serve} keeps. */
   public static final String DAY = "day";

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.console;
 
 import io.tallystick.nostro.ledger.ManualPayIn;
+import io.tallystick.nostro.ledger.MemberMoney.Typed;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.table.Nostro;
@@ -24,7 +25,7 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
       case HELD_LINE ->
           task.step("If it is booked already", match(""))
               .or("If it is a payment of its own", accept())
-              .or("If it belongs to another member", assign())
+              .or("If it belongs to another member", assign(""))
               .or("If the member was credited manually", dismiss().then(List.of("--corrected")));
       case HELD_NOTICE ->
           task.step("If it repeats another report", dismiss())
@@ -54,6 +55,13 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   }
 
   private Task unidentified(Task task) {
+    for (Typed draw : accounts.draws(nostro)) {
+      if (draw.amount() == item.amount()) {
+        task.step(
+            "If it is the collateral drawn from " + draw.member() + " as " + draw.reference(),
+            match(draw.member() + '/' + draw.reference()));
+      }
+    }
     List<ManualPayIn> payIns =
         item.amount() > 0 ? accounts.manualPayIns(nostro, item.amount()) : List.of();
     if (!payIns.isEmpty()) {
@@ -78,7 +86,7 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
         .map(ManualPayIn::member)
         .distinct()
         .forEach(member -> task.or("If it is a further payment of " + member, further(member)));
-    return task.or("If it belongs to another member", assign())
+    return task.or("If it belongs to another member", assign(""))
         .or("If no member owns it", giveBack());
   }
 
@@ -109,12 +117,16 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   }
 
   private Action assign() {
+    return assign(item.member());
+  }
+
+  private Action assign(String suggested) {
     List<String> owners =
         Stream.concat(accounts.members(nostro.currency()).stream(), Stream.of(NETWORK))
             .distinct()
             .toList();
     boolean isCharge = item.kind() == ItemKind.UNIDENTIFIED && item.amount() < 0;
-    String likely = owners.contains(item.member()) ? item.member() : isCharge ? NETWORK : "";
+    String likely = owners.contains(suggested) ? suggested : isCharge ? NETWORK : "";
     String debt =
         item.amount() < 0 ? " Any part that its balance does not cover becomes a debt." : "";
     Action assign =

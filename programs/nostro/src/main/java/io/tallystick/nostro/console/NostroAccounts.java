@@ -151,8 +151,12 @@ public final class NostroAccounts {
   public long drawsToTransfer(String currency) {
     return tables
         .payingFrom(currency, Nostro.Use.SETTLEMENT)
-        .map(nostro -> openItems(nostro).bank().drawsToTransfer())
+        .map(nostro -> draws(nostro).stream().mapToLong(MemberMoney.Typed::amount).sum())
         .orElse(0L);
+  }
+
+  List<MemberMoney.Typed> draws(Nostro nostro) {
+    return openItems(nostro).bank().draws();
   }
 
   List<Item> items(Nostro nostro) {

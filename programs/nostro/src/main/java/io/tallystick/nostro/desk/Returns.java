@@ -128,7 +128,7 @@ public final class Returns {
     @Override
     public Evidence evidence() {
       Evidence payee = ReturnPayee.evidence(order, credit(items, name).party());
-      return items.bank().warnOfPayIns(payee, order.amount(), PaymentOrder.PAYER);
+      return items.bank().warnIfBooked(payee, order.amount(), PaymentOrder.PAYER);
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ledger's view of one nostro account. Members' money is not kept by bank account, so it is
@@ -203,19 +204,25 @@ public final class BankLedger {
   }
 
   /**
-   * Warns the approver if a credit that goes to another payee may be a member's manual pay-in,
-   * which would then stand without its money.
+   * Warns the approver if an entry may be booked already: as the manual pay-in of another member
+   * than its payee, or as a draw.
+   *
+   * @param amount minor units, negative for a debit
    */
-  public Evidence warnOfPayIns(Evidence evidence, long amount, String payee) {
-    String payIns =
-        duplicates().manualPayIns(member -> !member.equals(payee), amount).stream()
-            .map(ManualPayIn::name)
-            .collect(Collectors.joining(", "));
-    return payIns.isEmpty()
+  public Evidence warnIfBooked(Evidence evidence, long amount, String payee) {
+    String booked =
+        Stream.concat(
+                duplicates().manualPayIns(member -> !member.equals(payee), amount).stream()
+                    .map(payIn -> "the manual pay-in " + payIn.name()),
+                draws().stream()
+                    .filter(draw -> draw.amount() == amount)
+                    .map(draw -> "the draw " + draw.member() + '/' + draw.reference()))
+            .collect(Collectors.joining(" or "));
+    return booked.isEmpty()
         ? evidence
         : evidence.and(
-            "Warning: this credit may be the manual pay-in %s, which no entry of the bank is matched with. If it is, the member keeps the amount although the money goes elsewhere."
-                .formatted(payIns));
+            "Warning: this entry may be %s, which no entry of the bank is matched with. If it is, this step counts the money twice: decline it, and have the two matched."
+                .formatted(booked));
   }
 
   /**
@@ -284,10 +291,9 @@ public final class BankLedger {
     return unmatched(typed);
   }
 
-  /** Minor units of drawn collateral that no entry of this account is matched with. */
-  public long drawsToTransfer() {
-    long atNs = register.catchUp().readToNs();
-    return unmatched(money.draws(nostro, firstNs(), atNs)).stream().mapToLong(Typed::amount).sum();
+  /** The draws of collateral that no entry of this account is matched with. */
+  public List<Typed> draws() {
+    return unmatched(money.draws(nostro, firstNs(), register.catchUp().readToNs()));
   }
 
   private List<Typed> unmatched(List<Typed> typed) {

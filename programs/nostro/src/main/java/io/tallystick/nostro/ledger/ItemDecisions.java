@@ -127,7 +127,7 @@ public final class ItemDecisions {
     String owner = member.toUpperCase(Locale.ROOT);
     return items
         .bank()
-        .warnOfPayIns(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
+        .warnIfBooked(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
   }
 
   /** What the bank has reported, since the rows of a decision name an item only by its key. */

@@ -3,6 +3,7 @@ package io.tallystick.nostro.ledger;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.Codes;
@@ -13,20 +14,27 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Guards changes of the table {@code nostros}. The table decides whether pay-outs need a second
- * person, and an account's name identifies what was booked on it.
+ * Guards changes of the tables {@code nostros} and {@code settlement-instructions}. The first
+ * decides whether pay-outs need a second person, and an account's name identifies what was booked
+ * on it. The second decides where a member's money goes.
  */
 public final class NostroChanges {
   /** A chain that waits for approval has at most 256 rows. */
   private static final int NOTES_MAX = 250;
 
   private static final int NOTE_CHARS_MAX = 250;
+
+  /** Their evidence must fit into the same chain. */
+  private static final int PAYEES_SHOWN_MAX = 100;
 
   private final Ledger ledger;
   private final MemberMoney money;
@@ -46,13 +54,19 @@ public final class NostroChanges {
   /**
    * Checks a change, and requests its approval if {@code control} has approvers.
    *
-   * @param version differs for each time that a table came into force, so that an approval cannot
+   * @param version differs for each time that either table came into force, so that an approval cannot
    *     be used again after the table has changed back
    * @return whether the new rows may come into force
    * @throws TallystickException {@code nostro_lost}, {@code nostro_shared}
    */
-  public boolean isApproved(List<Nostro> before, List<Nostro> after, String version) {
-    if (before.equals(after)) {
+  public boolean isApproved(BankTables inForce, BankTables next, String version) {
+    List<Nostro> before = inForce.nostros();
+    List<Nostro> after = next.nostros();
+    Map<String, String> former = accounts(inForce);
+    Map<String, String> payees = accounts(next);
+    // A dropped instruction sends no money anywhere.
+    payees.entrySet().removeAll(former.entrySet());
+    if (before.equals(after) && payees.isEmpty()) {
       return true;
     }
     for (Nostro nostro : before) {
@@ -72,7 +86,40 @@ public final class NostroChanges {
       String typed = named(after, old).map(this::text).orElse("");
       evidence = evidence.typed(old.name(), typed, "the table in force", text(old));
     }
-    return Approvals.request(ledger, money, rows(notes(before, after), version, after), evidence);
+    List<String> notes = before.equals(after) ? new ArrayList<>() : notes(before, after);
+    if (!payees.isEmpty()) {
+      notes.add("settlement-instructions: new or changed rows: " + payees.size());
+    }
+    String table = after.stream().map(this::text).collect(Collectors.joining("\n"));
+    return Approvals.request(
+        ledger, money, rows(notes, version, table + payees), shown(evidence, former, payees));
+  }
+
+  /** BIC, agent and account by member and currency. Without a nostro account none is in use. */
+  private static Map<String, String> accounts(BankTables tables) {
+    Map<String, String> accounts = new TreeMap<>();
+    for (Instruction one : tables.nostros().isEmpty() ? List.<Instruction>of() : tables.instructions()) {
+      accounts.put(
+          one.member() + " in " + one.currency(), String.join(",", one.bic(), one.agent(), one.account()));
+    }
+    return accounts;
+  }
+
+  /** Each new account beside the one that it replaces, replacements first. */
+  private static Evidence shown(
+      Evidence evidence, Map<String, String> former, Map<String, String> payees) {
+    Evidence all = evidence;
+    for (String payee :
+        payees.keySet().stream()
+            .sorted(Comparator.comparing(one -> !former.containsKey(one)))
+            .limit(PAYEES_SHOWN_MAX)
+            .toList()) {
+      all = all.typed("Account of " + payee, payees.get(payee), "the table in force", former.getOrDefault(payee, ""));
+    }
+    return payees.size() <= PAYEES_SHOWN_MAX
+        ? all
+        : all.and("Warning: %d further accounts are not shown. To see them all, decline this and have them imported in parts."
+            .formatted(payees.size() - PAYEES_SHOWN_MAX));
   }
 
   private static Optional<Nostro> named(List<Nostro> table, Nostro nostro) {
@@ -120,10 +167,9 @@ public final class NostroChanges {
     return String.join(",", nostro.texts(scales.applyAsInt(nostro.currency())));
   }
 
-  private List<Posting> rows(List<String> notes, String version, List<Nostro> after) {
+  private List<Posting> rows(List<String> notes, String version, String content) {
     BankIds ids = new BankIds(money.program());
-    String table = after.stream().map(this::text).collect(Collectors.joining("\n"));
-    String key = "nostros/" + version + '/' + KeyedIds.hex(ids.digest(table)) + '/';
+    String key = "nostros/" + version + '/' + KeyedIds.hex(ids.digest(content)) + '/';
     Movement none = Ops.none(money.approval().credit(), Ops.CONTROL);
     List<Posting> rows = new ArrayList<>();
     for (String note : notes) {
