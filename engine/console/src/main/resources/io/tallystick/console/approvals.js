@@ -211,7 +211,7 @@ function policyFacts({ signed: { policy }, ledger, scale = 0, counterparties }) 
     ...policy.windows.map((one) => [`In ${span(Number(one.seconds))}`,
       `${limit(one.amountMax)}, ${one.countMax === ANY ? 'any number of' : one.countMax} transfers`]),
     ['May be credited', counterparties.join(', ') || 'any account'],
-    ['Approvals', policy.approvals ? `${policy.approvals}, above ${amount(policy.approvalsAbove, scale)}` : 'none'],
+    ['Approvals', policy.approvals ? `${policy.approvals}, above ${amount(policy.approvalsAbove, scale)}` : 'none: no second person is needed'],
     ['Approvers', policy.approvers.map((id) => id.slice(2)).join(', ')],
     ['Names', Object.entries(policy.keyNames ?? {}).map(([id, name]) => `${name} (${id.slice(2)})`).join(', ')],
     ['Approvals count', policy.distinctParticipants ? 'once per participant' : 'once per key'],

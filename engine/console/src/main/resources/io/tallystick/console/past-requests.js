@@ -24,7 +24,8 @@ export async function inWords(request) {
   const transfers = await scaled(rows.map((row) => ({
     ...row, amount: row.amount?.toString(), debit_account_id: row.from, credit_account_id: row.to,
   })));
-  const words = signed.fault ?? (signed.policy ? 'A change of the approval policy'
+  const change = `A change of the approval policy${signed.policy?.approvals ? '' : ', after which no second person is needed'}`;
+  const words = signed.fault ?? (signed.policy ? change
     : transfers.map((row) => decision(row)).find(Boolean) ?? meaning(transfers[0])?.name ?? 'Transfers');
   return { bytes, signed, transfers, title: words };
 }

@@ -10,6 +10,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.OrderLine;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts.Paid;
+import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.ledger.ForgottenDecisions;
 import io.tallystick.nostro.ledger.NostroChanges;
@@ -20,6 +21,7 @@ import io.tallystick.nostro.ledger.OrderRequests.Stage;
 import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.StatedDay;
 import io.tallystick.program.file.OrderNotWritten;
@@ -36,10 +38,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Collections;
-import io.tallystick.nostro.table.Instruction;
-import io.tallystick.nostro.ledger.BankTables;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -308,8 +308,7 @@ final class PayOutGuardsTest {
     assertThat(program.pay(PAY_OUT).outcome()).isEqualTo(PaymentOutcome.WAITING);
     assertThat(program.returns().giveBack(bank.items().get(0).name(), payer, "anna").outcome())
         .isEqualTo(PaymentOutcome.WAITING);
-    assertThat(isApproved(List.of(NOSTRO), List.of(NOSTRO, row("EUR2", "77")), "1"))
-        .isFalse();
+    assertThat(isApproved(List.of(NOSTRO), List.of(NOSTRO, row("EUR2", "77")), "1")).isFalse();
     program.serve();
     assertThat(bank.has("NORTH")).isEqualTo(100_00);
     assertThat(program.out).doesNotExist();
@@ -382,11 +381,15 @@ final class PayOutGuardsTest {
   }
 
   private boolean isApproved(List<Nostro> before, List<Nostro> after, String version) {
-    return isApproved(new BankTables(before, List.of(), List.of()), new BankTables(after, List.of(), List.of()), version);
+    return isApproved(
+        new BankTables(before, List.of(), List.of()),
+        new BankTables(after, List.of(), List.of()),
+        version);
   }
 
   private boolean isApproved(BankTables before, BankTables after, String version) {
-    return new NostroChanges(bank.ledger, bank.money, currency -> 2).isApproved(before, after, version);
+    return new NostroChanges(bank.ledger, bank.money, currency -> 2)
+        .isApproved(before, after, version);
   }
 
   private static BankTables paying(String... accounts) {

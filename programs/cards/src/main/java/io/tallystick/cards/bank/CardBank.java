@@ -74,7 +74,8 @@ public final class CardBank implements BankProgram {
   }
 
   /**
-   * Puts tables in force. A change of {@code nostros} or {@code settlement-instructions} is subject to approval.
+   * Puts tables in force. A change of {@code nostros} or {@code settlement-instructions} is subject
+   * to approval.
    *
    * @return tables that have a new version now; empty while the approval is pending
    */

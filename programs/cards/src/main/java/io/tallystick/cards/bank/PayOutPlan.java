@@ -78,9 +78,13 @@ public final class PayOutPlan {
     this.gate = new PayOutGate(ledger);
   }
 
-  /** The returns of collateral that are approved, and that a server has yet to finish. */
+  /** The returns of collateral that are approved, and whose money has not moved. */
   public List<CardPayments.Payment> returns() {
-    return payOuts.due().stream().filter(new CollateralReturns(ledger)::isApproved).toList();
+    CardPayments payments = new CardPayments(ledger);
+    return payOuts.due().stream()
+        .filter(new CollateralReturns(ledger)::isApproved)
+        .filter(one -> !payments.isPaidOut(one))
+        .toList();
   }
 
   /** The plans of those of some currencies in which something is withheld. */

@@ -110,7 +110,9 @@ final class LoadCommand extends LedgerCommand {
       changed.orElse(List.of()).forEach(table -> names.add(table.wireName()));
       print(changed.isEmpty() ? answer.put("nostros_waiting", true) : answer);
     } else if (changed.isEmpty()) {
-      print("a change of settlement-instructions or nostros waits for a second person, and the other tables with it: " + APPROVALS);
+      print(
+          "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
+              + APPROVALS);
       print("once it is approved, run this command again");
     } else {
       files.forEach(

@@ -13,8 +13,8 @@ import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Term;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.WaitingRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,10 @@ final class ClearingActions {
     return earlier;
   }
 
-  /** For the second person: repeated pay-ins, outdated write-offs, and the amounts behind a cover or a carry. */
+  /**
+   * For the second person: repeated pay-ins, outdated write-offs, and the amounts behind a cover or
+   * a carry.
+   */
   List<RequestRemark> remarks() {
     List<RequestRemark> remarks = new ArrayList<>(earlierPayIns().repeats());
     for (WindowLog.Window window : day.windows().unsettled()) {
@@ -68,8 +71,13 @@ final class ClearingActions {
     }
     for (WaitingRow row : requested()) {
       if (row.code() == Code.WRITE_OFF
-          && row.amount() > -day.ledger().balances(List.of(row.credit()), Ledger.NOW).get(row.credit()).net()) {
-        remarks.add(new RequestRemark(row, RequestRemark.Kind.STALE, "It is out of date: the debt is smaller now. Decline it."));
+          && row.amount()
+              > -day.ledger().balances(List.of(row.credit()), Ledger.NOW).get(row.credit()).net()) {
+        remarks.add(
+            new RequestRemark(
+                row,
+                RequestRemark.Kind.STALE,
+                "It is out of date: the debt is smaller now. Decline it."));
       }
     }
     return remarks;

@@ -3,6 +3,7 @@ package io.tallystick.cards.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.console.CardsPages;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.nostro.message.Counterparty;
@@ -10,6 +11,7 @@ import io.tallystick.nostro.simulator.CamtFile;
 import io.tallystick.nostro.simulator.SimulatedBank;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -23,9 +25,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import io.tallystick.program.console.ShownPage;
-import io.tallystick.cards.console.CardsPages;
-
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,11 +97,13 @@ class CollateralDrawTest {
     String open = run(1, "bank", "reconcile", "EUR", day(3));
     assertThat(open).doesNotContain("NOT EXPLAINED");
     Matcher entry = Pattern.compile("only the bank has +([0-9a-f]{12})").matcher(open);
-    assertThat(ShownPage.text(new CardsPages(ledger, new CardBank(), folder, () -> NOW).all(), "now"))
+    assertThat(
+            ShownPage.text(new CardsPages(ledger, new CardBank(), folder, () -> NOW).all(), "now"))
         .contains("If it is the collateral drawn from B as draw-1");
     while (entry.find()) {
       run(0, "bank", "assign", entry.group(1), "B");
-      assertThat(ledger.awaitingApproval()).anyMatch(row -> row.note().contains("may be the draw B/draw-1"));
+      assertThat(ledger.awaitingApproval())
+          .anyMatch(row -> row.note().contains("may be the draw B/draw-1"));
       ledger.declineAll();
       run(0, "bank", "match", entry.group(1), "B/draw-1");
       ledger.approveAll();

@@ -109,7 +109,9 @@ class CollateralReturnTest {
     assertThat(day.serve()).containsExactly("back collateral_needed");
 
     net(10);
+    assertThat(day.now()).contains("is to be returned");
     assertThat(day.run(RETURN.formatted(300))).startsWith("done");
+    assertThat(day.now()).doesNotContain("is to be returned");
     day.ledger.pass(Duration.ofMinutes(2));
     assertThat(day.serve()).as("the command has written the file").isEmpty();
   }

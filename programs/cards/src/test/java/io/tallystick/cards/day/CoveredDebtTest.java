@@ -11,12 +11,12 @@ import io.tallystick.cards.window.Settlement;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.WaitingRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import io.tallystick.program.console.ShownPage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,7 +94,8 @@ class CoveredDebtTest {
   void aWriteOffAboveWhatIsStillOwedIsOutOfDate() throws IOException {
     cover();
     day.run("member write-off B EUR 600 --reference lost");
-    assertThat(ShownPage.json(day.pages(), "requests").findValuesAsText("kind")).doesNotContain("STALE");
+    assertThat(ShownPage.json(day.pages(), "requests").findValuesAsText("kind"))
+        .doesNotContain("STALE");
 
     day.run("member pay-in B EUR 200 --reference late");
     day.ledger.approve(day.ledger.waiting().get(1));

@@ -121,7 +121,9 @@ final class LoadCommand extends LedgerCommand {
 
   private static String banksVersion(Ledger ledger) {
     Map<String, Instant> since = new SharedTables(ledger).since();
-    return since.getOrDefault(TableFiles.NOSTROS, Instant.EPOCH) + "/" + since.getOrDefault(TableFiles.INSTRUCTIONS, Instant.EPOCH);
+    return since.getOrDefault(TableFiles.NOSTROS, Instant.EPOCH)
+        + "/"
+        + since.getOrDefault(TableFiles.INSTRUCTIONS, Instant.EPOCH);
   }
 
   private int nostrosWait(Collection<String> names) {
@@ -130,7 +132,9 @@ final class LoadCommand extends LedgerCommand {
           json(names, false, new LimitResult(List.of(), List.of(), null))
               .put("nostros_waiting", true));
     } else {
-      print("a change of settlement-instructions or nostros waits for a second person, and the other tables with it: " + APPROVALS);
+      print(
+          "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
+              + APPROVALS);
       print("once it is approved, run this command again");
     }
     return waiting.exitCode(true);

@@ -54,8 +54,8 @@ public final class NostroChanges {
   /**
    * Checks a change, and requests its approval if {@code control} has approvers.
    *
-   * @param version differs for each time that either table came into force, so that an approval cannot
-   *     be used again after the table has changed back
+   * @param version differs for each time that either table came into force, so that an approval
+   *     cannot be used again after the table has changed back
    * @return whether the new rows may come into force
    * @throws TallystickException {@code nostro_lost}, {@code nostro_shared}
    */
@@ -98,9 +98,11 @@ public final class NostroChanges {
   /** BIC, agent and account by member and currency. Without a nostro account none is in use. */
   private static Map<String, String> accounts(BankTables tables) {
     Map<String, String> accounts = new TreeMap<>();
-    for (Instruction one : tables.nostros().isEmpty() ? List.<Instruction>of() : tables.instructions()) {
+    for (Instruction one :
+        tables.nostros().isEmpty() ? List.<Instruction>of() : tables.instructions()) {
       accounts.put(
-          one.member() + " in " + one.currency(), String.join(",", one.bic(), one.agent(), one.account()));
+          one.member() + " in " + one.currency(),
+          String.join(",", one.bic(), one.agent(), one.account()));
     }
     return accounts;
   }
@@ -114,12 +116,18 @@ public final class NostroChanges {
             .sorted(Comparator.comparing(one -> !former.containsKey(one)))
             .limit(PAYEES_SHOWN_MAX)
             .toList()) {
-      all = all.typed("Account of " + payee, payees.get(payee), "the table in force", former.getOrDefault(payee, ""));
+      all =
+          all.typed(
+              "Account of " + payee,
+              payees.get(payee),
+              "the table in force",
+              former.getOrDefault(payee, ""));
     }
     return payees.size() <= PAYEES_SHOWN_MAX
         ? all
-        : all.and("Warning: %d further accounts are not shown. To see them all, decline this and have them imported in parts."
-            .formatted(payees.size() - PAYEES_SHOWN_MAX));
+        : all.and(
+            "Warning: %d further accounts are not shown. To see them all, decline this and have them imported in parts."
+                .formatted(payees.size() - PAYEES_SHOWN_MAX));
   }
 
   private static Optional<Nostro> named(List<Nostro> table, Nostro nostro) {
