@@ -64,7 +64,7 @@ function task({ tone, what, why, see, commands }, source) {
   const lines = commands.filter(({ line }) => line)
     .map(({ label, line }) => h('div', { class: 'step' }, h('p', { class: 'note' }, label), command(line)));
   const offers = commands.filter(({ action }) => action && source.rights.may_submit).map(({ action, label, is_alternative: isAlternative }) =>
-    button(isAlternative ? 'small' : 'small main', action.button, () => openAction({ ...action, condition: label }, `${what}. ${why}`, source)));
+    button(isAlternative ? 'small' : 'small main', action.button, () => openAction({ ...action, condition: label.replace(/ with$/, '') }, `${what}. ${why}`, source)));
   const isHere = !see.link || location.hash.split('?')[0] === href(see.link);
   return h('div', { class: 'task', 'data-key': what },
     badge(URGENCY[tone], tone),

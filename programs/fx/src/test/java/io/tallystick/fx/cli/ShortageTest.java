@@ -110,8 +110,9 @@ class ShortageTest extends BankedDesk {
 
     assertThat(payable("HKD")).isEqualTo("A 1000");
     assertThat(refused("bank reconcile HKD")).contains("599.00", "--correct");
-    assertThat(ok("bank reconcile HKD --correct")).contains("Everything matches");
-    ok("bank reconcile HKD --correct");
+    assertThat(ok("bank reconcile HKD --correct"))
+        .contains("Corrected", "599.00", "Everything matches");
+    assertThat(ok("bank reconcile HKD --correct")).doesNotContain("Corrected");
     assertThat(ledger.net(Accounts.nostro("HKD"))).isEqualTo(1000_00);
   }
 

@@ -96,7 +96,7 @@ final class ReconcileCommand extends LedgerCommand {
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     for (Nostro nostro : nostros) {
       if (corrects) {
-        program.correctRecord(ledger, nostro.currency(), who());
+        correct(ledger, nostro.currency());
       }
       Reconciler reconciler =
           new Reconciler(new BankLedger(ledger, program.money(ledger), nostro, tables));
@@ -167,6 +167,16 @@ final class ReconcileCommand extends LedgerCommand {
       print("Open items: bank item list lists them, bank order list lists orders.");
     } else if (isAllDecided) {
       print("Everything matches.");
+    }
+  }
+
+  private void correct(Ledger ledger, String currency) {
+    long excess = program.recordedExcess(ledger, currency);
+    program.correctRecord(ledger, currency, who());
+    if (excess != 0 && !connection.isJson()) {
+      print(
+          "Corrected the recorded funds by %s %s. No member's money has moved."
+              .formatted(currency, Money.format(-excess, currency)));
     }
   }
 
