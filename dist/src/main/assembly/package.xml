@@ -106,6 +106,11 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
+      <directory>${root}/programs/fx/src/main/resources/io/tallystick/fx/fix</directory>
+      <outputDirectory>conf/fix</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>${root}/cluster-config/src/main/resources</directory>
       <includes><include>*.conf</include><include>*.yml</include><include>*.yaml</include><include>*.json</include></includes>
       <outputDirectory>conf</outputDirectory>

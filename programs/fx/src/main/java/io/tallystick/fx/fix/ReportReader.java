@@ -35,7 +35,6 @@ import quickfix.field.IndividualAllocID;
 import quickfix.field.NoSides;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
-import quickfix.field.PreviouslyReported;
 import quickfix.field.SettlDate;
 import quickfix.field.Symbol;
 import quickfix.field.TradeDate;
@@ -149,7 +148,6 @@ final class ReportReader {
     return new Delivery(
         new VenueReport(session.venue(), session.name(), 1, ids(report, side), resent),
         venueNames,
-        report.first(PreviouslyReported.FIELD).equals("Y"),
         pair,
         isOtherProduct);
   }

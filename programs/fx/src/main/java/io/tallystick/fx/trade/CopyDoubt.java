@@ -11,8 +11,8 @@ enum CopyDoubt {
       "it is flagged as resent and has the terms of %s, and no id tells the two apart: if it is another trade, send it again without the flag"),
   TRADE_WAS_FLAGGED(
       "%s was flagged as resent and has these terms, and no id tells the two apart: if this is another trade, capture it from a file"),
-  REPORTED_BEFORE(
-      "it has 570=Y and the terms of %s, which was captured without a TradeID: if it is another trade, send it again with 570=N");
+  TRADE_HAS_NO_DEAL_ID(
+      "it has the terms of %s, which was captured without a TradeID: if it is another trade, give it an ExecID or capture it from a file");
 
   private final String remedy;
 
@@ -57,8 +57,8 @@ enum CopyDoubt {
       return Optional.of(stated.isResent() ? REPORT_IS_FLAGGED : TRADE_WAS_FLAGGED);
     }
     // The report's only id is one that the trade was stored without.
-    if (delivery.isRecalledByDealId() && known.venueIds().dealId().isEmpty()) {
-      return Optional.of(REPORTED_BEFORE);
+    if (delivery.hasOnlyDealId() && known.venueIds().dealId().isEmpty()) {
+      return Optional.of(TRADE_HAS_NO_DEAL_ID);
     }
     return Optional.empty();
   }

@@ -9,28 +9,26 @@ import java.util.Set;
  *
  * @param venueNames the venue and all of its sessions, in upper case. The sessions identify its
  *     trades from before the venue was named or renamed
- * @param isReportedBefore PreviouslyReported (570). Some venues set it on every report
  * @param pair the pair that a cancellation states, if it states one
  * @param isOtherProduct whether a cancellation states a product that the desk does not capture
  */
 public record Delivery(
     VenueReport report,
     Set<String> venueNames,
-    boolean isReportedBefore,
     Optional<CurrencyPair> pair,
     boolean isOtherProduct) {
-  public Delivery(VenueReport report, Set<String> venueNames, boolean isReportedBefore) {
-    this(report, venueNames, isReportedBefore, Optional.empty(), false);
+  public Delivery(VenueReport report, Set<String> venueNames) {
+    this(report, venueNames, Optional.empty(), false);
   }
 
   /** Whether the report may be a copy of a trade with which it shares no id. */
   public boolean isSuspect() {
-    return report.isResent() || isRecalledByDealId();
+    return report.isResent() || hasOnlyDealId();
   }
 
-  /** Whether it is marked as reported before, and names its trade only by a TradeID. */
-  boolean isRecalledByDealId() {
-    return isReportedBefore && report.ids().execId().isEmpty() && !report.ids().dealId().isEmpty();
+  /** Whether it names its trade only by a TradeID. */
+  boolean hasOnlyDealId() {
+    return report.ids().execId().isEmpty() && !report.ids().dealId().isEmpty();
   }
 
   /** Whether an earlier report came from the same venue. */

@@ -12,6 +12,8 @@ public final class Execution {
   /** Tells a TradeID from an equal ExecID, which never has a control character. */
   private static final String DEAL = "deal\t";
 
+  private static final String PARTS = "parts\t";
+
   private final MatchKey terms;
   private final String execId;
   private final boolean isOnlyResent;
@@ -31,6 +33,17 @@ public final class Execution {
     return new Execution(MatchKey.of(trade), dealId.isEmpty() ? "" : DEAL + dealId, false);
   }
 
+  /**
+   * Stands for the trades of one deal in one direction, whatever their amounts. It is never claimed
+   * on the ledger, and is not {@linkplain #isKnown known} for a trade without ids.
+   */
+  public static Execution partsOf(Trade trade) {
+    String dealId = trade.venueIds().dealId();
+    String id = dealId.isEmpty() ? trade.execId().split(" ", 2)[0] : DEAL + dealId;
+    return new Execution(
+        MatchKey.of(trade).withoutAmounts(), id.isEmpty() ? "" : PARTS + id, false);
+  }
+
   /** Stands for all trades with these terms, whatever their ExecIDs. */
   static Execution any(Trade trade) {
     return new Execution(MatchKey.of(trade), "", false);
@@ -47,6 +60,10 @@ public final class Execution {
 
   boolean isOfDeal() {
     return execId.startsWith(DEAL);
+  }
+
+  boolean isOfParts() {
+    return execId.startsWith(PARTS);
   }
 
   public boolean isKnown() {

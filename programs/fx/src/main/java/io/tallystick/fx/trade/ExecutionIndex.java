@@ -18,7 +18,10 @@ public final class ExecutionIndex {
   private final Index byDealId =
       new Index(Execution::ofDeal, trade -> !trade.venueIds().dealId().isEmpty());
 
-  /** Only resent reports need it. */
+  private final Index parts =
+      new Index(Execution::partsOf, trade -> !trade.venueIds().equals(VenueIds.NONE));
+
+  /** Only reports that may be copies need it. */
   private final Index byTerms = new Index(Execution::any, trade -> true);
 
   private final Index resentByTerms = new Index(Execution::anyResent, Trade::isResent);
@@ -66,6 +69,9 @@ public final class ExecutionIndex {
     if (execution.isOnlyResent()) {
       return resentByTerms.of(execution);
     }
+    if (execution.isOfParts()) {
+      return parts.of(execution);
+    }
     if (execution.isOfDeal()) {
       return byDealId.of(execution);
     }
@@ -75,6 +81,7 @@ public final class ExecutionIndex {
   void add(Trade trade) {
     byExecId.add(trade);
     byDealId.add(trade);
+    parts.add(trade);
     byTerms.add(trade);
     resentByTerms.add(trade);
   }
@@ -83,6 +90,7 @@ public final class ExecutionIndex {
   void forget() {
     byExecId.forget();
     byDealId.forget();
+    parts.forget();
     byTerms.forget();
     resentByTerms.forget();
   }

@@ -71,6 +71,7 @@ public final class ReportRules {
       return alias(stated, original.get());
     }
     requireNoDoubt(stated, delivery);
+    requireNoOverlap(stated, delivery);
     return new Fresh(stated, versions.claimsOf(stated));
   }
 
@@ -162,6 +163,32 @@ public final class ReportRules {
       if (doubt.isPresent()) {
         throw TradeRefusals.repeatAmbiguous(
             "trade_id", stated.statedReference(), doubt.get().remedy(known));
+      }
+    }
+  }
+
+  /** Trades of one deal may differ in their amounts, but none may contain or correct another. */
+  private void requireNoOverlap(Trade stated, Delivery delivery) {
+    Execution deal = Execution.partsOf(stated);
+    for (Trade known : deal.isKnown() ? versions.of(deal) : List.<Trade>of()) {
+      if (!delivery.isVenueOf(known.origin().report())
+          || versions.get(known.id()).state().isEnd()
+          || MatchKey.areEqual(stated, known)) {
+        continue;
+      }
+      if (stated.venueIds().isPartOrBlockOf(known.venueIds())) {
+        throw ambiguous(
+            stated,
+            known,
+            "is of the same deal, and only one of the two is an allocation: report either the block or its allocations, and cancel the other first");
+      }
+      if (!isContradicted(stated, known)
+          && (stated.paidAmount() == known.paidAmount()
+              || stated.receivedAmount() == known.receivedAmount())) {
+        throw ambiguous(
+            stated,
+            known,
+            "has the same ids and amount at another rate: correct it with 487=2, or give another trade its own ExecID");
       }
     }
   }

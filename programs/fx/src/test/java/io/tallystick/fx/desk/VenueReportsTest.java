@@ -14,6 +14,7 @@ import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.trade.Delivery;
 import io.tallystick.fx.trade.Execution;
 import io.tallystick.fx.trade.Legs;
+import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
@@ -27,6 +28,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * References and executions within venues. A message of A is written as its venue ({@code file} for
  * none), its {@linkplain Samples#message short form} and its tags; {@code legs=} gives the euros of
- * a cancellation, {@code with=} another counterparty than B, and {@code 17=e+fund} is an
+ * a cancellation, {@code dollars=} another price, {@code with=} another counterparty than B, and {@code 17=e+fund} is an
  * allocation.
  */
 class VenueReportsTest extends DeskCase {
@@ -66,7 +68,11 @@ class VenueReportsTest extends DeskCase {
                     .skip(1)
                     .filter(word -> !word.contains("="))
                     .collect(Collectors.joining(" ")));
-    TradeMessage plain = tag(words, "with").map(bank -> with(bank, stated)).orElse(stated);
+    TradeMessage plain =
+        tag(words, "with")
+            .map(bank -> with(bank, stated))
+            .or(() -> tag(words, "dollars").map(amount -> priced(Long.parseLong(amount), stated)))
+            .orElse(stated);
     TradeMessage withLegs =
         tag(words, "legs")
             .map(Long::parseLong)
@@ -95,7 +101,6 @@ class VenueReportsTest extends DeskCase {
             new Delivery(
                 report,
                 Set.of(venue),
-                words.contains("570=Y"),
                 tag(words, "55").map(CurrencyPair::parse),
                 words.contains("167=FXNDF")));
   }
@@ -110,6 +115,16 @@ class VenueReportsTest extends DeskCase {
         new Trade(trade.id(), counterparty, trade.side(), trade.terms(), trade.references()),
         false,
         "");
+  }
+
+  private static TradeMessage priced(long dollars, TradeMessage message) {
+    Trade trade = message.trade();
+    Terms old = trade.terms();
+    BigDecimal rate = BigDecimal.valueOf(dollars).divide(BigDecimal.valueOf(old.baseAmount()));
+    Terms terms =
+        new Terms(old.pair(), old.baseAmount(), dollars, rate, old.tradeDate(), old.valueDate());
+    return TradeMessage.of(
+        new Trade(trade.id(), trade.counterparty(), trade.side(), terms, trade.references()));
   }
 
   private static Optional<String> tag(List<String> words, String name) {
@@ -146,6 +161,23 @@ class VenueReportsTest extends DeskCase {
     assertThat(send(both)).isEqualTo("repeat_ambiguous");
     assertThat(send(both)).as("and when both come again").isEqualTo("repeat_ambiguous");
     assertThat(openTrades(desk)).isEqualTo("2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "X new 1 300 17=e 1003=d; X new 2 100 17=e+a 1003=d 79=a, 1",
+    "X new 1 100 17=e+a 1003=d 79=a; X new 2 300 17=e 1003=d, 1",
+    "X new 1 300 1003=d; X new 2 100 1003=d 79=a, 1",
+    "X new 1 300 17=e; X new 2 100 17=e+a, 1",
+    "X new 1 300 17=e; Y new 2 100 17=e+a, 1 2",
+    "X new 1 300 17=e; X cancel 2 1; X new 3 100 17=e+a; X new 4 200 17=e+b, 3 4",
+    "X new 1 100 17=e 1003=d; X new 2 100 17=e 1003=d dollars=111, 1",
+    "X new 1 100 17=e 1003=d; X new 2 100 17=f 1003=d dollars=111, 1 2"
+  })
+  void aDealIsNotCapturedBesideItsBlockOrCorrection(String reports, String open) {
+    desk = open(ledger, folder.resolve("desk"));
+    send(reports);
+    assertThat(openTrades(desk)).isEqualTo(open);
   }
 
   private Desk open(Ledger on, Path snapshot) {
@@ -190,7 +222,7 @@ class VenueReportsTest extends DeskCase {
       X new 1 100 17=e+fund; X new 2 100 17=e+other 97=Y                | 2                 | 1 2
       # the venue's TradeID
       X new 1 100 1003=d; X new 2 100 1003=d                            | 1                 | 1
-      X new 1 100 17=e 1003=d; X new 2 100 1003=d 570=Y                 | 1                 | 1
+      X new 1 100 17=e 1003=d; X new 2 100 1003=d                       | 1                 | 1
       X new 2 100 1003=d 97=Y; X new 1 100 17=e 1003=d                  | 2                 | 2
       X new 1 100 1003=d; X new 2 100 1003=d; X cancel 3 2              | 1                 | ''
       X new 1 100 1003=d; X new 2 200 1003=d                            | 2                 | 1 2
@@ -209,9 +241,9 @@ class VenueReportsTest extends DeskCase {
       X new 1 100 1003=d; Y new 2 100 1003=d                            | 2                 | 1 2
       X new 1 100 1003=d; Y new 2 100 1003=d 97=Y                       | 1                 | 1
       X new 1 100 17=d; X new 2 100 17=f 1003=d                         | 2                 | 1 2
-      X new 1 100; X new 2 100 1003=d 570=Y                             | repeat_ambiguous  | 1
-      X new 1 100; X new 2 100 570=Y                                    | 2                 | 1 2
-      X new 1 100 1003=c 570=Y; X new 2 100 1003=d 570=Y                | 2                 | 1 2
+      X new 1 100; X new 2 100 1003=d                                   | repeat_ambiguous  | 1
+      X new 1 100; X new 2 100 17=e 1003=d                              | 2                 | 1 2
+      X new 1 100 1003=c; X new 2 100 1003=d                            | 2                 | 1 2
       # an objection refuses all but repeats
       X new 1 100 objection=no                                          | no                | ''
       file new 1 100 objection=no                                       | no                | ''
@@ -308,8 +340,7 @@ class VenueReportsTest extends DeskCase {
     Delivery named =
         new Delivery(
             new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO),
-            Set.of("EBS", "X", "Y"),
-            false);
+            Set.of("EBS", "X", "Y"));
     assertThat(send(desk, List.of(message("Y new 1 100").delivered(named)))).isEqualTo("1");
   }
 

@@ -82,6 +82,7 @@ class ReportReaderTest {
       487=0    | 1907=2 1903=V 1906=5 1903=U 1906=0 | NEW A/r buy EUR/USD 100000 110000 B U
       487=0    | 354=8 355=x 64=bad              | NEW A/r buy EUR/USD 100000 110000 B
       453=1    | 453=3 448=LEI 447=N 452=1 448=XOFF 452=73 | NEW A/r buy EUR/USD 100000 110000 B
+      453=1    | 453=2 448=LCH 452=21            | settled_elsewhere
       453=1    | 453=2                           | value_invalid
       552=1    | 552=1 15=USD                    | value_invalid
       15=EUR   | 15=EUR 120=JPY                  | product_unsupported
@@ -175,6 +176,14 @@ class ReportReaderTest {
       0 | 828=57                          | product_unsupported 828
       0 | 464=Y                           | message_not_live 464
       0 | 577=6                           | settled_elsewhere 577
+      0 | 1832=0 1924=0 572=0             | accepted
+      0 | 1832=2                          | settled_elsewhere 1832
+      0 | 1924=1                          | settled_elsewhere 1924
+      0 | 1116=1 1117=CLSBUS33 1119=10    | settled_elsewhere 1117
+      0 | 1116=1 1117=C 1119=14           | settled_elsewhere 1119
+      0 | 572=q                           | status_unsupported 572
+      0 | 1126=d                          | status_unsupported 1126
+      2 | 1126=d                          | accepted
       0 | 378=2                           | status_unsupported 378
       2 | 378=2                           | accepted
       2 | 231=1000000                     | quantity_unsupported 231
@@ -275,8 +284,7 @@ class ReportReaderTest {
             new Delivery(
                 new VenueReport(
                     "BANK-A", "BANK-A", 1, new VenueIds(execId, dealId, allocation), resent),
-                Set.of("BANK-A"),
-                body.contains("570=Y")));
+                Set.of("BANK-A")));
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Records the new trades of FIX reports, each execution once.
@@ -107,7 +108,11 @@ final class ReportedTrades {
       if (pending.decision instanceof Alias) {
         aliases.add(pending);
       } else if (pending.decision instanceof Fresh one) {
-        List<Execution> claimed = one.claims().stream().map(ExecutionClaim::execution).toList();
+        List<Execution> claimed =
+            Stream.concat(
+                    one.claims().stream().map(ExecutionClaim::execution),
+                    Stream.of(Execution.partsOf(one.trade())).filter(Execution::isKnown))
+                .toList();
         if (!isIndependent(pending.message, one, fresh, resent)
             || !Collections.disjoint(executions, claimed)) {
           break;
