@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -171,9 +172,13 @@ public final class Authorisation {
 
   /** The id of the only message with this STAN. A completion stands for the request. */
   public Optional<Id> messageWith(String stan) {
+    return messageWith(note -> note.stan().equals(stan));
+  }
+
+  Optional<Id> messageWith(Predicate<MessageNote> isNamed) {
     List<Id> named =
         approvals.values().stream()
-            .filter(one -> one.note().stan().equals(stan))
+            .filter(one -> isNamed.test(one.note()))
             .map(one -> one.isIncrement() ? one.id() : id())
             .distinct()
             .toList();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The authorisations in a part of a card's history. Not thread-safe. */
@@ -89,7 +90,8 @@ public final class CardHistory {
     return own.filter(one -> named.mayBe(one.authorisation().approval(byKey).orElseThrow().note()))
         .or(() -> byTransmission(message))
         .or(() -> named.key().flatMap(key -> named(message.acquirer(), key.id(new Ids()))))
-        .or(() -> own);
+        .or(() -> own)
+        .or(() -> byCode(message));
   }
 
   private Optional<Named> named(String acquirer, Id message) {
@@ -97,9 +99,33 @@ public final class CardHistory {
   }
 
   private Optional<Named> byTransmission(CardRequest message) {
+    return onlyNamed(message, one -> one.messagesNamedBy(message.original()));
+  }
+
+  /**
+   * For an element 90 without a time. RRNs and STANs recur, so only the authorisation code proves
+   * that the message does not mean a request that was lost.
+   */
+  private Optional<Named> byCode(CardRequest message) {
+    String code = message.authorisationCode().strip();
+    String stan = message.original().stan();
+    if (code.isEmpty() || !message.original().transmission().isEmpty()) {
+      return Optional.empty();
+    }
+    Predicate<MessageNote> isNamed =
+        note ->
+            note.authorisationCode().equals(code)
+                && note.rrn().equals(message.key().rrn().strip())
+                && note.terminal().equals(message.key().terminal().strip())
+                && (stan.isEmpty() || note.stan().equals(stan));
+    return onlyNamed(message, one -> one.messageWith(isNamed).stream());
+  }
+
+  private Optional<Named> onlyNamed(
+      CardRequest message, Function<Authorisation, Stream<Id>> messages) {
     List<Named> all =
         of(message.acquirer())
-            .flatMap(one -> one.messagesNamedBy(message.original()).map(id -> new Named(one, id)))
+            .flatMap(one -> messages.apply(one).map(id -> new Named(one, id)))
             .toList();
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
   }

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param acquirer the member
  * @param amount minor units; for a reversal, what remains of its original
  * @param currency three letters; empty if ISO 4217 lacks the number
- * @param authorisationCode of an advice; otherwise empty
+ * @param authorisationCode of an advice or a reversal; otherwise empty
  * @param transmission elements 7 and 32, by which element 90 of a later message names this one
  * @param copy tells the copies of a request apart on the ledger, or {@link #NEVER_WITHDRAWN}
  */

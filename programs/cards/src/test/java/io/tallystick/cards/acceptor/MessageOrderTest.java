@@ -36,6 +36,8 @@ class MessageOrderTest {
       with an RRN and terminal of their own: a 0100 75 EVE -> 00; b 0120 20 38=A of=a OF_EVE MORNING 37=X 41=Y -> 00; card 9000 20 0; r 0420 20 of=a OF_EVE MORNING 37=Z -> 00; card 9000 0 0
       the time of a repeat names it too: a 0100 75 EVE -> 00; r 0400 75 of=a sent=1222045955 MORNING -> 00; card 9000 0 0
       the time tells two days apart: a 0100 75 EVE -> 00; b 0100 75 11=1 37=RRN1 MORNING -> 00; r 0400 75 of=a OF_EVE MORNING 95=5 -> 00; present 1 75 id=b -> matched; card 8925 5 0
+      zeros in element 90 need the code: a 0100 75 -> 00; q 0400 75 37=RRN1 90=ZEROS -> 25; p 0400 75 37=X code=a 90=ZEROS -> 25; card 9000 75 0; r 0400 75 37=RRN1 code=a 90=ZEROS -> 00; r 0401 75 37=RRN1 code=a 90=ZEROS -> 00; card 9000 0 0
+      and so does a STAN alone after midnight: a 0100 75 EVE -> 00; q 0400 75 of=lost 37=RRN1 code=a MORNING -> 25; b 0120 20 of=a code=a MORNING -> 00; card 9000 20 0; r 0400 20 of=a code=a MORNING -> 00; card 9000 0 0
       another day's time finds nothing: a 0100 75 EVE -> 00; r 0400 75 of=a sent=1221045950 MORNING -> 25; card 9000 75 0
       another BIN of the acquirer: a 0100 75 32=378282 EVE -> 00; r 0400 75 of=a 32=520000 sent=1222045950:378282 MORNING -> 00; card 9000 0 0
       another member's BIN is neither released nor blocked: r 0400 75 of=a 32=378282 OF_EVE MORNING -> 25; b 0120 1 38=A of=a 32=378282 OF_EVE MORNING -> 00; a 0100 75 EVE -> 00; s 0400 75 of=a 32=378282 OF_EVE MORNING -> 25; card 9000 76 0
@@ -60,6 +62,7 @@ class MessageOrderTest {
   private void play(String script) throws IOException {
     issuing.play(
         script
+            .replace("ZEROS", "0100" + "0".repeat(38))
             .replace("OF_EVE", "sent=1222045950")
             .replace("EVE", "7=1222045950 12=235950 13=1221")
             .replace("MORNING", "7=1222050010 12=000010 13=1222"));
