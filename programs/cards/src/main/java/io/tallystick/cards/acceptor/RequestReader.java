@@ -87,7 +87,9 @@ final class RequestReader {
         kind,
         type.isReversal() ? remains : message.number(Elements.AMOUNT),
         currency(message, tables.members().get(link.member())),
-        type == MessageType.ADVICE || type.isReversal() ? printable(message, Elements.AUTHORISATION_CODE) : "",
+        type == MessageType.ADVICE || type.isReversal()
+            ? printable(message, Elements.AUTHORISATION_CODE)
+            : "",
         OriginalData.transmission(message.text(Elements.TRANSMITTED), key.bin()),
         new OriginalData(message, today)
             .read(

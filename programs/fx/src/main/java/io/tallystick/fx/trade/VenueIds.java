@@ -37,7 +37,9 @@ public record VenueIds(String execId, String dealId, String allocation) {
         || isOtherAllocation(other);
   }
 
-  /** Whether one names an allocation that the other lacks, as a part does and its block does not. */
+  /**
+   * Whether one names an allocation that the other lacks, as a part does and its block does not.
+   */
   boolean isPartOrBlockOf(VenueIds other) {
     return (References.differ(execId, other.execId) && !differ(execId, other.execId))
         || (!allocation.equals(other.allocation) && !contradict(other));

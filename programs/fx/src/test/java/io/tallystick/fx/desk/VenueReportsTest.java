@@ -44,8 +44,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * References and executions within venues. A message of A is written as its venue ({@code file} for
  * none), its {@linkplain Samples#message short form} and its tags; {@code legs=} gives the euros of
- * a cancellation, {@code dollars=} another price, {@code with=} another counterparty than B, and {@code 17=e+fund} is an
- * allocation.
+ * a cancellation, {@code dollars=} another price, {@code with=} another counterparty than B, and
+ * {@code 17=e+fund} is an allocation.
  */
 class VenueReportsTest extends DeskCase {
   private static final DeskRules RULES = Samples.rules("A: all 0", "B: all 0", "C: all 0");
@@ -339,8 +339,7 @@ class VenueReportsTest extends DeskCase {
     send("X new 1 100");
     Delivery named =
         new Delivery(
-            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO),
-            Set.of("EBS", "X", "Y"));
+            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO), Set.of("EBS", "X", "Y"));
     assertThat(send(desk, List.of(message("Y new 1 100").delivered(named)))).isEqualTo("1");
   }
 

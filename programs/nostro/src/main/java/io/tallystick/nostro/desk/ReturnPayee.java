@@ -89,7 +89,9 @@ record ReturnPayee(Instruction instruction, Creditor creditor) {
             .and(
                 "The credit of %s goes back to %s at %s."
                     .formatted(
-                        or(name, "an unnamed payer"), or(creditor.name(), payee.bic()), bank))
+                        or(name, "an unnamed payer"),
+                        or(creditor.name(), "its BIC " + payee.bic()),
+                        bank))
             .typed("Account", payee.account(), SOURCE, stated.account())
             .typed("Bank", bank, SOURCE, stated.bank());
     if (!creditor.name().equals(unchanged.name())) {

@@ -111,7 +111,9 @@ public final class BankRow {
       return iban;
     }
     if (!ACCOUNT.matcher(account).matches()) {
-      throw fields.malformed("account", "an IBAN, or an account number of up to 34 characters");
+      throw fields.malformed(
+          "account",
+          "an IBAN, or an account number of up to 34 letters, digits, dots, slashes and hyphens");
     }
     return account;
   }
