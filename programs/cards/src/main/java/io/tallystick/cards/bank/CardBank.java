@@ -121,14 +121,14 @@ public final class CardBank implements BankProgram {
   @Override
   public void collectDebts(Ledger ledger) {
     BankProgram.super.collectDebts(ledger);
-    new MemberDebts(ledger).releaseClaims(new Catalogue(ledger).membersAsOf(Long.MAX_VALUE));
+    new MemberDebts(ledger).releaseClaims(new Catalogue(ledger, parsed).membersAsOf(Long.MAX_VALUE));
   }
 
   @Override
   public void requirePayable(Ledger ledger, String member) {
     collectDebts(ledger);
     Optional<TallystickException> refusal =
-        new PayOutGate(ledger).read(List.of(member)).refusal(member);
+        new PayOutGate(ledger, new Catalogue(ledger, parsed)).read(List.of(member)).refusal(member);
     if (refusal.isPresent()) {
       throw refusal.get();
     }
@@ -136,7 +136,7 @@ public final class CardBank implements BankProgram {
 
   @Override
   public MemberPayment payment(Ledger ledger, PayOut payOut, String who) {
-    CardPayments payments = new CardPayments(ledger);
+    CardPayments payments = new CardPayments(ledger, new Catalogue(ledger, parsed));
     Payment payment =
         new Payment(payOut.member(), payOut.currency(), payOut.amount(), payOut.reference());
     return new MemberPayment() {

@@ -56,9 +56,13 @@ public final class CardPayments {
   public record Payment(String member, String currency, long amount, String reference) {}
 
   public CardPayments(Ledger ledger) {
+    this(ledger, new Catalogue(ledger));
+  }
+
+  public CardPayments(Ledger ledger, Catalogue catalogue) {
     this.ledger = ledger;
     this.treasury = new Treasury(ledger);
-    this.catalogue = new Catalogue(ledger);
+    this.catalogue = catalogue;
   }
 
   /** Records a pay-in entered by an operator. Requires approval by a second person. */
@@ -185,7 +189,7 @@ public final class CardPayments {
     String account = Accounts.settlement(payment.member(), payment.currency());
     Balances balance = ledger.balances(List.of(account), Ledger.NOW).get(account);
     if (balance.available() >= payment.amount()) {
-      new PayOutGate(ledger).read(List.of(payment.member())).requireFunded(payment, isDue(payment));
+      new PayOutGate(ledger, catalogue).read(List.of(payment.member())).requireFunded(payment, isDue(payment));
       requireHeadroom(payment);
       return;
     }

@@ -35,9 +35,14 @@ public final class PayOutGate {
   private final WindowDebts windows;
 
   public PayOutGate(Ledger ledger) {
+    this(ledger, new Catalogue(ledger));
+  }
+
+  /** For a server, which asks in every round while a pay-out waits, and keeps its parsed tables. */
+  public PayOutGate(Ledger ledger, Catalogue catalogue) {
     this.ledger = ledger;
-    this.catalogue = new Catalogue(ledger);
-    this.windows = new WindowDebts(ledger);
+    this.catalogue = catalogue;
+    this.windows = new WindowDebts(ledger, catalogue);
   }
 
   /** Reads the standing of some members in all their currencies. */

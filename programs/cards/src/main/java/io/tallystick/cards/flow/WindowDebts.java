@@ -45,11 +45,11 @@ final class WindowDebts {
   /** What never changes about a closed window. */
   private record Closed(Nets nets, Optional<Instant> deadline, List<Debt> carriedIn) {}
 
-  WindowDebts(Ledger ledger) {
+  WindowDebts(Ledger ledger, Catalogue catalogue) {
     this.ledger = ledger;
     this.reads = new WindowReads(ledger);
     this.open = new OpenWindows(ledger, reads);
-    this.catalogue = new Catalogue(ledger);
+    this.catalogue = catalogue;
   }
 
   /** Includes the nets that were carried into the open window. */

@@ -47,9 +47,9 @@ public final class ShippedCalendars {
                 .toList());
   }
 
-  /** Reads the calendar of one currency; empty if none is shipped. */
+  /** The calendar of one currency; empty if none is shipped. */
   public static Optional<HolidayCalendar> find(String currency) {
-    return CURRENCIES.contains(currency) ? Optional.of(read(currency)) : Optional.empty();
+    return CURRENCIES.contains(currency) ? Optional.of(read().of(currency)) : Optional.empty();
   }
 
   private static HolidayCalendar read(String currency) {
