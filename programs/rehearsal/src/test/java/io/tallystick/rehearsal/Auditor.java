@@ -50,6 +50,7 @@ final class Auditor {
   private final Map<String, Long> credited = new HashMap<>();
   private final Set<String> manualPayIns = new HashSet<>();
   private final Set<String> mayKeepBalances = new HashSet<>();
+  private final Map<String, ProviderFunds> providerFunds = new TreeMap<>();
   private int covers;
   private long readToNs;
 
@@ -62,6 +63,8 @@ final class Auditor {
     this.world = world;
     this.bank = bank;
     this.desk = desk;
+    Program.FX.currencies.forEach(
+        currency -> providerFunds.put(currency, new ProviderFunds(bank.account(currency))));
   }
 
   /** Credits less debits, without holds. */
@@ -113,6 +116,7 @@ final class Auditor {
     world.ledger.transfers(readToNs + 1, toNs, this::read);
     readToNs = toNs;
     judgeShares();
+    providerFunds.values().forEach(ProviderFunds::judgeOrders);
   }
 
   /** Call it at the time of the desk's close. */
@@ -138,6 +142,12 @@ final class Auditor {
     noteCredit(money.debit(), money.credit(), money.amount());
     noteCredit(money.credit(), money.debit(), -money.amount());
     shortSinceClose.removeIf(account -> deskBalance(part(account, 1), part(account, 2)) >= 0);
+    String currency = money.ledger();
+    if (providerFunds.containsKey(currency)) {
+      providerFunds
+          .get(currency)
+          .read(transfer, deskBalance(Scheme.PROVIDER, currency), isAnyBankShortOf(currency));
+    }
     if (code == Codes.FX_DEFAULT_RECORD) {
       readDefault(note);
     } else if (code == Codes.CARD_WINDOW_STATE) {
@@ -157,6 +167,11 @@ final class Auditor {
     } else if (note[0].equals("pay-in") && money.debit().startsWith("ext:")) {
       manualPayIns.add(note[1]);
     }
+  }
+
+  private boolean isAnyBankShortOf(String currency) {
+    return Scheme.MEMBERS.stream()
+        .anyMatch(member -> deskBalance(member, currency) + balance("fx-owes", member, currency) < 0);
   }
 
   private void noteCredit(String from, String to, long amount) {

@@ -294,6 +294,14 @@ final class BankAccount {
         .sum();
   }
 
+  /** All that a member has ever paid in. */
+  long paymentsOf(String member) {
+    return entries.stream()
+        .filter(entry -> entry.cause == Cause.PAYMENT && entry.owner.equals(member))
+        .mapToLong(BankEntry::amount)
+        .sum();
+  }
+
   long charges() {
     return -entries.stream()
         .filter(entry -> entry.cause == Cause.CHARGE)

@@ -34,9 +34,8 @@ record Books(
       BankAccount account = bank.account(currency);
       long believed = recordedFunds(currency);
       long there = account.balance();
-      boolean isShown = !office.query("fx bank item list " + currency).isEmpty();
       Check.CASH_IS_THERE.that(
-          believed <= there || isShown,
+          believed <= there || !office.query("fx bank item list " + currency).isEmpty(),
           "nostro:%s has %s and the bank %s, without an open item",
           currency,
           Scheme.decimal(believed),

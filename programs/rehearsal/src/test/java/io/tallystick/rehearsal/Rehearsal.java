@@ -21,7 +21,6 @@ final class Rehearsal {
 
   private static final List<LocalTime> BUSY_DAY =
       List.of(MORNING, LocalTime.of(10, 0), LocalTime.of(13, 30), Scheme.DESK_CLOSES, EVENING);
-  private static final List<LocalTime> CALM_DAY = List.of(MORNING, Scheme.DESK_CLOSES, EVENING);
   private static final int CALM_DAYS_MAX = 30;
   private static final int STEPS_AT_ONCE = 3;
   private static final List<Program> SERVERS = List.of(Program.CARDS, Program.FX);
@@ -87,7 +86,7 @@ final class Rehearsal {
 
   private void busyDay(LocalDate day) {
     for (LocalTime time : BUSY_DAY) {
-      begin(day, time);
+      begin(day, time, SERVERS);
       if (time.equals(MORNING)) {
         desk.trade();
       }
@@ -115,9 +114,9 @@ final class Rehearsal {
     bank.endDay();
   }
 
-  private void begin(LocalDate day, LocalTime time) {
+  private void begin(LocalDate day, LocalTime time, List<Program> servers) {
     world.passTo(day, time);
-    SERVERS.forEach(office::serve);
+    servers.forEach(office::serve);
     if (time.equals(Scheme.DESK_CLOSES)) {
       // The close waits for a round that has read the members' files.
       office.serve(Program.FX);
@@ -157,18 +156,16 @@ final class Rehearsal {
   }
 
   private void calmDay(LocalDate day, boolean membersLeave) {
-    for (LocalTime time : CALM_DAY) {
-      begin(day, time);
-      if (time.equals(MORNING)) {
-        cards.act();
-        payers.act();
-        if (membersLeave && cards.isIdle()) {
-          cards.leave(Scheme.MEMBERS);
-          departure.payAll();
-        }
-        workOffTasks();
-      }
+    begin(day, MORNING, SERVERS);
+    cards.act();
+    payers.act();
+    if (membersLeave && cards.isIdle()) {
+      cards.leave(Scheme.MEMBERS);
+      departure.payAll();
     }
+    workOffTasks();
+    begin(day, Scheme.DESK_CLOSES, List.of(Program.FX));
+    begin(day, EVENING, List.of(Program.CARDS));
     bank.act();
     loadAllReports();
     cards.readDecisions();
