@@ -292,6 +292,28 @@ final class PayOutGuardsTest {
   }
 
   @Test
+  void aReturnDoesNotCountAManualPayInAgainAsACreditInSuspense() throws IOException {
+    bank.load(
+        mt940(
+            "1",
+            "100,",
+            "15,",
+            ":61:DAYC100,NTRFNONREF",
+            ":61:DAYC25,NTRFNONREF",
+            ":61:DAYD210,NCHGNONREF"));
+    String item =
+        bank.items().stream().filter(one -> one.amount() == 25_00).findAny().orElseThrow().name();
+    Counterparty payer = new Counterparty("DE02120300000000202051", "", "Baker", "BYLADEM1001");
+
+    assertThat(refusal(() -> program.returns().giveBack(item, payer, "anna")))
+        .isEqualTo("nostro_short");
+
+    bank.load(mt940("2", "15,", "25,", ":61:DAYC10,NTRFNONREF"));
+    assertThat(program.returns().giveBack(item, payer, "anna").outcome())
+        .isEqualTo(PaymentOutcome.WAITING);
+  }
+
+  @Test
   void withoutAnyPolicyAPayOutNeedsNoApproval() {
     bank.ledger.setPolicy(Policy.NEVER_SET);
 

@@ -171,7 +171,8 @@ final class Auditor {
 
   private boolean isAnyBankShortOf(String currency) {
     return Scheme.MEMBERS.stream()
-        .anyMatch(member -> deskBalance(member, currency) + balance("fx-owes", member, currency) < 0);
+        .anyMatch(
+            member -> deskBalance(member, currency) + balance("fx-owes", member, currency) < 0);
   }
 
   private void noteCredit(String from, String to, long amount) {

@@ -21,10 +21,13 @@ class RehearsalTest {
     Run.of(seed).requireAllChecks();
   }
 
-  /** In seed 7 the server misses a value date that has a trade. */
+  /**
+   * In seed 7 the server misses a value date that has a trade. In seed 136 a return is requested
+   * while a manual pay-in is also in suspense.
+   */
   @ParameterizedTest
   @Tag("ci")
-  @ValueSource(ints = {7})
+  @ValueSource(ints = {7, 136})
   void seedsThatFoundSomethingHold(int seed) throws IOException {
     Run.of(seed).requireAllChecks();
   }

@@ -121,7 +121,8 @@ public final class CardBank implements BankProgram {
   @Override
   public void collectDebts(Ledger ledger) {
     BankProgram.super.collectDebts(ledger);
-    new MemberDebts(ledger).releaseClaims(new Catalogue(ledger, parsed).membersAsOf(Long.MAX_VALUE));
+    new MemberDebts(ledger)
+        .releaseClaims(new Catalogue(ledger, parsed).membersAsOf(Long.MAX_VALUE));
   }
 
   @Override

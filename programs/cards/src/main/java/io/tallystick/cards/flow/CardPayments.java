@@ -189,7 +189,9 @@ public final class CardPayments {
     String account = Accounts.settlement(payment.member(), payment.currency());
     Balances balance = ledger.balances(List.of(account), Ledger.NOW).get(account);
     if (balance.available() >= payment.amount()) {
-      new PayOutGate(ledger, catalogue).read(List.of(payment.member())).requireFunded(payment, isDue(payment));
+      new PayOutGate(ledger, catalogue)
+          .read(List.of(payment.member()))
+          .requireFunded(payment, isDue(payment));
       requireHeadroom(payment);
       return;
     }

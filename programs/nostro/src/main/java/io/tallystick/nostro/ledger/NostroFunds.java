@@ -29,8 +29,14 @@ public final class NostroFunds {
    * @param held minor units, including {@code suspense}
    * @param suspense credits that may be a stranger's; unidentified debits do not offset them
    * @param forward credits of later value dates, which {@code held} excludes
+   * @param typed the manual pay-ins in {@code held} that are matched with no credit
    */
-  private record Funds(long held, long suspense, long forward) {}
+  private record Funds(long held, long suspense, long forward, long typed) {
+    /** What {@code held} may count twice: as a manual pay-in, and as another credit in suspense. */
+    long doubtfulBeside(long credit) {
+      return Math.min(typed, Math.max(0, suspense - credit));
+    }
+  }
 
   public NostroFunds(Ledger ledger, MemberMoney money) {
     this.ledger = ledger;
@@ -53,7 +59,7 @@ public final class NostroFunds {
   public void require(PaymentOrder order, BankTables tables) {
     Nostro nostro = order.nostro();
     Funds funds = read(nostro, tables);
-    long suspense = order.isToPayer() ? 0 : funds.suspense;
+    long suspense = order.isToPayer() ? funds.doubtfulBeside(order.amount()) : funds.suspense;
     if (funds.held - suspense < order.amount()) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
@@ -83,7 +89,7 @@ public final class NostroFunds {
       OrderProgress progress = placed.progressAt(atNs);
       held += progress.awaitsDebit() ? progress.unbooked(placed.order().amount()) : 0;
     }
-    held +=
+    long unmatched =
         typed.stream()
             .filter(one -> !books.register().isMatched(one))
             .mapToLong(Typed::amount)
@@ -94,6 +100,6 @@ public final class NostroFunds {
             .mapToLong(BankPayment::amount)
             .filter(amount -> amount > 0)
             .sum();
-    return new Funds(held, suspense, forward);
+    return new Funds(held + unmatched, suspense, forward, unmatched);
   }
 }
