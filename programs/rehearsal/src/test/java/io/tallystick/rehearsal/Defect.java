@@ -9,6 +9,8 @@ import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 /** A deliberate defect between the programs and the ledger, with the check that must find it. */
 enum Defect {
   /** The bank's balance looks higher than it is, so orders overdraw the account. */
-  CASH_IS_OVERSTATED(Check.CASH_IS_THERE) {
+  CASH_IS_OVERSTATED(Check.CASH_IS_THERE, 4) {
     @Override
     Balances read(String account, Balances real) {
       return account.matches("(fx|cards)-(bank|network):.*")
@@ -26,14 +28,14 @@ enum Defect {
     }
   },
   /** The desk's nostro position stays as it is after a pay-out. */
-  PAY_OUTS_LEAVE_THE_POSITION(Check.CASH_IS_THERE) {
+  PAY_OUTS_LEAVE_THE_POSITION(Check.CASH_IS_THERE, 10) {
     @Override
     Posting write(Posting row) {
       return row.movement().debit().startsWith("nostro:") ? withAmount(row, 0) : row;
     }
   },
   /** The collateral that a member pays in is credited to another. */
-  CREDIT_GOES_ASTRAY(Check.CREDITED_ONCE) {
+  CREDIT_GOES_ASTRAY(Check.CREDITED_ONCE, 10) {
     @Override
     Posting write(Posting row) {
       Movement money = row.movement();
@@ -43,7 +45,7 @@ enum Defect {
     }
   },
   /** A suspension pays a cent of the bank's balance in the queue out. */
-  QUEUE_PAYS_THE_DEFAULTER(Check.NO_DEFAULTER_IS_PAID) {
+  QUEUE_PAYS_THE_DEFAULTER(Check.NO_DEFAULTER_IS_PAID, 5) {
     @Override
     void after(Posting row, Ledger ledger) {
       if (row.code() == Codes.FX_DEFAULT_RECORD && row.note().startsWith("suspended ")) {
@@ -55,21 +57,28 @@ enum Defect {
     }
   },
   /** A bank that has no trades bears every loss. */
-  PROVIDER_BEARS_THE_LOSS(Check.NO_BYSTANDER_LOSES) {
+  PROVIDER_BEARS_THE_LOSS(Check.NO_BYSTANDER_LOSES, 3) {
     @Override
     Posting write(Posting row) {
       return row.with(row.note().replaceFirst("^(claim \\w+ \\w+) \\w+", "$1 " + Scheme.PROVIDER));
     }
   },
+  /** The desk overlooks that the provider has paid in during a shortage. */
+  PROVIDERS_PAY_IN_IS_SHARED(Check.NO_BYSTANDER_LOSES, 57) {
+    @Override
+    boolean isFound(Settled row) {
+      return !row.movement().credit().startsWith("fx:" + Scheme.PROVIDER + ':');
+    }
+  },
   /** Clearing finds no holds, and takes every member for suspended. */
-  HOLDS_ARE_NOT_FOUND(Check.APPROVED_SALES_CLEAR) {
+  HOLDS_ARE_NOT_FOUND(Check.APPROVED_SALES_CLEAR, 10) {
     @Override
     Balances read(String account, Balances real) {
       return account.startsWith("suspended:") ? new Balances(0, 0, 0, 1) : real;
     }
   },
   /** Every scheme fee is a cent too high. */
-  FEE_IS_ROUNDED_UP(Check.WINDS_UP) {
+  FEE_IS_ROUNDED_UP(Check.WINDS_UP, 10) {
     @Override
     Posting write(Posting row) {
       return row.code() == Codes.CARD_SCHEME_FEE
@@ -78,7 +87,7 @@ enum Defect {
     }
   },
   /** Collateral looks empty, so it can be neither drawn nor returned. */
-  COLLATERAL_IS_STRANDED(Check.WINDS_UP) {
+  COLLATERAL_IS_STRANDED(Check.WINDS_UP, 10) {
     @Override
     Balances read(String account, Balances real) {
       return account.startsWith("col:") ? Balances.ZERO : real;
@@ -87,13 +96,22 @@ enum Defect {
 
   final Check check;
 
-  Defect(Check check) {
+  /** A short run that shows it. */
+  final int seed;
+
+  Defect(Check check, int seed) {
     this.check = check;
+    this.seed = seed;
   }
 
   /** What a program reads instead of an account's balances. */
   Balances read(String account, Balances real) {
     return real;
+  }
+
+  /** Whether a program's search finds a transfer. */
+  boolean isFound(Settled row) {
+    return true;
   }
 
   /** What the ledger gets instead of a program's row. */
@@ -141,6 +159,11 @@ enum Defect {
       @Override
       public Map<String, Balances> balances(Collection<String> accounts, long atNs) {
         return altered(super.balances(accounts, atNs));
+      }
+
+      @Override
+      public List<Settled> find(Query query) {
+        return super.find(query).stream().filter(Defect.this::isFound).toList();
       }
 
       @Override

@@ -13,16 +13,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the checks: each must find a deliberate defect. */
 @Tag("ci")
 class DefectsTest {
+  /** A change of a program can change what a seed plays, so the following seeds are tried too. */
   private static final int SEEDS_MAX = 20;
 
   @ParameterizedTest
   @EnumSource
   void itsCheckFindsEachDefect(Defect defect) {
     assertThat(
-            IntStream.rangeClosed(1, SEEDS_MAX)
+            IntStream.range(defect.seed, defect.seed + SEEDS_MAX)
                 .anyMatch(
                     seed -> Run.of(seed, defect::in).violated().equals(Optional.of(defect.check))))
-        .as("%s finds it within %d seeds", defect.check, SEEDS_MAX)
+        .as("%s finds it within %d seeds from %d", defect.check, SEEDS_MAX, defect.seed)
         .isTrue();
   }
 

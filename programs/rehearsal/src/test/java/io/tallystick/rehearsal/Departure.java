@@ -1,13 +1,28 @@
 package io.tallystick.rehearsal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /** Pays members what the ledger shows as theirs, with the documented commands. */
-record Departure(World world, SettlementBank bank, Clerk clerk, Auditor auditor) {
+record Departure(World world, Office office, SettlementBank bank, Clerk clerk, Auditor auditor) {
   /** One member asks for its money, whether or not it should get it. */
   void payAny() {
     Program program = world.anyOf(List.of(Program.CARDS, Program.FX));
     pay(program, world.anyOf(Scheme.MEMBERS));
+  }
+
+  /** While the provider has money at the desk, banks hurry to ask for all that is payable. */
+  void claimShares() {
+    for (String currency : Program.FX.currencies) {
+      if (auditor.deskBalance(Scheme.PROVIDER, currency) > 0 && world.chance(60)) {
+        for (JsonNode row : office.query("fx default list").findParents("payable")) {
+          String member = row.path("member").asText();
+          if (Scheme.MEMBERS.contains(member) && row.path("currency").asText().equals(currency)) {
+            pay("fx member", member, currency, row.path("payable").asLong(), "");
+          }
+        }
+      }
+    }
   }
 
   void payAll() {

@@ -60,7 +60,7 @@ final class Rehearsal {
     auditor = new Auditor(world, bank, desk);
     clerk = new Clerk(world, office, bank, payers, auditor);
     approver = new Approver(world, auditor);
-    departure = new Departure(world, bank, clerk, auditor);
+    departure = new Departure(world, office, bank, clerk, auditor);
     books = new Books(world, office, bank, cards, desk, auditor);
     office.observe(bank::observe);
     office.observe(cards::observe);
@@ -110,6 +110,7 @@ final class Rehearsal {
       }
       Collections.shuffle(actors, world.random);
       actors.forEach(Runnable::run);
+      departure.claimShares();
     }
     bank.endDay();
   }
