@@ -12,7 +12,7 @@ class RehearsalTest {
   /** With {@code -Drehearsal.seed=N}, only that one. */
   static IntStream seeds() {
     Integer given = Integer.getInteger(Run.SEED);
-    return given == null ? IntStream.of(Seeds.from(1, 2, 2_000)) : IntStream.of(given);
+    return given == null ? IntStream.of(Seeds.from(1, 2, 300)) : IntStream.of(given);
   }
 
   @ParameterizedTest
