@@ -21,6 +21,7 @@ import io.tallystick.program.console.action.Action;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.protocol.policy.Policy;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -154,6 +155,17 @@ class DefaultCommandsTest {
     run("value-date open 2026-11-12");
     assertThat(run("value-date close 2026-11-12")).isOne();
     now = now.plusSeconds(3_600);
+  }
+
+  @Test
+  void aStepWithEvidenceSucceedsAtOnceIfThePolicyAsksForNoApproval() {
+    ledger.setPolicy(Policy.OPEN);
+    assertThat(run("default suspend D")).as(text).isZero();
+
+    // D's unsold euros are evidence for an approver.
+    assertThat(run("default share-loss D USD")).as(text).isZero();
+
+    assertThat(text).contains("D A USD 90.00");
   }
 
   @Test

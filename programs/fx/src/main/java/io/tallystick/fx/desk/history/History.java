@@ -93,7 +93,11 @@ public final class History {
           isFirst = false;
         }
         Posting posting = rows.get(row);
-        take(Settled.of(posting, ledger.publicId(posting.id()), result.timestampNs()));
+        Settled created = Settled.of(posting, ledger.publicId(posting.id()), result.timestampNs());
+        // As in a read from the ledger: an approver's evidence is not part of the history.
+        if (Code.isOurs(created)) {
+          take(created);
+        }
       }
     }
     return results;
