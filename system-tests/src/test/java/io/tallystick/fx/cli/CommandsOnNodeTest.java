@@ -87,7 +87,8 @@ class CommandsOnNodeTest {
       assertThat(text.replaceAll(" +", " "))
           .containsSubsequence(
               "FJORD is short of USD 9,900,000.00",
-              "ALPHA USD 6,600,000.00 0.00 3,960,000.00 2,640,000.00",
+              // Two fifths of the bank's 6,700,000.00, which includes its opening balance.
+              "ALPHA USD 6,600,000.00 0.00 3,920,000.00 2,680,000.00",
               "FJORD is suspended",
               "FJORD ALPHA USD 240,000.00 0.00",
               "FJORD ALPHA USD 240,000.00 240,000.00",
@@ -146,6 +147,8 @@ class CommandsOnNodeTest {
               Pattern.compile("tallystick_program_[a-z_]+")
                   .matcher(shipped)
                   .results()
+                  // Only a card acceptor has responses.
+                  .filter(name -> !name.group().endsWith("_responses_total"))
                   .map(name -> "# TYPE " + name.group() + " ")
                   .toList());
     }

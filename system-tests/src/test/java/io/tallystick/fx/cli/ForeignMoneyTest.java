@@ -107,7 +107,7 @@ class ForeignMoneyTest {
           .contains("pos:B:EUR: unauthorised credit of 5.00 EUR by bank-b", "-750.00");
       assertThat(network.run(1, "cards window settle 1")).contains("B owes 750.00 and has 0.00");
       assertThat(network.run(1, "cards pay-out B EUR 900000 --reference o-1"))
-          .contains("funds_missing");
+          .contains("member_overdue: B is overdue with 750.00 EUR");
       assertThat(network.run(1, "cards check"))
           .containsPattern("set:B:EUR +credit +1,000,000.00 EUR +@bank-b/air:EUR +722 +bank-b");
       network.run(0, "fx check");
@@ -216,8 +216,8 @@ class ForeignMoneyTest {
       network.run(1, "cards pay-out B EUR 100 --reference o-1");
       network.runApproved("fx pay-in B HKD 100.00 --reference in-1");
       assertThat(network.run(1, "fx pay-out B HKD 100.00 --reference o-1"))
-          .as("at a desk without dollars")
-          .containsPattern("account_value: .* after it USD [0-9.]+ would be missing");
+          .as("without the foreign money, B is short of SGD")
+          .contains("bank_short: B is short");
 
       assertThat(network.runApproved("cards quarantine"))
           .containsPattern("1,000.00 EUR +900.00 EUR +cards-owes:B:EUR");
@@ -238,6 +238,10 @@ class ForeignMoneyTest {
 
       network.runApproved("fx queue pay-in B EUR 1000 --reference in-1");
       assertThat(network.net("queue-owes:B:EUR")).isZero();
+      assertThat(network.run(1, "fx queue pay-out B EUR 200.00 --reference o-1"))
+          .as("while B owes the desk")
+          .contains("member_owes");
+      network.runApproved("fx pay-in B SGD 700.00 --reference in-1");
       network.run(1, "fx queue pay-out B EUR 200.01 --reference o-1");
       network.run(0, "fx queue pay-out B EUR 200.00 --reference o-1");
     }
