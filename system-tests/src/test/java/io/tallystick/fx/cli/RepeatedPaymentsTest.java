@@ -38,6 +38,9 @@ class RepeatedPaymentsTest {
   /** The state of an order in JSON, which the release does not print. */
   private static final String ADDED_FIELD = ",\\R  \"state\" : \"ordered\"";
 
+  /** The release does not call the file of a pay-out without a nostro account an advice. */
+  private static final String ADVICE = "payment advice: (.*)\\Rno bank accepts an advice .*";
+
   @TempDir Path folder;
 
   @Test
@@ -54,7 +57,11 @@ class RepeatedPaymentsTest {
       }
       assertThat(transfers(node)).isEqualTo(before);
     }
-    assertThat(transcript.toString().replaceAll(ADDED_FIELD, ""))
+    assertThat(
+            transcript
+                .toString()
+                .replaceAll(ADDED_FIELD, "")
+                .replaceAll(ADVICE, "payment file for the settlement bank: $1"))
         .isEqualToNormalizingNewlines(expected);
     Map<String, String> files = files(release.resolve("work"));
     assertThat(String.join("", files.values())).contains("<TxId>", "<UETR>", "<BkToCstmrStmt>");
