@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Who approves the debits of an account, and the names of their keys. */
+/** The options for an account's approvers, and for the names of their keys. */
 final class PeopleOption {
   @Spec(Spec.Target.MIXEE)
   CommandSpec spec;

@@ -54,7 +54,7 @@ final class LocalAccounts extends AbstractBehavior<LocalAccounts.Message> {
   /** The least recently used comes first. */
   private final Map<Id, Child> running = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** The commands for the successors of actors that were told to stop. */
+  /** The commands for the successors of actors that are stopping. */
   private final Map<Id, List<Deliver>> stopping = new HashMap<>();
 
   private LocalAccounts(ActorContext<Message> context, Maker maker, int actorsMax) {
@@ -131,7 +131,7 @@ final class LocalAccounts extends AbstractBehavior<LocalAccounts.Message> {
     return this;
   }
 
-  /** The actor has stopped as it was told to, or has failed. */
+  /** The actor has stopped on request, or has failed. */
   private Behavior<Message> onGone(Gone gone) {
     running.remove(gone.account);
     List<Deliver> held = stopping.remove(gone.account);

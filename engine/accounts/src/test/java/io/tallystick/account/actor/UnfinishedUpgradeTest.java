@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a node of format 5 cannot read is refused until all nodes have format 6. */
+/** Requests that require format 6 are refused until all nodes can read it. */
 class UnfinishedUpgradeTest {
   private static final Id ACCOUNT = new Id(0, 100);
   private static final Id KEY = new Id(0, 7);

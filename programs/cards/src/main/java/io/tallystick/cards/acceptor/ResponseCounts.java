@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What an acceptor has answered since its start. Thread-safe. */
+/** Counts an acceptor's responses since its start. Thread-safe. */
 public final class ResponseCounts {
   /** Responses that blame the acceptor or its ledger, not the request. */
   private static final List<ResponseCode> FAILURES =

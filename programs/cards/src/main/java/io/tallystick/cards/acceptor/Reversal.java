@@ -30,7 +30,7 @@ final class Reversal {
   /** The id of the original, if the reversal repeats its key. */
   private final Id byKey;
 
-  /** What has taken {@link #byKey}, if no hold has. */
+  /** The use of {@link #byKey} when no hold has that id. */
   private enum KeyUse {
     NONE,
     /** The reversal means that request, which holds nothing. */

@@ -57,7 +57,7 @@ public final class PayOutPlan {
       long payable,
       long share,
       String reason) {
-    /** What stays withheld. */
+    /** The amount that stays withheld, in minor units. */
     public long rest() {
       return account.amount() - spent - share;
     }

@@ -46,7 +46,7 @@ public final class CollateralReturns {
 
   /** A member's collateral in one currency, and what it secures, in minor units. */
   public record Use(long collateral, long debt, long windows, long holds, long disputes) {
-    /** What can be returned. */
+    /** The collateral that can be returned, in minor units. */
     public long free() {
       return Math.max(0, collateral - debt - windows - holds - disputes);
     }

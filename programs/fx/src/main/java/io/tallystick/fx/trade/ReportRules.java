@@ -94,7 +94,7 @@ public final class ReportRules {
           known,
           "has the same TradeID and terms, but its other ids differ: repeat them all in a copy, or give another trade its own TradeID");
     }
-    // The venue may be booking the deal anew.
+    // The venue may be rebooking the deal.
     if (!stated.isResent() && versions.current(known.id()).state() == TradeState.CANCELLED) {
       throw ambiguous(
           stated,
