@@ -19,6 +19,10 @@ record Approver(World world, Auditor auditor) {
       if (!world.isCalm() && (Math.floorMod(request.id().low(), 10) == 0 || world.chance(35))) {
         continue;
       }
+      // Each approval takes time, in which a later request can lapse.
+      if (request.expiresNs() <= world.ledger.newestNs()) {
+        continue;
+      }
       if (world.fault(15)) {
         world.ledger.decline(request);
         world.log("approver declines %s", notes(request));

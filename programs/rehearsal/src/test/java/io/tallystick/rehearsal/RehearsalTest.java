@@ -1,6 +1,5 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.base.Seeds;
 import java.io.IOException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +11,7 @@ class RehearsalTest {
   /** With {@code -Drehearsal.seed=N}, only that one. */
   static IntStream seeds() {
     Integer given = Integer.getInteger(Run.SEED);
-    return given == null ? IntStream.of(Seeds.from(1, 2, 300)) : IntStream.of(given);
+    return given == null ? IntStream.of(1, 2) : IntStream.of(given);
   }
 
   @ParameterizedTest

@@ -1,0 +1,25 @@
+package io.tallystick.rehearsal;
+
+import io.tallystick.base.Seeds;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs share nothing, so each core plays its own seeds. */
+@Tag("rehearsal")
+@Execution(ExecutionMode.CONCURRENT)
+class FreshSeedsTest {
+  static IntStream seeds() {
+    return IntStream.of(Seeds.from(3, 2, 2_000));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void everyAccountGoesBackToZero(int seed) throws IOException {
+    Run.of(seed).requireAllChecks();
+  }
+}
