@@ -4,7 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.desk.trades.Admission;
 import io.tallystick.fx.desk.trades.Capture;
-import io.tallystick.fx.exchange.FileCapture;
+import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.report.ChangeText;
 import io.tallystick.fx.trade.Action;

@@ -4,7 +4,7 @@ import static io.tallystick.fx.fix.FixFields.invalid;
 import static io.tallystick.fx.fix.FixFields.refused;
 
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.exchange.FileCapture;
+import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;

@@ -2,7 +2,7 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.exchange.BankReports;
+import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;

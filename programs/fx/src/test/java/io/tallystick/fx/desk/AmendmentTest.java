@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.fx.desk.history.Snapshot;
 import io.tallystick.fx.desk.trades.Capture;
-import io.tallystick.fx.exchange.BankReports;
-import io.tallystick.fx.exchange.CapturedFile;
-import io.tallystick.fx.exchange.FileCapture;
+import io.tallystick.fx.file.BankReports;
+import io.tallystick.fx.file.CapturedFile;
+import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;

@@ -3,11 +3,11 @@ package io.tallystick.fx.desk;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.exchange.BankFolders;
-import io.tallystick.fx.exchange.BankFolders.Taken;
-import io.tallystick.fx.exchange.CapturedFile;
-import io.tallystick.fx.exchange.CapturedFile.Counts;
-import io.tallystick.fx.exchange.FileCapture;
+import io.tallystick.fx.file.BankFolders;
+import io.tallystick.fx.file.BankFolders.Taken;
+import io.tallystick.fx.file.CapturedFile;
+import io.tallystick.fx.file.CapturedFile.Counts;
+import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.tables.ReadOptions;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.fx.desk.history.Snapshot;
-import io.tallystick.fx.exchange.BankFolders;
-import io.tallystick.fx.exchange.BankFolders.Taken;
-import io.tallystick.fx.exchange.BankReports;
-import io.tallystick.fx.exchange.CapturedFile.Counts;
+import io.tallystick.fx.file.BankFolders;
+import io.tallystick.fx.file.BankFolders.Taken;
+import io.tallystick.fx.file.BankReports;
+import io.tallystick.fx.file.CapturedFile.Counts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

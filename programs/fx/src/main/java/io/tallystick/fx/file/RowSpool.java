@@ -1,7 +1,7 @@
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
 
-import io.tallystick.fx.exchange.CapturedFile.Row;
-import io.tallystick.fx.exchange.CapturedFile.Sink;
+import io.tallystick.fx.file.CapturedFile.Row;
+import io.tallystick.fx.file.CapturedFile.Sink;
 import io.tallystick.fx.trade.TradeState;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

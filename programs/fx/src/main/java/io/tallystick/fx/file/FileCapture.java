@@ -1,4 +1,4 @@
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;

@@ -1,8 +1,8 @@
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
 
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.exchange.CapturedFile.Counts;
+import io.tallystick.fx.file.CapturedFile.Counts;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.Closeable;
 import java.io.IOException;

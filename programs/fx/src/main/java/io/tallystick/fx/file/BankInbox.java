@@ -1,10 +1,10 @@
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.base.WholeFile;
-import io.tallystick.fx.exchange.BankFolders.Taken;
+import io.tallystick.fx.file.BankFolders.Taken;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.file.FileNames;
 import io.tallystick.program.inbox.MemberFile;

@@ -1,4 +1,4 @@
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
 
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.file.TableFile;

@@ -1,13 +1,13 @@
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.trades.Capture;
-import io.tallystick.fx.exchange.CapturedFile.Counts;
-import io.tallystick.fx.exchange.CapturedFile.Row;
-import io.tallystick.fx.exchange.WaitingChanges.Submitted;
+import io.tallystick.fx.file.CapturedFile.Counts;
+import io.tallystick.fx.file.CapturedFile.Row;
+import io.tallystick.fx.file.WaitingChanges.Submitted;
 import io.tallystick.fx.load.MessageFile;
 import io.tallystick.fx.report.ChangeText;
 import io.tallystick.fx.trade.Action;

@@ -1,2 +1,2 @@
 /** Files submitted by banks, and the results returned to them. */
-package io.tallystick.fx.exchange;
+package io.tallystick.fx.file;
