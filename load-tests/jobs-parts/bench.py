@@ -75,8 +75,6 @@ class Bench:
         self.node: subprocess.Popen[bytes]
         (folder / 'logs').mkdir(parents=True, exist_ok=True)
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith('TALLYSTICK_')}
-        # Each job has a node of its own, and those that measure latency warm it up themselves.
-        self.environment['TALLYSTICK_WARM_UP'] = 'off'
         self.environment |= {
             'TALLYSTICK_URL': f'http://127.0.0.1:{self.port}',
             'TALLYSTICK_CARDS_PASSWORD': 'test',
@@ -115,9 +113,9 @@ class Bench:
             self.run(line + ' --key operator.pem')
 
     @contextlib.contextmanager
-    def serving(self, name: str, line: str, ready: str) -> Iterator[subprocess.Popen[bytes]]:
+    def serving(self, name: str, line: str, ready: str, warms_up: bool = False) -> Iterator[subprocess.Popen[bytes]]:
         """Runs a measured server, from the moment when its output contains `ready`."""
-        with self.process(name, line, is_measured=True) as process:
+        with self.process(name, line, is_measured=True, warms_up=warms_up) as process:
             deadline = time.monotonic() + START_SECONDS
             while ready not in self.output(name, 'out') + self.output(name, 'err'):
                 if process.poll() is not None or time.monotonic() > deadline:
@@ -149,7 +147,10 @@ class Bench:
         return Timed(json.loads(self.output(name, 'out')), seconds, usage.ru_utime + usage.ru_stime, node_cpu)
 
     @contextlib.contextmanager
-    def process(self, name: str, line: str, is_measured: bool) -> Iterator[subprocess.Popen[bytes]]:
+    def process(self, name: str, line: str, is_measured: bool,
+                warms_up: bool = False) -> Iterator[subprocess.Popen[bytes]]:
+        # Each job has a node of its own, and those that measure latency warm it up themselves.
+        environment = self.environment | ({} if warms_up else {'TALLYSTICK_WARM_UP': 'off'})
         options = ''
         if is_measured:
             options = self.version.node_options if name == 'node' else self.version.program_options
@@ -160,7 +161,7 @@ class Bench:
         with open(logs / f'{name}.out', 'wb') as out, open(logs / f'{name}.err', 'wb') as err:
             process = subprocess.Popen(
                 [self.version.launcher, *shlex.split(line)], cwd=self.folder, stdin=subprocess.DEVNULL, stdout=out,
-                stderr=err, env=self.environment | {'TALLYSTICK_JAVA_OPTS': options})
+                stderr=err, env=environment | {'TALLYSTICK_JAVA_OPTS': options})
         try:
             yield process
         finally:

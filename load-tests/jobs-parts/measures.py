@@ -5,9 +5,14 @@ import collections
 import csv
 import dataclasses
 import datetime
+import json
+import subprocess
+import threading
 import time
 from collections.abc import Callable
+from typing import Any
 
+import acquirer
 import desk
 import network
 from bench import Bench, Failed, Timed, cpu_seconds, expect, free_ports, say
@@ -19,9 +24,12 @@ STATEMENTS_MAX = 1_000
 FIRST_FILE_ONE_IN = 5
 # Beyond this p99 a server is overloaded, and higher rates are not tried.
 OVERLOAD_MS = 2_000
+POLL_SECONDS = 0.02
 
 # By name, which ends with the unit. None stands for an overload.
 Figures = dict[str, float | None]
+# Takes a rate, the seconds of its warm-up, and what to call after them. Returns p50 and p99, unless it was refused.
+Offer = Callable[[int, int, Callable[[], None]], tuple[float, float] | None]
 
 
 @dataclasses.dataclass
@@ -110,23 +118,60 @@ def disputes(trial: Trial) -> Figures:
     return rate_figures(count + len(disputed[::2]), runs[2:], runs[1])
 
 
-def latency_figures(trial: Trial, rates: list[int], limit_ms: int, cpu: Callable[[], tuple[float, float]],
-                    offer: Callable[[int, int], tuple[float, float] | None]) -> Figures:
-    """Offers ascending rates. `offer` takes a rate and its warm-up, and returns p50 and p99 unless it was refused."""
+def percentiles(latencies: list[float]) -> tuple[float, float]:
+    ordered = sorted(latencies)
+    return ordered[len(ordered) // 2], ordered[len(ordered) * 99 // 100]
+
+
+def latency_figures(trial: Trial, rates: list[int], limit_ms: int, server: subprocess.Popen[bytes],
+                    offer: Offer) -> Figures:
+    """Offers ascending rates. CPU time counts from the end of each rate's warm-up to its last response."""
     figures: Figures = {}
+    samples: list[tuple[float, float]] = []
     held = 0
+
+    def sample() -> None:
+        samples.append((cpu_seconds(server), cpu_seconds(trial.bench.node)))
+
     for rate in rates:
         warm_up = trial.options.warm_up if rate == rates[0] else min(2, trial.options.warm_up)
-        before, percentiles = cpu(), offer(rate, warm_up)
-        p50, p99 = percentiles or (None, None)
+        p50, p99 = offer(rate, warm_up, sample) or (None, None)
+        sample()
         say(f'{rate:,}/s: ' + ('overload' if p99 is None else f'p99 {p99:.0f} ms'))
         figures |= {f'{rate}/s: p50_ms': p50, f'{rate}/s: p99_ms': p99}
-        for name, earlier, later in zip(['program', 'node'], before, cpu(), strict=True):
-            figures[f'{rate}/s: {name}_cpu_us'] = (later - earlier) / rate / (warm_up + trial.options.seconds) * 1e6
+        for name, earlier, later in zip(['program', 'node'], *samples[-2:], strict=True):
+            # Refused requests cost less than answered ones.
+            each = None if p99 is None else (later - earlier) / rate / trial.options.seconds * 1e6
+            figures[f'{rate}/s: {name}_cpu_us'] = each
         if p99 is None or p99 > OVERLOAD_MS:
             break
         held = rate if p99 <= limit_ms else held
     return {f'p99 within {limit_ms} ms: per_s': held} | figures
+
+
+def drive(trial: Trial, port: int, rate: int, warm_up: int, warmed_up: Callable[[], None]) -> Any:
+    """The result of `cards drive`, which prints a line at the end of each second."""
+    bench = trial.bench
+    line = (f'cards drive --port {port} --rate {rate} --warm-up {warm_up} --seconds {trial.options.seconds}'
+            f' --acquirer {network.ACQUIRER_BIN} --json')
+    with bench.process('drive', line, is_measured=False) as process:
+        while process.poll() is None and bench.output('drive', 'err').count(' responses ') < warm_up:
+            time.sleep(POLL_SECONDS)
+        warmed_up()
+        bench.check(line, 'drive', process.wait(), (0, 1))
+    if not bench.output('drive', 'out'):
+        raise Failed('cards drive failed: ' + bench.last_words('drive'))
+    return json.loads(bench.output('drive', 'out'))
+
+
+def cold_figures(trial: Trial) -> Figures:
+    """A new acceptor, from the moment when it reports that it is ready."""
+    bench, options, [port], began = trial.bench, trial.options, free_ports(1), time.monotonic()
+    with bench.serving('cold', f'cards acceptor --port {port}', str(port), warms_up=True):
+        ready = time.monotonic() - began
+        latencies, refused = acquirer.offer(port, options.cold_rate, options.seconds, options.cards)
+    p50, p99 = percentiles(latencies)
+    return {'cold: ready_s': ready, 'cold: p50_ms': p50, 'cold: p99_ms': p99, 'cold: not_approved': refused}
 
 
 def iso(trial: Trial) -> Figures:
@@ -134,12 +179,9 @@ def iso(trial: Trial) -> Figures:
     network.load_cards(bench, options.cards)
     [port] = free_ports(1)
 
-    def offer(rate: int, warm_up: int) -> tuple[float, float] | None:
+    def offer(rate: int, warm_up: int, warmed_up: Callable[[], None]) -> tuple[float, float] | None:
         held = card_totals(bench)[0]
-        run = bench.ask(f'cards drive --port {port} --rate {rate} --warm-up {warm_up} --seconds {options.seconds}'
-                        f' --acquirer {network.ACQUIRER_BIN}', exit_codes=(0, 1))
-        if not run:
-            raise Failed('cards drive failed: ' + bench.last_words('command'))
+        run = drive(trial, port, rate, warm_up, warmed_up)
         if run['unanswered_requests'] or run['response_codes'].keys() & {'91', '96'}:
             return None
         expect('response codes', {'00': rate * options.seconds}, run['response_codes'])
@@ -149,9 +191,10 @@ def iso(trial: Trial) -> Figures:
             raise Failed(f'the holds grew by {cents * rate:.0f} cents, which does not fit the approvals')
         return run['p50_ms'], run['p99_ms']
 
-    with bench.serving('acceptor', f'cards acceptor --port {port}', str(port)) as acceptor:
-        return latency_figures(trial, options.iso_rates, options.iso_p99,
-                               lambda: (cpu_seconds(acceptor), cpu_seconds(bench.node)), offer)
+    with bench.serving('acceptor', f'cards acceptor --port {port}', str(port), warms_up=True) as acceptor:
+        figures = latency_figures(trial, options.iso_rates, options.iso_p99, acceptor, offer)
+    # Last, so that only the acceptor is cold.
+    return figures | (cold_figures(trial) if options.cold_rate else {})
 
 
 def fix(trial: Trial) -> Figures:
@@ -159,15 +202,17 @@ def fix(trial: Trial) -> Figures:
     bench.run(f'fx value-date open {trial.today}')
     ports, before = desk.load_sessions(bench), desk.balances(bench)
 
-    def offer(rate: int, warm_up: int) -> tuple[float, float]:
+    def offer(rate: int, warm_up: int, warmed_up: Callable[[], None]) -> tuple[float, float]:
         trades = trial.desk.next_trades(rate * (warm_up + options.seconds))
-        latencies = sorted(desk.offer(sessions, trial.today, trades, rate)[rate * warm_up :])
-        return latencies[len(latencies) // 2], latencies[len(latencies) * 99 // 100]
+        timer = threading.Timer(warm_up, warmed_up)
+        timer.daemon = True
+        timer.start()
+        return percentiles(desk.offer(sessions, trial.today, trades, rate)[rate * warm_up :])
 
-    with bench.serving('serve', 'fx serve --fix --fix-tls tls/node-1', f'port {ports[-1]}: listening') as server:
+    line = 'fx serve --fix --fix-tls tls/node-1'
+    with bench.serving('serve', line, f'port {ports[-1]}: listening', warms_up=True) as server:
         with desk.logged_on(bench, ports) as sessions:
-            figures = latency_figures(trial, options.fix_rates, options.fix_p99,
-                                      lambda: (cpu_seconds(server), cpu_seconds(bench.node)), offer)
+            figures = latency_figures(trial, options.fix_rates, options.fix_p99, server, offer)
         nets, ended = desk.nets_of(range(first, trial.desk.trades)), time.monotonic()
         expected = {account: balance + nets.get(account, 0) for account, balance in before.items()}
         while (found := desk.balances(bench)) != expected and time.monotonic() < ended + desk.PATIENCE_SECONDS:
