@@ -2,8 +2,8 @@ package io.tallystick.cards.bank;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.audit.Audit;
 import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.flow.Audit;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.Balances;
 import io.tallystick.client.ClientOptions;

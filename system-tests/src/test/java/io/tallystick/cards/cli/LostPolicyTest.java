@@ -2,8 +2,8 @@ package io.tallystick.cards.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.flow.Catalogue;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.remote.ControlPolicy;

@@ -1,7 +1,7 @@
 package io.tallystick.cards.acceptor;
 
 import io.tallystick.cards.card.AcquirerTag;
-import io.tallystick.cards.flow.CardHistories;
+import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Ledger;

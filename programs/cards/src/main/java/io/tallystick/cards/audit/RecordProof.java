@@ -1,6 +1,5 @@
 package io.tallystick.cards.audit;
 
-import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.dispute.DisputeChains;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Kind;
@@ -9,6 +8,7 @@ import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.ChainRow;
 import io.tallystick.program.ledger.Movement;

@@ -1,2 +1,2 @@
-/** Decides whether credits to members and cards have their approval, bank entry or record. Pure. */
+/** Checks that credits to members and cards have their approval, bank entry or record. */
 package io.tallystick.cards.audit;

@@ -1,13 +1,13 @@
 package io.tallystick.cards.bank;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.exchange.PaymentFile;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.CardPayments.Purpose;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.DuePayOuts;
-import io.tallystick.cards.flow.PayOutGate;
+import io.tallystick.cards.mailbox.PaymentFile;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.payment.CardPayments.Purpose;
+import io.tallystick.cards.payment.DuePayOuts;
+import io.tallystick.cards.payment.PayOutGate;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;

@@ -1,14 +1,14 @@
 package io.tallystick.cards.bank;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.MemberDebts;
-import io.tallystick.cards.flow.PayOutGate;
-import io.tallystick.cards.flow.TableLoading;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.payment.MemberDebts;
+import io.tallystick.cards.payment.PayOutGate;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Row;
+import io.tallystick.cards.table.TableLoading;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.desk.BankProgram;

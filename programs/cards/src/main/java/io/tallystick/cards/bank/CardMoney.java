@@ -1,10 +1,10 @@
 package io.tallystick.cards.bank;
 
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.Member;
 import io.tallystick.client.Attempts;
 import io.tallystick.nostro.ledger.BankBooks;

@@ -1,13 +1,13 @@
 package io.tallystick.cards.bank;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.CollateralReturns;
-import io.tallystick.cards.flow.DuePayOuts;
-import io.tallystick.cards.flow.PayOutGate;
-import io.tallystick.cards.flow.WithheldNets;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CollateralReturns;
+import io.tallystick.cards.payment.DuePayOuts;
+import io.tallystick.cards.payment.PayOutGate;
+import io.tallystick.cards.payment.WithheldNets;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.ledger.BankTables;
 import io.tallystick.nostro.ledger.NostroFunds;

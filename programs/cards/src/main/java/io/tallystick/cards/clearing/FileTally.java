@@ -2,6 +2,7 @@ package io.tallystick.cards.clearing;
 
 import io.tallystick.cards.file.CurrencyTotal;
 import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.presentment.FinishedFile;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -5,6 +5,7 @@ import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import java.util.List;

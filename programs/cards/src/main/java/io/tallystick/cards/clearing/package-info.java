@@ -1,8 +1,7 @@
 /**
- * Clearing decisions: the transfers of a record, and the interpretation of the ledger's results.
+ * The way of a member's file: each record is parsed, decided, booked and reported. Begin at {@link
+ * io.tallystick.cards.clearing.FileClearing}.
  *
- * <p>Uses {@code fee}, {@code table}, {@code file} and {@code ledger}; submits nothing itself.
- * Invariants: a presentment is one chain of two transfers, and the same record of the same file
- * under the same tables always has the same ones.
+ * <p>Invariant: all state is in the ledger, so a file that is cleared again has the same result.
  */
 package io.tallystick.cards.clearing;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.acceptor.AcceptorKey;
-import io.tallystick.cards.flow.Catalogue;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;

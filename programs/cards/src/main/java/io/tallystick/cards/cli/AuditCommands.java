@@ -2,9 +2,9 @@ package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.cards.audit.Audit;
 import io.tallystick.cards.audit.Target;
 import io.tallystick.cards.file.WireNames;
-import io.tallystick.cards.flow.Audit;
 import io.tallystick.program.cli.CheckCommand;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;

@@ -2,10 +2,10 @@ package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cards.card.Authorisation;
+import io.tallystick.cards.card.HoldRelease;
 import io.tallystick.cards.card.References;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.WireNames;
-import io.tallystick.cards.flow.HoldRelease;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;

@@ -1,13 +1,13 @@
 package io.tallystick.cards.cli;
 
 import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.exchange.PaymentFile;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.CardPayments.Purpose;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.CollateralReturns;
-import io.tallystick.cards.flow.DuePayOuts;
+import io.tallystick.cards.mailbox.PaymentFile;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.payment.CardPayments.Purpose;
+import io.tallystick.cards.payment.CollateralReturns;
+import io.tallystick.cards.payment.DuePayOuts;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;

@@ -2,11 +2,11 @@ package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.cards.window.Funds;
+import io.tallystick.cards.window.WindowReads;
 import io.tallystick.client.Balances;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;

@@ -2,6 +2,7 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.AuthorisationEvent;
+import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.card.MessageRows;
 import io.tallystick.cards.card.PresentmentNote;
@@ -9,9 +10,8 @@ import io.tallystick.cards.card.RecordRows;
 import io.tallystick.cards.card.References;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.dispute.Sale;
-import io.tallystick.cards.flow.CardHistories;
-import io.tallystick.cards.flow.DisputeReads;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.program.console.Address;

@@ -2,9 +2,9 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.bank.PayOutPlan;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.DuePayOuts;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.payment.DuePayOuts;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.console.NostroAccounts;

@@ -1,9 +1,9 @@
 package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.DisputeStep;
-import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Cell;

@@ -2,10 +2,10 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeStep;
-import io.tallystick.cards.exchange.RefusalNotices;
 import io.tallystick.cards.file.MemberName;
-import io.tallystick.cards.flow.CardPayments;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.mailbox.RefusalNotices;
+import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;

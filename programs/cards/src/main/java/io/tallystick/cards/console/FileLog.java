@@ -1,11 +1,11 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.cards.clearing.FinishedFile;
-import io.tallystick.cards.clearing.TakenFile;
-import io.tallystick.cards.exchange.ResultFiles;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.mailbox.ResultFiles;
+import io.tallystick.cards.presentment.FinishedFile;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Query;

@@ -1,9 +1,9 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.cards.clearing.FinishedFile;
-import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.CurrencyTotal;
-import io.tallystick.cards.flow.WindowClock;
+import io.tallystick.cards.presentment.FinishedFile;
+import io.tallystick.cards.presentment.TakenFile;
+import io.tallystick.cards.window.WindowClock;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;

@@ -1,10 +1,10 @@
 package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.CaseState;
-import io.tallystick.cards.flow.WindowReads;
 import io.tallystick.cards.table.Cap;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.window.Funds;
+import io.tallystick.cards.window.WindowReads;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;

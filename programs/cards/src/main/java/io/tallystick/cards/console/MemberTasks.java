@@ -2,13 +2,13 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.bank.PayOutPlan;
 import io.tallystick.cards.file.MemberName;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CollateralReturns;
-import io.tallystick.cards.flow.PayOutGate;
-import io.tallystick.cards.flow.Suspensions;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CollateralReturns;
+import io.tallystick.cards.payment.PayOutGate;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.window.Funds;
+import io.tallystick.cards.window.Suspensions;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.load.BankFolder;

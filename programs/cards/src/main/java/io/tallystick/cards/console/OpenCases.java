@@ -1,7 +1,7 @@
 package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.CaseState;
-import io.tallystick.cards.flow.DisputeReads;
+import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;

@@ -1,8 +1,8 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.cards.clearing.FinishedFile;
-import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.presentment.FinishedFile;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.program.ledger.Settled;
 import java.time.Duration;

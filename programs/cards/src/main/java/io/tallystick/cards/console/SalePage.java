@@ -2,15 +2,15 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.card.RecordRows;
-import io.tallystick.cards.clearing.Original;
 import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordNote;
-import io.tallystick.cards.flow.DisputeReads;
-import io.tallystick.cards.flow.WindowClock;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.window.WindowClock;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Facts;

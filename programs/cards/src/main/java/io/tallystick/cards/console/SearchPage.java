@@ -2,14 +2,14 @@ package io.tallystick.cards.console;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.CardState;
+import io.tallystick.cards.card.CardStates;
 import io.tallystick.cards.card.References;
+import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordNote;
-import io.tallystick.cards.flow.CardHistories;
-import io.tallystick.cards.flow.CardStates;
-import io.tallystick.cards.flow.DisputeReads;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.iso8583.Luhn;
 import io.tallystick.nostro.console.TreasuryPages;

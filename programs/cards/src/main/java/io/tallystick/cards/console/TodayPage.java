@@ -1,8 +1,8 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.cards.clearing.FinishedFile;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.file.CurrencyTotal;
+import io.tallystick.cards.presentment.FinishedFile;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Facts;

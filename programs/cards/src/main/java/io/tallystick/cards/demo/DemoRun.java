@@ -1,18 +1,18 @@
 package io.tallystick.cards.demo;
 
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.demo.DemoNetwork.Bank;
-import io.tallystick.cards.exchange.ClearedFile;
-import io.tallystick.cards.exchange.Exchange;
+import io.tallystick.cards.dispute.Arbitrations;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Stage;
-import io.tallystick.cards.flow.Arbitrations;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.FileClearing;
-import io.tallystick.cards.flow.TableLoading;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.mailbox.ClearedFile;
+import io.tallystick.cards.mailbox.Exchange;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
+import io.tallystick.cards.table.TableLoading;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.currency.SettlementZones;

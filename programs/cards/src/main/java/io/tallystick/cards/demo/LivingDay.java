@@ -1,14 +1,14 @@
 package io.tallystick.cards.demo;
 
+import io.tallystick.cards.clearing.FileClearing;
+import io.tallystick.cards.dispute.Arbitrations;
 import io.tallystick.cards.dispute.CaseState;
-import io.tallystick.cards.exchange.Exchange;
+import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Stage;
-import io.tallystick.cards.flow.Arbitrations;
-import io.tallystick.cards.flow.DisputeReads;
-import io.tallystick.cards.flow.FileClearing;
-import io.tallystick.cards.flow.TableLoading;
+import io.tallystick.cards.mailbox.Exchange;
 import io.tallystick.cards.table.Row;
+import io.tallystick.cards.table.TableLoading;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;

@@ -2,8 +2,6 @@ package io.tallystick.cards.dispute;
 
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.RecordRows;
-import io.tallystick.cards.clearing.RecordTransfers;
-import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.file.Rejection;
@@ -11,6 +9,8 @@ import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.RecordTransfers;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;

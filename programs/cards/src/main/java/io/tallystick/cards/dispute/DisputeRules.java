@@ -1,13 +1,13 @@
 package io.tallystick.cards.dispute;
 
 import io.tallystick.base.Checks;
-import io.tallystick.cards.clearing.Original;
-import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.CardNumbers;
 import io.tallystick.cards.file.CardRanges;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.table.ReasonRow;
 import io.tallystick.cards.table.Reasons;
 import io.tallystick.cards.table.Tables;

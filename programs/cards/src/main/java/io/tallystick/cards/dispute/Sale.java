@@ -1,10 +1,10 @@
 package io.tallystick.cards.dispute;
 
 import io.tallystick.base.Checks;
-import io.tallystick.cards.clearing.Original;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.presentment.Original;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;

@@ -1,12 +1,12 @@
 package io.tallystick.cards.refund;
 
-import io.tallystick.cards.clearing.Original;
-import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.util.Optional;

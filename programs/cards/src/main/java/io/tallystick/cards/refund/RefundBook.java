@@ -1,11 +1,11 @@
 package io.tallystick.cards.refund;
 
-import io.tallystick.cards.clearing.Original;
-import io.tallystick.cards.clearing.RecordTransfers;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.program.ledger.Posting;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.tallystick.cards.refund;
 
-import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;

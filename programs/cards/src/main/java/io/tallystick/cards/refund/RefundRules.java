@@ -1,7 +1,5 @@
 package io.tallystick.cards.refund;
 
-import io.tallystick.cards.clearing.Original;
-import io.tallystick.cards.clearing.TakenFile;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.file.Arn;
@@ -11,6 +9,8 @@ import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.WireNames;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.table.Cap;
 import io.tallystick.cards.table.Tables;
 import java.time.LocalDate;

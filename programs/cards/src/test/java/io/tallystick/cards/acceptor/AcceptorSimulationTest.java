@@ -3,8 +3,8 @@ package io.tallystick.cards.acceptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.Seeds;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.PublicId;

@@ -3,7 +3,7 @@ package io.tallystick.cards.acceptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.Seeds;
-import io.tallystick.cards.flow.Audit;
+import io.tallystick.cards.audit.Audit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.client.RowResult;
 import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.iso8583.Management;

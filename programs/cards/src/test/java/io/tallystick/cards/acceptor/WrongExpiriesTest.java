@@ -2,7 +2,7 @@ package io.tallystick.cards.acceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.clearing.Clearer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,13 @@
 package io.tallystick.cards.architecture;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.tallystick.program.ledger.Ledger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,24 +25,23 @@ class PackagesTest {
   }
 
   @Test
-  void whatDecidesKnowsNothingOfSteps() {
+  void eachLayerUsesOnlyThoseBelowIt() {
     layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
         .layer("cli")
         .definedBy("..cards.cli..")
         .layer("demo")
         .definedBy("..cards.demo..", "..cards.console..")
-        .layer("exchange")
-        .definedBy("..cards.exchange..", "..cards.acceptor..", "..cards.drive..")
-        .layer("flow")
-        .definedBy("..cards.flow..")
-        .layer("decisions")
+        .layer("members")
+        .definedBy("..cards.mailbox..", "..cards.acceptor..", "..cards.drive..")
+        .layer("steps")
+        .definedBy("..cards.clearing..", "..cards.payment..", "..cards.audit..")
+        .layer("subjects")
         .definedBy(
-            "..cards.audit..",
             "..cards.card..",
-            "..cards.clearing..",
             "..cards.dispute..",
             "..cards.fee..",
+            "..cards.presentment..",
             "..cards.refund..",
             "..cards.table..",
             "..cards.window..",
@@ -50,14 +51,27 @@ class PackagesTest {
         .definedBy("..cards.file..", "..cards.ledger..")
         .whereLayer("cli")
         .mayNotBeAccessedByAnyLayer()
-        .whereLayer("exchange")
-        .mayOnlyBeAccessedByLayers("cli", "demo")
         .whereLayer("demo")
         .mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("flow")
-        .mayOnlyBeAccessedByLayers("cli", "demo", "exchange")
-        .whereLayer("decisions")
-        .mayOnlyBeAccessedByLayers("cli", "demo", "exchange", "flow")
+        .whereLayer("members")
+        .mayOnlyBeAccessedByLayers("cli", "demo")
+        .whereLayer("steps")
+        .mayOnlyBeAccessedByLayers("cli", "demo", "members")
+        .whereLayer("subjects")
+        .mayOnlyBeAccessedByLayers("cli", "demo", "members", "steps")
+        .check(CLASSES);
+  }
+
+  @Test
+  void whatDecidesIsNotGivenTheLedger() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("..cards.fee..", "..cards.file..", "..cards.token..")
+        .or()
+        .haveNameMatching(".*(Rules|Rows|Chains|Proof|Note|State|Netting|Settlement|Shortfall)")
+        .should()
+        .dependOnClassesThat()
+        .areAssignableTo(Ledger.class)
         .check(CLASSES);
   }
 }

@@ -3,8 +3,8 @@ package io.tallystick.cards.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.acceptor.Issuing;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.program.cli.ProgramContext;
 import java.io.IOException;
 import java.io.OutputStream;

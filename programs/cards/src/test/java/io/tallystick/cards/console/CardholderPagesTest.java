@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.cards.acceptor.Issuing;
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.iso8583.Luhn;
 import io.tallystick.program.console.ShownPage;

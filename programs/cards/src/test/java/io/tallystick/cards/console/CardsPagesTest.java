@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.demo.DemoRun;
 import io.tallystick.cards.demo.LivingDay;
-import io.tallystick.cards.exchange.Exchange;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Catalogue;
-import io.tallystick.cards.flow.FileClearing;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.mailbox.Exchange;
+import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.ShownPage;

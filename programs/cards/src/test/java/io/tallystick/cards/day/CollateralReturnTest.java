@@ -2,8 +2,8 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.Disputes;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.TableName;

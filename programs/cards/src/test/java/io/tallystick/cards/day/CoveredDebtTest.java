@@ -2,14 +2,14 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.flow.Audit;
-import io.tallystick.cards.flow.WindowReads;
+import io.tallystick.cards.audit.Audit;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.Settlement;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.ForeignTransfer;

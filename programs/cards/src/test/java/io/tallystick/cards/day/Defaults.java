@@ -3,9 +3,9 @@ package io.tallystick.cards.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.cli.CardsCommandLine;
 import io.tallystick.cards.console.CardsPages;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;

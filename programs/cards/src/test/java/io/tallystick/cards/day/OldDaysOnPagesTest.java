@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.console.CardsPages;
-import io.tallystick.cards.flow.WindowClosing;
-import io.tallystick.cards.flow.WindowRound;
+import io.tallystick.cards.window.WindowClosing;
+import io.tallystick.cards.window.WindowRound;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.ShownPage;
 import java.io.IOException;

@@ -3,13 +3,13 @@ package io.tallystick.cards.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.flow.Suspensions;
-import io.tallystick.cards.flow.WindowClosing;
-import io.tallystick.cards.flow.WindowRound;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.Suspensions;
+import io.tallystick.cards.window.WindowClosing;
+import io.tallystick.cards.window.WindowRound;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;

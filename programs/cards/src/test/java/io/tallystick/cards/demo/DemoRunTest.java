@@ -2,7 +2,7 @@ package io.tallystick.cards.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.flow.Audit;
+import io.tallystick.cards.audit.Audit;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.RowResult;

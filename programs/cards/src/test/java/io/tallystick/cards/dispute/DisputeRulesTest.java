@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Arbitrations;
-import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.flow.DisputeReads;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import java.time.Duration;

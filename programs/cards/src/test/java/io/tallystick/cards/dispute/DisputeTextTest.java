@@ -2,8 +2,7 @@ package io.tallystick.cards.dispute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.flow.DisputeReads;
+import io.tallystick.cards.clearing.Clearer;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

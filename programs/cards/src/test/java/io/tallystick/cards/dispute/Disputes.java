@@ -1,10 +1,10 @@
 package io.tallystick.cards.dispute;
 
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;

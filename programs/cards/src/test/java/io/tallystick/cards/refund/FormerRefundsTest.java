@@ -3,15 +3,15 @@ package io.tallystick.cards.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.cards.clearing.TakenFile;
+import io.tallystick.cards.clearing.Clearer;
+import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.RecordRules;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.file.SecondPass;
-import io.tallystick.cards.flow.Clearer;
-import io.tallystick.cards.flow.FileClearing;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.SeedSource;
-import io.tallystick.cards.flow.Audit;
-import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.audit.Audit;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.cards.acceptor.Issuing;
+import io.tallystick.cards.audit.Audit;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.file.RecordDraft;
-import io.tallystick.cards.flow.Audit;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.Clearer;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.TableName;
 import java.io.IOException;
 import java.util.Map;

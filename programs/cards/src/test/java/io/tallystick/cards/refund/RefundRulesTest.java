@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.cards.acceptor.Issuing;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.file.Kind;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;

@@ -1,16 +1,16 @@
 package io.tallystick.cards.refund;
 
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.flow.CardPayments;
-import io.tallystick.cards.flow.CardPayments.Payment;
-import io.tallystick.cards.flow.CardPayments.Purpose;
-import io.tallystick.cards.flow.Clearer;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.program.memory.InMemoryLedger;

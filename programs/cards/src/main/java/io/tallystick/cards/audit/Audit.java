@@ -1,0 +1,115 @@
+package io.tallystick.cards.audit;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.ChainAttempts;
+import io.tallystick.program.ledger.ForeignTransfer;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Phase;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
+import java.io.DataInput;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the credits to members and cards that nothing backs, and resolves them. Not thread-safe.
+ */
+public final class Audit {
+  private final Ledger ledger;
+  private final Projection<UnbackedCredits> credits;
+
+  private static final class Definition implements Projection.Definition<UnbackedCredits> {
+    @Override
+    public String name() {
+      return "unbacked-credits-2";
+    }
+
+    @Override
+    public Feed feed() {
+      return new AuditFeed();
+    }
+
+    @Override
+    public UnbackedCredits empty() {
+      return new UnbackedCredits();
+    }
+
+    @Override
+    public UnbackedCredits read(DataInput in) throws IOException {
+      return UnbackedCredits.read(in);
+    }
+  }
+
+  public Audit(Ledger ledger) {
+    this.ledger = ledger;
+    this.credits = new Projection<>(ledger, new Definition());
+  }
+
+  /** Oldest first. Reads what has settled since the snapshot. */
+  public List<ForeignTransfer> unbacked() {
+    List<ForeignTransfer> all = credits.catchUp().all();
+    List<PublicId> holds =
+        all.stream().filter(one -> one.code() == Code.HOLD).map(ForeignTransfer::id).toList();
+    long nowNs = ledger.newestNs();
+    Set<PublicId> expired =
+        ledger.findAllStored(holds).stream()
+            .flatMap(Optional::stream)
+            .filter(hold -> hasExpired(hold, nowNs))
+            .map(Settled::id)
+            .collect(Collectors.toSet());
+    return all.stream().filter(one -> !expired.contains(one.id())).toList();
+  }
+
+  private static boolean hasExpired(Settled hold, long nowNs) {
+    int seconds = hold.phase().timeoutSeconds();
+    return seconds > 0 && nowNs - hold.timestampNs() >= TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  /** Whether a listed transfer is a hold. */
+  public boolean isHold(ForeignTransfer listed) {
+    return listed.code() == Code.HOLD
+        && ledger
+            .find(listed.id())
+            .filter(row -> row.phase().type() == Phase.Type.HOLD)
+            .isPresent();
+  }
+
+  /**
+   * Requests the reversal of a credit, or that it stays. A second person approves it.
+   *
+   * @throws TallystickException {@code credit_not_found} (NOT_FOUND)
+   */
+  public PaymentOutcome resolve(PublicId id, boolean keeps, String who) {
+    Optional<ForeignTransfer> credit =
+        unbacked().stream().filter(one -> one.id().equals(id)).findFirst();
+    if (credit.isEmpty()) {
+      if (ledger.find(ResolutionRows.id(id)).isPresent()) {
+        return PaymentOutcome.DONE_BEFORE;
+      }
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND,
+          "credit_not_found",
+          id.toReference() + " is no unbacked credit: ./tallystick cards posting check lists them");
+    }
+    ResolutionRows rows = new ResolutionRows(credit.get(), isHold(credit.get()), keeps);
+    rows.debtAccount().ifPresent(account -> ledger.open(List.of(account)));
+    List<RowResult> results =
+        new ChainAttempts(ledger).request(attempt -> rows.chain(who, attempt));
+    if (results.get(0).isWaiting()) {
+      return PaymentOutcome.WAITING;
+    }
+    Answers.allSettled(results);
+    return results.get(0).isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+  }
+}

@@ -1,0 +1,41 @@
+package io.tallystick.cards.clearing;
+
+import io.tallystick.cards.card.PresentmentNote;
+import io.tallystick.cards.dispute.DisputeStep;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.presentment.RecordTransfers;
+import io.tallystick.program.ledger.PublicId;
+import java.io.IOException;
+
+/**
+ * Receives the result of each record, in the order of the file: presentments, then reversals, then
+ * disputes.
+ */
+public interface ClearedRecords {
+  /**
+   * A record that was cleared.
+   *
+   * @param chain its transfers
+   * @param transfer public id of the principal
+   * @param window the window that it is netted in
+   */
+  void accepted(RecordTransfers chain, PublicId transfer, int window) throws IOException;
+
+  /** Follows {@link #accepted} for a card whose balance is on the ledger. */
+  void matched(RecordTransfers chain, PresentmentNote note) throws IOException;
+
+  /**
+   * A step of a dispute that was booked.
+   *
+   * @param transfer public id of the transfer of its amount
+   * @param fees interchange and fee in minor units; negative if the sender pays
+   */
+  void disputed(DisputeStep step, PublicId transfer, int window, long fees) throws IOException;
+
+  /** A refund that has cleared while a case of its sale was open, with that case's latest step. */
+  default void refundedInDispute(Presentment refund, DisputeStep step) throws IOException {}
+
+  /** A record that was rejected. */
+  void rejected(Rejection rejection) throws IOException;
+}

@@ -1,0 +1,97 @@
+package io.tallystick.cards.clearing;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.fee.SchemeFees.SchemeFee;
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.TakenFile;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.cards.table.Member;
+import io.tallystick.client.Attempts;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Turnover;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Charges the scheme fees of a file, each once. */
+final class FeeSender {
+  private final Ledger ledger;
+  private final Catalogue catalogue;
+  private final Ids ids = new Ids();
+
+  FeeSender(Ledger ledger, Catalogue catalogue) {
+    this.ledger = ledger;
+    this.catalogue = catalogue;
+  }
+
+  /**
+   * Charges them.
+   *
+   * @throws TallystickException {@code network_currency_missing} before any of them is charged
+   */
+  void send(TakenFile file, List<SchemeFee> fees) {
+    List<SchemeFee> due =
+        fees.stream().filter(fee -> !fee.payer().equals(MemberName.NETWORK)).toList();
+    if (!due.isEmpty()) {
+      requireNetwork(file, due);
+    }
+    Attempts.inRounds(due, (open, attempt) -> charge(file, open, attempt));
+  }
+
+  /** Charges fees with the ids of an attempt. Returns those whose id was used up before. */
+  private List<SchemeFee> charge(TakenFile file, List<SchemeFee> due, int attempt) {
+    List<SchemeFee> left = new ArrayList<>();
+    int fee = 0;
+    for (Body body :
+        Body.of(SchemeFeePostings.of(file, due, attempt, ids).stream().map(List::of).toList())) {
+      for (RowResult result : ledger.submit(body.rows()).join()) {
+        if (result.result().equals(RowResult.ID_ALREADY_FAILED)) {
+          left.add(due.get(fee));
+        } else if (!result.isSettled()
+            && !result.isTakenOtherwise()
+            && !Turnover.isExceededBy(result)) {
+          // A different amount with this id is the fee of an earlier run, which remains. A full
+          // position can never take its fee, and must not keep another member's file unfinished.
+          throw Answers.refused(List.of(result));
+        }
+        fee++;
+      }
+    }
+    return left;
+  }
+
+  /**
+   * Checked first: without a position of the network the fee would be refused and its id used up.
+   */
+  private void requireNetwork(TakenFile file, List<SchemeFee> due) {
+    Set<String> cleared =
+        catalogue.membersAsOf(Long.MAX_VALUE).stream()
+            .filter(member -> member.code().equals(MemberName.NETWORK))
+            .findFirst()
+            .map(Member::currencies)
+            .orElseThrow();
+    due.stream()
+        .map(SchemeFee::currency)
+        .filter(currency -> !cleared.contains(currency))
+        .findFirst()
+        .ifPresent(
+            currency -> {
+              throw TallystickException.of(
+                  ErrorKind.UNPROCESSABLE,
+                  "network_currency_missing",
+                  "file "
+                      + file.name()
+                      + " owes scheme fees in "
+                      + currency
+                      + ", which NETWORK does not clear: add "
+                      + currency
+                      + " to the currencies of NETWORK in the table of members, load it, and clear"
+                      + " the file again");
+            });
+  }
+}

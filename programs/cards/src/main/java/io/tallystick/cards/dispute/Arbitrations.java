@@ -1,0 +1,83 @@
+package io.tallystick.cards.dispute;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.card.CardAccounts;
+import io.tallystick.cards.card.KeptCards;
+import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.ChainAttempts;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.util.List;
+import java.util.Optional;
+
+/** The network's decisions on arbitrations. Not thread-safe. */
+public final class Arbitrations {
+  private final Ledger ledger;
+  private final DisputeChains chains = new DisputeChains();
+
+  /** A decision, and whether it is booked. */
+  public record Decided(DisputeStep step, PaymentOutcome outcome) {}
+
+  public Arbitrations(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /**
+   * Requests the end of an arbitration. A second person approves it. If another step of the sale is
+   * booked first, the approval moves nothing, and the request has to be repeated.
+   */
+  public Decided decide(String arn, String reference, String winner, String who) {
+    Sale sale = new DisputeReads(ledger).sale(arn);
+    CaseState state = sale.cases().get(reference);
+    if (state == null) {
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND,
+          "case_not_found",
+          "the sale has no case " + reference + ": cards dispute " + arn + " lists its cases");
+    }
+    DisputeStep latest = state.step();
+    if (!winner.equals(latest.issuer()) && !winner.equals(latest.acquirer())) {
+      throw refused("not_a_party", "the winner is " + latest.issuer() + " or " + latest.acquirer());
+    }
+    if (latest.stage() == Stage.DECISION && latest.party().equals(winner)) {
+      return new Decided(latest, PaymentOutcome.DONE_BEFORE);
+    }
+    if (!state.isInArbitration()) {
+      String party = latest.stage() == Stage.DECISION ? " for " : " of ";
+      throw refused(
+          "not_in_arbitration",
+          "the case's latest step is the " + latest.stage().wireName() + party + latest.party());
+    }
+    DisputeStep decision = DisputeRules.decision(sale, state, winner, who);
+    Optional<CardAccounts> card =
+        new KeptCards(ledger, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE))
+            .of(sale.original());
+    return new Decided(
+        decision,
+        outcome(
+            new ChainAttempts(ledger)
+                .request(attempt -> chains.ofDecision(decision.withAttempt(attempt), sale, card))));
+  }
+
+  private static PaymentOutcome outcome(List<RowResult> results) {
+    RowResult first = results.get(0);
+    if (first.isWaiting()) {
+      return PaymentOutcome.WAITING;
+    }
+    if (first.isSettled()) {
+      return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+    }
+    if (results.stream().anyMatch(row -> row.isSettled() || row.isTakenOtherwise())) {
+      throw refused("case_changed_meanwhile", "the sale has just had another step: run this again");
+    }
+    throw Answers.refused(results);
+  }
+
+  private static TallystickException refused(String code, String text) {
+    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
+  }
+}

@@ -1,0 +1,57 @@
+package io.tallystick.cards.mailbox;
+
+import io.tallystick.cards.table.SettlementDay;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.cli.Money;
+import io.tallystick.tables.TableWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * What a debtor has to pay in for a window, by when, and where.
+ *
+ * @param amount minor units
+ * @param day empty if the operator decides when the window settles
+ * @param nostro empty if the network has no account in the table {@code nostros}
+ */
+record FundingNotice(
+    String member,
+    int window,
+    String currency,
+    long amount,
+    Optional<SettlementDay> day,
+    Optional<Nostro> nostro) {
+
+  String fileName() {
+    return member + '-' + currency + '-' + window + ".funding.csv";
+  }
+
+  void writeTo(OutputStream out) throws IOException {
+    TableWriter table = TableWriter.plain(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+    table.row(
+        "member",
+        "window",
+        "currency",
+        "amount",
+        "settlement_day",
+        "deadline",
+        "bic",
+        "account",
+        "reference");
+    table.row(
+        member,
+        Integer.toString(window),
+        currency,
+        BigDecimal.valueOf(amount, Money.scale(currency)).toPlainString(),
+        day.map(one -> one.day().toString()).orElse(""),
+        day.map(one -> one.fundingUntil().toString()).orElse(""),
+        nostro.map(Nostro::bic).orElse(""),
+        nostro.map(Nostro::account).orElse(""),
+        member + "/window-" + window);
+    table.flush();
+  }
+}

@@ -1,0 +1,291 @@
+package io.tallystick.cards.payment;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.refund.RefundMarks;
+import io.tallystick.cards.refund.UnfundedDebits;
+import io.tallystick.cards.table.Cap;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.window.FourEyes;
+import io.tallystick.client.Balances;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.NumberedTransfers;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.ReferenceNote;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import io.tallystick.protocol.Id;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/** Payments between members and their banks, and corrections between members. */
+public final class CardPayments {
+  /** Code of a pay-out that would take its member beyond its {@code stop_at}. */
+  public static final String OVER_LIMIT = "member_over_limit";
+
+  private final Ledger ledger;
+  private final Treasury treasury;
+  private final Catalogue catalogue;
+  private final Ids ids = new Ids();
+
+  /** Purpose of a pay-in. */
+  public enum Purpose {
+    SETTLEMENT,
+    COLLATERAL
+  }
+
+  /**
+   * A payment of a member.
+   *
+   * @param member short name
+   * @param currency three letters
+   * @param amount minor units, above 0
+   * @param reference the bank's or the operator's own; a repeat has no effect
+   */
+  public record Payment(String member, String currency, long amount, String reference) {}
+
+  public CardPayments(Ledger ledger) {
+    this(ledger, new Catalogue(ledger));
+  }
+
+  public CardPayments(Ledger ledger, Catalogue catalogue) {
+    this.ledger = ledger;
+    this.treasury = new Treasury(ledger);
+    this.catalogue = catalogue;
+  }
+
+  /** Records a pay-in entered by an operator. Requires approval by a second person. */
+  public PaymentOutcome payIn(Payment payment, Purpose purpose, String who) {
+    return payIn(payment, purpose, who, List.of());
+  }
+
+  /**
+   * The same, linked to further rows.
+   *
+   * @param repayment the rows that repay the member's debt from it
+   */
+  public PaymentOutcome payIn(
+      Payment payment, Purpose purpose, String who, List<Posting> repayment) {
+    Movement movement =
+        new Movement(
+            Accounts.outside(payment.member(), payment.currency()),
+            purpose == Purpose.SETTLEMENT
+                ? Accounts.settlement(payment.member(), payment.currency())
+                : Accounts.collateral(payment.member(), payment.currency()),
+            payment.amount(),
+            payment.currency());
+    IntFunction<Posting> row =
+        attempt ->
+            ReferenceNote.on(
+                Posting.of(payInId(payment, attempt), Code.PAY_IN, movement),
+                "pay-in",
+                payment.reference(),
+                who);
+    return treasury.manualPayIn(booking(row), repayment, this::approved);
+  }
+
+  private Id payInId(Payment payment, int attempt) {
+    return ids.payIn(payment.member(), payment.currency(), payment.reference(), attempt);
+  }
+
+  /** The pay-in with this reference. */
+  public Optional<Settled> paidIn(Payment payment) {
+    return treasury.find(attempt -> payInId(payment, attempt));
+  }
+
+  /** Pays out a member's available funds, or the collateral whose return is approved. */
+  public PaymentOutcome payOut(Payment payment, String who) {
+    return payOut(payment, who, List.of());
+  }
+
+  /**
+   * The same, linked to preceding rows.
+   *
+   * @param order the first rows of the order by which the bank pays
+   */
+  public PaymentOutcome payOut(Payment payment, String who, List<Posting> order) {
+    boolean isCollateral = purpose(payment) == Purpose.COLLATERAL;
+    Movement movement =
+        new Movement(
+            isCollateral
+                ? Accounts.collateral(payment.member(), payment.currency())
+                : Accounts.settlement(payment.member(), payment.currency()),
+            Accounts.outside(payment.member(), payment.currency()),
+            payment.amount(),
+            payment.currency());
+    String note = "pay-out " + payment.reference() + " by " + who;
+    IntFunction<Posting> row =
+        attempt -> Posting.of(payOutId(payment, attempt), Code.PAY_OUT, movement).with(note);
+    List<Posting> replaced =
+        isDue(payment) ? List.of() : new WithheldNets(ledger).replacedBy(payment);
+    return stopAt(payment).isPresent()
+        ? payOutInTurn(payment, booking(row), order, replaced)
+        : treasury.payOut(booking(row), order, replaced, () -> requireFunds(payment));
+  }
+
+  /** The account from which a pay-out is made. */
+  public Purpose purpose(Payment payOut) {
+    return new CollateralReturns(ledger).isApproved(payOut)
+        ? Purpose.COLLATERAL
+        : Purpose.SETTLEMENT;
+  }
+
+  /** Whether a server makes this pay-out by itself. */
+  private boolean isDue(Payment payment) {
+    return ledger.find(DuePayOuts.row(Code.PAY_OUT_DUE, payment, ids).id()).isPresent();
+  }
+
+  /** Takes the member's turn as its refunds do, so that they cannot count on the same funds. */
+  private PaymentOutcome payOutInTurn(
+      Payment payment, Booking booking, List<Posting> order, List<Posting> following) {
+    NumberedTransfers turns =
+        new NumberedTransfers(ledger, number -> RefundMarks.turnId(payment.member(), number, ids));
+    // Each repeat means that another program has taken the turn.
+    while (true) {
+      int turn = turns.last().number() + 1;
+      List<Posting> guards = new ArrayList<>(following);
+      guards.add(RefundMarks.mark(RefundMarks.turnId(payment.member(), turn, ids)));
+      try {
+        return treasury.payOut(booking, order, guards, () -> requireFunds(payment));
+      } catch (TallystickException refused) {
+        if (turns.last().number() < turn) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  private OptionalLong stopAt(Payment payment) {
+    return catalogue
+        .latest(Set.of(TableName.MEMBERS, TableName.CAPS))
+        .cap(payment.member(), payment.currency())
+        .map(Cap::stopAt)
+        .orElse(OptionalLong.empty());
+  }
+
+  /** Whether a pay-out with this reference exists. */
+  public boolean isPaidOut(Payment payment) {
+    return findPaidOut(payment).isPresent();
+  }
+
+  /** Refuses a pay-out above the member's available funds, or of funds that it still needs. */
+  public void requireFunds(Payment payment) {
+    if (purpose(payment) == Purpose.COLLATERAL) {
+      new CollateralReturns(ledger)
+          .requireFree(payment, Instant.ofEpochSecond(0, ledger.newestNs()));
+      return;
+    }
+    String account = Accounts.settlement(payment.member(), payment.currency());
+    Balances balance = ledger.balances(List.of(account), Ledger.NOW).get(account);
+    if (balance.available() >= payment.amount()) {
+      new PayOutGate(ledger, catalogue)
+          .read(List.of(payment.member()))
+          .requireFunded(payment, isDue(payment));
+      requireHeadroom(payment);
+      return;
+    }
+    String currency = payment.currency();
+    String hold =
+        balance.debitsPending() == 0
+            ? ""
+            : "; another " + Money.format(balance.debitsPending(), currency) + " is on hold";
+    throw TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        Treasury.FUNDS_MISSING,
+        payment.member()
+            + " has "
+            + Money.format(balance.available(), currency)
+            + ' '
+            + currency
+            + " to pay out"
+            + hold);
+  }
+
+  /** A pay-in that has made room for refunds stays until their window has settled. */
+  private void requireHeadroom(Payment payment) {
+    String member = payment.member();
+    String currency = payment.currency();
+    OptionalLong stopAt = stopAt(payment);
+    if (stopAt.isEmpty()) {
+      return;
+    }
+    long unfunded = UnfundedDebits.beforePayOut(ledger, member, currency);
+    if (unfunded + payment.amount() > stopAt.getAsLong()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          OVER_LIMIT,
+          "%s would owe %s %s more than its funds, and its stop_at is %s: pay out at most %s"
+              .formatted(
+                  member,
+                  Money.format(unfunded + payment.amount(), currency),
+                  currency,
+                  Money.format(stopAt.getAsLong(), currency),
+                  Money.format(Math.max(0, stopAt.getAsLong() - unfunded), currency)));
+    }
+  }
+
+  /** The transfer of a completed pay-out. */
+  public Settled paidOut(Payment payment) {
+    return findPaidOut(payment)
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.NOT_FOUND, "pay_out_not_found", "no pay-out has this reference"));
+  }
+
+  private Optional<Settled> findPaidOut(Payment payment) {
+    return treasury.find(attempt -> payOutId(payment, attempt));
+  }
+
+  private Id payOutId(Payment payment, int attempt) {
+    String key = payment.member() + '/' + payment.currency() + '/' + payment.reference();
+    return ids.of("payout/" + key + '/' + attempt);
+  }
+
+  /**
+   * Moves a position from one member to another, such as after a dispute. Requires approval by a
+   * second person.
+   */
+  public PaymentOutcome correct(Payment debited, String credited, String who) {
+    Movement movement =
+        new Movement(
+            Accounts.position(debited.member(), debited.currency()),
+            Accounts.position(credited, debited.currency()),
+            debited.amount(),
+            debited.currency());
+    String note = "correction " + debited.reference() + " by " + who;
+    String key = "correct/" + debited.reference();
+    IntFunction<Posting> row =
+        attempt -> Posting.of(ids.of(key, attempt), Code.CORRECTION, movement).with(note);
+    return treasury.payIn(booking(row), List.of(), this::approved);
+  }
+
+  private List<Posting> approved(Posting row, List<Posting> repayment) {
+    return FourEyes.typed(row, repayment, ids);
+  }
+
+  static Booking booking(IntFunction<Posting> row) {
+    return new Booking(row, CardPayments::referenceUsed, Answers::refused);
+  }
+
+  public static TallystickException referenceUsed() {
+    return TallystickException.of(
+        ErrorKind.CONFLICT,
+        Treasury.REFERENCE_USED,
+        "another payment was booked under this reference: use a new one");
+  }
+}

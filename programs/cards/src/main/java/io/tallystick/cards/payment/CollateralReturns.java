@@ -1,0 +1,216 @@
+package io.tallystick.cards.payment;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.dispute.DisputeReads;
+import io.tallystick.cards.dispute.DisputeStep;
+import io.tallystick.cards.file.Kind;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.window.FourEyes;
+import io.tallystick.client.Balances;
+import io.tallystick.client.UserData;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import io.tallystick.program.ledger.WaitingRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Returns of collateral. Two people approve a row of 0 that makes the pay-out due. The money moves
+ * only afterwards, since no program can check an approval at the moment when it is given. Not
+ * thread-safe.
+ */
+public final class CollateralReturns {
+  private static final long DAY_NS = Duration.ofDays(1).toNanos();
+
+  private final Ledger ledger;
+  private final Treasury treasury;
+  private final Ids ids = new Ids();
+
+  /** A member's collateral in one currency, and what it secures, in minor units. */
+  public record Use(long collateral, long debt, long windows, long holds, long disputes) {
+    /** The collateral that can be returned, in minor units. */
+    public long free() {
+      return Math.max(0, collateral - debt - windows - holds - disputes);
+    }
+
+    /** The amounts as a sentence without its full stop. */
+    public String text(String currency) {
+      return "of %s %s, debts need %s, unsettled windows %s, open holds %s and open disputes %s"
+          .formatted(
+              Money.format(collateral, currency),
+              currency,
+              Money.format(debt, currency),
+              Money.format(windows, currency),
+              Money.format(holds, currency),
+              Money.format(disputes, currency));
+    }
+  }
+
+  public CollateralReturns(Ledger ledger) {
+    this.ledger = ledger;
+    this.treasury = new Treasury(ledger);
+  }
+
+  /** Settlement funds secure nothing here, since the member can take them out too. */
+  public Use use(String member, String currency, Instant now) {
+    String issuer = CardholderAccounts.issuer(member, currency);
+    // In this order, what moves on in between counts twice, rather than not at all.
+    long holds =
+        ledger
+            .cardholderBalances(List.of(issuer))
+            .getOrDefault(issuer, Balances.ZERO)
+            .creditsPending();
+    long disputes =
+        new DisputeReads(ledger)
+            .open(CaseState.day(now), one -> isParty(member, currency, one.step())).stream()
+                .mapToLong(one -> one.step().record().amount())
+                .sum();
+    String position = Accounts.position(member, currency);
+    String collateral = Accounts.collateral(member, currency);
+    Map<String, Balances> balances = ledger.balances(List.of(position, collateral), Ledger.NOW);
+    PayOutGate.Standing standing = new PayOutGate(ledger).read(List.of(member));
+    // Each window counts by itself: the credit of one is paid out before the next is funded.
+    long open = balances.get(position).net() - standing.netted(member, currency);
+    long windows = standing.inWindows(member, currency) + Math.max(0, -open);
+    return new Use(
+        balances.get(collateral).available(),
+        standing.debt(member, currency),
+        windows,
+        holds,
+        disputes);
+  }
+
+  private static boolean isParty(String member, String currency, DisputeStep step) {
+    return step.record().currency().equals(currency)
+        && (step.issuer().equals(member) || step.acquirer().equals(member));
+  }
+
+  /** Refuses a return of collateral that is still needed. */
+  Use requireFree(Payment payment, Instant now) {
+    Use use = use(payment.member(), payment.currency(), now);
+    if (use.free() < payment.amount()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "collateral_needed",
+          "%s can get back at most %s: %s"
+              .formatted(
+                  payment.member(),
+                  Money.format(use.free(), payment.currency()),
+                  use.text(payment.currency())));
+    }
+    return use;
+  }
+
+  /**
+   * Whether two people have approved the return of collateral under a reference.
+   *
+   * @throws TallystickException {@code reference_used} if they approved another amount
+   */
+  public boolean isApproved(Payment payment) {
+    return treasury.isBooked(booking(payment, ""));
+  }
+
+  /** The first of {@code collateral-1}, {@code collateral-2} and so on that no return has. */
+  public String unusedReference(String member, String currency) {
+    for (int number = 1; ; number++) {
+      Booking booking = booking(new Payment(member, currency, 1, "collateral-" + number), "");
+      if (treasury.find(attempt -> booking.row().apply(attempt).id()).isEmpty()) {
+        return "collateral-" + number;
+      }
+    }
+  }
+
+  /** Requests a return that is not approved yet. */
+  public PaymentOutcome request(Payment payment, Instant now, String who) {
+    String currency = payment.currency();
+    String member = payment.member();
+    String what =
+        "return of %s %s of collateral to %s as %s"
+            .formatted(
+                Money.format(payment.amount(), currency), currency, member, payment.reference());
+    // A repeat would state other figures, and so be taken for another request.
+    if (waiting(member, currency).anyMatch(note -> note.startsWith(what + " by "))) {
+      return PaymentOutcome.WAITING;
+    }
+    Evidence evidence =
+        Evidence.NONE
+            .and("A " + what + ": " + requireFree(payment, now).text(currency) + '.')
+            .and(
+                "Sales of up to %s %s can still be charged back."
+                    .formatted(
+                        Money.format(disputable(member, currency, now), currency), currency));
+    List<Posting> due = List.of(DuePayOuts.row(Code.PAY_OUT_DUE, payment, ids));
+    return treasury.payIn(
+        booking(payment, what + " by " + who),
+        List.of(),
+        (row, none) -> evidence.on(FourEyes.typed(row, due, ids)));
+  }
+
+  /** Whether any return to a member waits for approval. */
+  public boolean isWaiting(String member, String currency) {
+    return waiting(member, currency).findAny().isPresent();
+  }
+
+  private Stream<String> waiting(String member, String currency) {
+    return ledger.awaitingApproval().stream()
+        .filter(row -> row.code() == Code.COLLATERAL_RETURNED)
+        .map(WaitingRow::note)
+        .filter(note -> note.contains(currency + " of collateral to " + member + " as "));
+  }
+
+  /** The member's sales and cash as an acquirer, within the longest deadline for a chargeback. */
+  private long disputable(String member, String currency, Instant now) {
+    OptionalInt days =
+        new Catalogue(ledger).latest(Set.of(TableName.REASONS)).reasons().longestChargeback();
+    if (days.isEmpty()) {
+      return 0;
+    }
+    String position = Accounts.position(member, currency);
+    long fromNs = CaseState.day(now).minusDays(days.getAsInt()).toEpochDay() * DAY_NS;
+    AtomicLong sum = new AtomicLong();
+    ledger.transfersOf(
+        position,
+        Math.max(0, fromNs),
+        ledger.newestNs(),
+        row -> {
+          if (Kind.ofCode(row.code()).filter(Kind::isDebit).isPresent()
+              && row.movement().credit().equals(position)
+              && !RecordNote.isReversal(row.note())) {
+            sum.addAndGet(row.movement().amount());
+          }
+        });
+    return sum.get();
+  }
+
+  private Booking booking(Payment payment, String note) {
+    String key =
+        String.join(
+            "/", "collateral-return", payment.member(), payment.currency(), payment.reference());
+    UserData amount = new UserData(ids.digest(Long.toString(payment.amount())), 0, 0);
+    return CardPayments.booking(
+        attempt ->
+            Posting.of(ids.of(key, attempt), Code.COLLATERAL_RETURNED, Accounts.none())
+                .with(amount)
+                .with(note));
+  }
+}

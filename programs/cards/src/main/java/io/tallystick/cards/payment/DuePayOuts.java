@@ -1,0 +1,263 @@
+package io.tallystick.cards.payment;
+
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.table.MemberAccounts;
+import io.tallystick.cards.window.Nets;
+import io.tallystick.cards.window.StateChange;
+import io.tallystick.cards.window.WindowReads;
+import io.tallystick.cards.window.WindowState;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
+import io.tallystick.program.forgotten.Due;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The ledger's records of automatic pay-outs. A settlement adds each creditor's net to the {@link
+ * WithheldNets}, from where it is released as one pay-out or several. The amount of a pay-out is
+ * fixed once, so that every program orders the same one. Not thread-safe.
+ */
+public final class DuePayOuts {
+  /** As long as an approved pay-out is tried. */
+  private static final long TRIED_NS = Duration.ofDays(7).toNanos();
+
+  private final Ledger ledger;
+  private final WindowReads reads;
+  private final WithheldNets withheld;
+  private final CardPayments payments;
+  private final Ids ids = new Ids();
+
+  /** When each pay-out that has not ended was fixed, oldest first. */
+  private final Map<Payment, Long> due = new LinkedHashMap<>();
+
+  private long readToNs;
+
+  /** Settlements up to this time have their pay-outs; 0 before the first read. */
+  private long fixedToNs;
+
+  public DuePayOuts(Ledger ledger) {
+    this.ledger = ledger;
+    this.reads = new WindowReads(ledger);
+    this.withheld = new WithheldNets(ledger);
+    this.payments = new CardPayments(ledger);
+  }
+
+  /**
+   * Takes in the creditors' nets of new settlements.
+   *
+   * @param sinceNs by currency, the time from which settlements are paid out; not empty
+   * @return whether there were any
+   */
+  public boolean fix(Map<String, Long> sinceNs) {
+    long newestNs = ledger.newestNs();
+    long firstNs = Collections.min(sinceNs.values());
+    if (fixedToNs == 0) {
+      Query fixed = Query.of(Code.PAY_OUTS_FIXED).between(firstNs, Long.MAX_VALUE);
+      fixedToNs = ledger.latest(fixed).map(last -> last.data().data64()).orElse(0L);
+    }
+    long fromNs = Math.max(firstNs, fixedToNs) + 1;
+    if (fromNs > newestNs) {
+      return false;
+    }
+    boolean hasSettled = false;
+    for (Settled change : ledger.find(Query.of(Code.WINDOW_STATE).between(fromNs, newestNs))) {
+      StateChange state = StateChange.of(change);
+      if (state.state() == WindowState.SETTLED
+          && change.timestampNs() > sinceNs.getOrDefault(state.currency(), Long.MAX_VALUE)) {
+        fix(state, change.timestampNs());
+        hasSettled = true;
+      }
+    }
+    fixedToNs = newestNs;
+    return hasSettled;
+  }
+
+  private void fix(StateChange settled, long settledNs) {
+    int window = settled.window();
+    String currency = settled.currency();
+    Nets nets = reads.nets(window, currency);
+    if (nets.byMember().isEmpty()) {
+      return;
+    }
+    Id id = ids.of("pay-outs/" + window + '/' + currency);
+    List<Posting> rows = new ArrayList<>();
+    rows.add(
+        Posting.of(id, Code.PAY_OUTS_FIXED, Accounts.none())
+            .with(new UserData(Id.ZERO, settledNs, 0)));
+    List<AccountDraft> accounts = new ArrayList<>();
+    nets.byMember()
+        .forEach(
+            (member, net) -> {
+              if (net > 0) {
+                accounts.add(MemberAccounts.withheld(member, currency));
+                Payment whole = new Payment(member, currency, net, reference(window, 1, member));
+                rows.add(withheld.credit(whole, window, "net-settled"));
+              }
+            });
+    ledger.open(accounts);
+    submit(rows);
+  }
+
+  /** Fails unless this chain settles, or another program's with the same first id has. */
+  private boolean submit(List<Posting> rows) {
+    List<RowResult> results = ledger.submit(Ops.chain(rows)).join();
+    if (!results.get(0).isCreated() && ledger.find(rows.get(0).id()).isEmpty()) {
+      throw Answers.refused(results);
+    }
+    return results.get(0).isCreated();
+  }
+
+  /** {@code out-7-A}, then {@code out-7-2-A}: a recovery knows a net by its beginning and end. */
+  private static String reference(int window, int part, String member) {
+    return "out-" + window + '-' + (part == 1 ? "" : part + "-") + member;
+  }
+
+  private static int window(Payment payment) {
+    return Integer.parseInt(payment.reference().split("-", -1)[1]);
+  }
+
+  /**
+   * Makes pay-outs of withheld nets, one for each window, oldest first.
+   *
+   * @param spent minor units that end without a pay-out, before the others
+   * @param share minor units to pay out
+   * @return the nets that were spent; empty if another program was first
+   */
+  public List<Payment> release(WithheldNets.Account account, long spent, long share) {
+    String member = account.member();
+    String currency = account.currency();
+    List<Posting> rows = new ArrayList<>();
+    rows.add(withheld.debit(member, currency, account.balance(), spent + share));
+    List<Payment> ended = new ArrayList<>();
+    SortedMap<Integer, Long> paid = new TreeMap<>();
+    long from = 0;
+    for (WithheldNets.Part part : withheld.parts(account)) {
+      long to = from + part.amount();
+      if (from < spent) {
+        ended.add(next(account, part.window(), Math.min(to, spent) - from));
+      }
+      long amount = Math.min(to, spent + share) - Math.max(from, spent);
+      if (amount > 0) {
+        paid.merge(part.window(), amount, Long::sum);
+      }
+      from = to;
+    }
+    paid.forEach(
+        (window, amount) -> rows.add(row(Code.PAY_OUT_DUE, next(account, window, amount), ids)));
+    return submit(rows) ? ended : List.of();
+  }
+
+  /** An amount under the reference that the newest withheld net would be paid out with. */
+  public Payment next(WithheldNets.Account account, long amount) {
+    return next(account, withheld.parts(account).getLast().window(), amount);
+  }
+
+  private Payment next(WithheldNets.Account account, int window, long amount) {
+    for (int part = 1; ; part++) {
+      String reference = reference(window, part, account.member());
+      Payment payment = new Payment(account.member(), account.currency(), amount, reference);
+      if (ledger.find(row(Code.PAY_OUT_DUE, payment, ids).id()).isEmpty()) {
+        return payment;
+      }
+    }
+  }
+
+  /** The rows that end a net's pay-out that was not made, and withhold its amount again. */
+  public List<Posting> withholding(Payment payment) {
+    ledger.open(List.of(MemberAccounts.withheld(payment.member(), payment.currency())));
+    return List.of(
+        row(Code.PAY_OUT_ENDED, payment, ids),
+        withheld.credit(payment, window(payment), "net-withheld-again"));
+  }
+
+  /** By member, the pay-outs of nets that are fixed, but not booked. */
+  public Map<String, Long> promised(String currency) {
+    return due().stream()
+        .filter(payment -> payment.currency().equals(currency) && !payments.isPaidOut(payment))
+        .filter(payment -> payments.purpose(payment) == CardPayments.Purpose.SETTLEMENT)
+        .collect(Collectors.groupingBy(Payment::member, Collectors.summingLong(Payment::amount)));
+  }
+
+  /** When a pay-out that {@link #due} has returned was fixed, in nanoseconds since 1970. */
+  public long fixedNs(Payment payment) {
+    return due.get(payment);
+  }
+
+  /** The pay-outs of the last seven days that have not ended, oldest first. */
+  public List<Payment> due() {
+    long newestNs = ledger.newestNs();
+    long fromNs = Math.max(readToNs + 1, newestNs - TRIED_NS);
+    if (fromNs <= newestNs) {
+      ledger
+          .find(Query.of(Code.PAY_OUT_DUE).between(fromNs, newestNs))
+          .forEach(row -> due.put(payment(row), row.timestampNs()));
+      if (!due.isEmpty()) {
+        ledger.forEach(
+            Query.of(Code.PAY_OUT_ENDED).between(fromNs, newestNs),
+            row -> due.remove(payment(row)));
+      }
+      readToNs = newestNs;
+    }
+    due.values().removeIf(fixedNs -> fixedNs < newestNs - TRIED_NS);
+    return List.copyOf(due.keySet());
+  }
+
+  /**
+   * When the window of a pay-out first had a file: a history that was lost from then on may have
+   * closed it, settled it and paid it out.
+   */
+  public Due since(Payment payment) {
+    int window = window(payment);
+    long openedNs = reads.beganNs(window);
+    if (ledger.lastRestore().filter(restore -> restore.covers(openedNs)).isEmpty()) {
+      return Due.at(openedNs);
+    }
+    long closedNs = reads.mark(window).orElseThrow().timestampNs();
+    List<Settled> files = ledger.find(Query.of(Code.FILE_TAKEN).between(openedNs, closedNs));
+    return Due.at(files.isEmpty() ? closedNs : files.get(0).timestampNs());
+  }
+
+  /** Records that a pay-out was ordered, or never will be. */
+  public void end(Payment payment) {
+    Answers.allSettled(ledger.submit(List.of(row(Code.PAY_OUT_ENDED, payment, ids))).join());
+  }
+
+  /**
+   * @param code {@link Code#PAY_OUT_DUE} or {@link Code#PAY_OUT_ENDED}
+   */
+  static Posting row(int code, Payment payment, Ids ids) {
+    String kind = code == Code.PAY_OUT_DUE ? "pay-out-due" : "pay-out-ended";
+    String key = String.join("/", kind, payment.member(), payment.currency(), payment.reference());
+    return Posting.of(ids.of(key), code, Accounts.none())
+        .with(
+            String.join(
+                " ",
+                payment.member(),
+                payment.currency(),
+                Long.toString(payment.amount()),
+                payment.reference()));
+  }
+
+  private static Payment payment(Settled row) {
+    String[] words = row.note().split(" ", 4);
+    return new Payment(words[0], words[1], Long.parseLong(words[2]), words[3]);
+  }
+}

@@ -1,0 +1,194 @@
+package io.tallystick.cards.payment;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.cards.table.Member;
+import io.tallystick.cards.table.MemberAccounts;
+import io.tallystick.cards.window.FourEyes;
+import io.tallystick.client.Balances;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.ChainAttempts;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Ends members' debts other than by a pay-in: from collateral, or at the network's expense. It also
+ * returns to the network what it had covered. Not thread-safe.
+ */
+public final class MemberDebts {
+  private final Ledger ledger;
+  private final Treasury treasury;
+  private final Ids ids = new Ids();
+
+  public MemberDebts(Ledger ledger) {
+    this.ledger = ledger;
+    this.treasury = new Treasury(ledger);
+  }
+
+  /** Requests that a member's collateral repays its debt. A second person approves it. */
+  public PaymentOutcome draw(Payment drawn, String who) {
+    String member = drawn.member();
+    String currency = drawn.currency();
+    String funds = Accounts.settlement(member, currency);
+    Movement movement =
+        new Movement(Accounts.collateral(member, currency), funds, drawn.amount(), currency);
+    Booking booking = booking("debt-draw", drawn, Code.COLLATERAL_DRAWN, movement, who);
+    if (treasury.isBooked(booking)) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    Evidence debt = requireOwed(drawn);
+    long collateral = balance(movement.debit()).available();
+    if (collateral < drawn.amount()) {
+      throw refused("nothing_to_draw", member + " has collateral of " + text(collateral, currency));
+    }
+    Evidence evidence = debt.and("Its collateral is " + text(collateral, currency) + '.');
+    // Exact, so that the approval fails if the member has repaid the debt meanwhile.
+    Movement repaid =
+        new Movement(funds, Accounts.debt(member, currency), drawn.amount(), currency);
+    return treasury.payIn(
+        booking,
+        List.of(),
+        (row, none) -> evidence.on(FourEyes.typed(row, List.of(repay(row, repaid)), ids)));
+  }
+
+  /**
+   * Requests that the network bears a member's debt. A second person approves it. The debt becomes
+   * the network's own, which its claim and then its funds repay.
+   */
+  public PaymentOutcome writeOff(Payment lost, String who) {
+    String member = lost.member();
+    String currency = lost.currency();
+    AccountDraft network = MemberAccounts.debt(MemberName.NETWORK, currency);
+    Movement movement =
+        new Movement(network.name(), Accounts.debt(member, currency), lost.amount(), currency);
+    Booking booking = booking("write-off", lost, Code.WRITE_OFF, movement, who);
+    if (treasury.isBooked(booking)) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    Evidence evidence = requireOwed(lost).and(kept(member));
+    long collateral = balance(Accounts.collateral(member, currency)).available();
+    if (collateral > 0) {
+      throw refused(
+          "collateral_not_drawn",
+          "%s has collateral of %s: use it first, with cards member draw"
+              .formatted(member, text(collateral, currency)));
+    }
+    ledger.open(List.of(network));
+    return treasury.payIn(
+        booking, List.of(), (row, none) -> evidence.on(FourEyes.typed(row, none, ids)));
+  }
+
+  /** For the approver: what a member can take out once it owes nothing. */
+  private String kept(String member) {
+    List<String> amounts = new ArrayList<>();
+    for (String currency : new Catalogue(ledger).member(member).currencies()) {
+      List<String> accounts =
+          List.of(
+              Accounts.position(member, currency),
+              Accounts.settlement(member, currency),
+              Accounts.collateral(member, currency));
+      long worth =
+          ledger.balances(accounts, Ledger.NOW).values().stream().mapToLong(Balances::net).sum();
+      if (worth > 0) {
+        amounts.add(text(worth, currency));
+      }
+    }
+    return "It keeps " + (amounts.isEmpty() ? "nothing" : String.join(", ", amounts)) + '.';
+  }
+
+  private Booking booking(String kind, Payment payment, int code, Movement movement, String who) {
+    String key = String.join("/", kind, payment.member(), payment.currency(), payment.reference());
+    return CardPayments.booking(
+        attempt ->
+            Posting.of(ids.of(key, attempt), code, movement)
+                .with(kind + ' ' + payment.reference() + " by " + who));
+  }
+
+  /** Refuses more than the member owes. Returns its debt, for the approver. */
+  private Evidence requireOwed(Payment payment) {
+    long debt = -balance(Accounts.debt(payment.member(), payment.currency())).net();
+    String owes = payment.member() + " owes " + text(debt, payment.currency());
+    if (debt < payment.amount()) {
+      throw refused("amount_above_debt", owes);
+    }
+    return Evidence.NONE.and(owes + '.');
+  }
+
+  /**
+   * Credits the network with the part of each claim that its member no longer owes. So a repayment
+   * goes to the member's other debts first, since those are missing at the bank.
+   */
+  public void releaseClaims(Collection<Member> members) {
+    List<String> accounts = new ArrayList<>();
+    for (Member member : members) {
+      for (String currency : member.currencies()) {
+        accounts.add(Accounts.covered(member.code(), currency));
+        accounts.add(Accounts.debt(member.code(), currency));
+      }
+    }
+    Map<String, Balances> balances = ledger.balances(accounts, Ledger.NOW);
+    for (Member member : members) {
+      for (String currency : member.currencies()) {
+        String account = Accounts.covered(member.code(), currency);
+        Balances claim = balances.get(account);
+        long repaid = claim.net() + balances.get(Accounts.debt(member.code(), currency)).net();
+        if (repaid > 0) {
+          String network = Accounts.settlement(MemberName.NETWORK, currency);
+          release(new Movement(account, network, repaid, currency), claim);
+        }
+      }
+    }
+  }
+
+  private void release(Movement repaid, Balances claim) {
+    String currency = repaid.ledger();
+    AccountDraft debt = MemberAccounts.debt(MemberName.NETWORK, currency);
+    ledger.open(List.of(debt));
+    // Two programs that read the same claim use the same id, so that only one releases it.
+    String key = "claim-released/" + repaid.debit() + '/' + claim.debitsPosted();
+    // In the same chain, or the network could spend a claim that was written off.
+    Movement writtenOff = new Movement(repaid.credit(), debt.name(), repaid.amount(), currency);
+    new ChainAttempts(ledger)
+        .send(
+            attempt -> {
+              Posting row = Posting.of(ids.of(key, attempt), Code.COVERED_DEBT, repaid);
+              return Ops.chain(List.of(row, repay(row, writtenOff).asProbe()));
+            });
+  }
+
+  private Posting repay(Posting credit, Movement movement) {
+    return Posting.of(ids.of("repaid/" + KeyedIds.hex(credit.id())), Codes.BANK_DEBT, movement)
+        .with("repays a debt");
+  }
+
+  private Balances balance(String account) {
+    return ledger.balances(List.of(account), Ledger.NOW).get(account);
+  }
+
+  private static String text(long amount, String currency) {
+    return Money.format(amount, currency) + ' ' + currency;
+  }
+
+  private static TallystickException refused(String code, String text) {
+    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
+  }
+}

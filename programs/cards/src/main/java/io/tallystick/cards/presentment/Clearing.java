@@ -1,0 +1,211 @@
+package io.tallystick.cards.presentment;
+
+import io.tallystick.cards.fee.Interchange;
+import io.tallystick.cards.file.Arn;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Kind;
+import io.tallystick.cards.file.Payer;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.BinRange;
+import io.tallystick.cards.table.Tables;
+import io.tallystick.cards.table.Transaction;
+import io.tallystick.program.ledger.Movement;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides on a file's records by the tables in force when the file was accepted. */
+public final class Clearing {
+  private final TakenFile file;
+  private final Tables tables;
+  private final Set<String> suspended;
+  private final Interchange interchange;
+
+  /** The sender's {@code arn_digits}. */
+  private final Optional<String> ownDigits;
+
+  /** The BIN of the latest ARN, cached since a file has few. */
+  private String latestBin = "";
+
+  private boolean latestBinIsOwn;
+
+  /** Only a file with disputes is accepted from a member that has left. */
+  private final boolean hasSenderLeft;
+
+  /**
+   * @param suspended the members that were suspended when the file was accepted
+   */
+  public Clearing(TakenFile file, Tables tables, Set<String> suspended) {
+    this.suspended = suspended;
+    this.file = file;
+    this.tables = tables;
+    this.ownDigits = tables.members().get(file.member()).arnDigits();
+    this.hasSenderLeft = file.hasDisputes() && tables.members().get(file.member()).left();
+    LocalDate day = file.taken().atZone(ZoneOffset.UTC).toLocalDate();
+    this.interchange = new Interchange(tables.interchange(), day);
+  }
+
+  /** Decides on a record other than a reversal. */
+  public Decision judge(Presentment record) {
+    Rejection refused = refuseSender(record, isOwn(record.arn()));
+    if (refused != null) {
+      return Decision.of(refused);
+    }
+    Optional<BinRange> card = tables.bins().find(record.card().first());
+    if (card.isEmpty()) {
+      return rejected(
+          record, Field.CARD, "card_unknown", "no member issues cards in this BIN range");
+    }
+    String issuer = card.get().member();
+    if (issuer.equals(file.member())) {
+      return rejected(record, Field.CARD, "on_us", "on-us transaction: not cleared");
+    }
+    boolean isRefund = !record.kind().isDebit();
+    if (tables.members().get(issuer).left() && (isRefund || file.hasFirstRules())) {
+      return rejected(record, Field.CARD, "issuer_left", "the issuer has left the scheme");
+    }
+    if (isRefund && suspended.contains(file.member())) {
+      return rejected(
+          record, Field.KIND, "member_suspended", "a suspended member sends no refunds");
+    }
+    if (!clears(issuer, record.currency()) || !clears(file.member(), record.currency())) {
+      return rejected(
+          record,
+          Field.CURRENCY,
+          "currency_not_cleared",
+          "issuer and acquirer must both clear this currency");
+    }
+    Transaction transaction = Transaction.of(record, card.get());
+    long fee = interchange.fee(transaction, record.amount());
+    if (fee == Interchange.NO_RULE) {
+      return rejected(
+          record, Field.KIND, "fee_rule_missing", "no row of the interchange table applies");
+    }
+    return Decision.of(chain(record, issuer, transaction, fee));
+  }
+
+  /**
+   * The rejection of an accepted sale or cash withdrawal in case it presents no approval; empty if
+   * it clears without one. Thread-safe.
+   */
+  public Optional<Rejection> unlessApproved(RecordTransfers sale) {
+    Presentment record = sale.presentment();
+    if (record.reversal() || !record.kind().isDebit()) {
+      return Optional.empty();
+    }
+    String rule = ": only a presentment of an open hold clears, within its tolerance";
+    if (tables.members().get(sale.issuer()).left()) {
+      return Optional.of(
+          Rejection.of(record, Field.CARD, "issuer_left", "the issuer has left the scheme" + rule));
+    }
+    return Stream.of(sale.acquirer(), sale.issuer())
+        .filter(suspended::contains)
+        .findFirst()
+        .map(
+            member ->
+                Rejection.of(
+                    record, Field.CARD, "member_suspended", member + " is suspended" + rule));
+  }
+
+  /**
+   * Decides on a reversal.
+   *
+   * @param cleared by ARN, what was cleared under its own and its original ARN
+   */
+  public Decision judgeReversal(Presentment sent, Map<String, Original> cleared) {
+    // The reversal of a refund may repeat all of its fields, including the sale that it names.
+    boolean hasArnOfRefund =
+        !file.hasFirstRules()
+            && ofSender(cleared, sent.arn()).filter(own -> !own.kind().isDebit()).isPresent();
+    Presentment record = hasArnOfRefund ? sent.withoutOriginalArn() : sent;
+    Optional<Original> original = ofSender(cleared, record.reversedArn());
+    // A member with digits of its own may reverse sales from before it was given them.
+    Rejection refused = refuseSender(record, ownDigits.isPresent() || isOwn(record.reversedArn()));
+    if (refused != null) {
+      return Decision.of(refused);
+    }
+    if (original.isEmpty()) {
+      return rejected(
+          record, Field.ORIGINAL_ARN, "original_not_found", "nothing was cleared under this ARN");
+    }
+    Original moved = original.get();
+    if (!moved.isOf(record)) {
+      return rejected(
+          record,
+          Field.AMOUNT,
+          "original_differs",
+          "a reversal has the kind, amount and currency of its original");
+    }
+    return Decision.of(
+        new RecordTransfers(
+            record,
+            file.member(),
+            moved.issuer(),
+            null,
+            moved.principal().movement().back(),
+            moved.interchange().movement().back()));
+  }
+
+  private Optional<Original> ofSender(Map<String, Original> cleared, String arn) {
+    return Optional.ofNullable(cleared.get(arn))
+        .filter(one -> one.isKnownTo(file) && one.acquirer().equals(file.member()));
+  }
+
+  private RecordTransfers chain(
+      Presentment record, String issuer, Transaction transaction, long fee) {
+    String currency = record.currency();
+    Kind kind = record.kind();
+    return new RecordTransfers(
+        record,
+        file.member(),
+        issuer,
+        transaction,
+        movement(kind.payer(), issuer, record.amount(), currency),
+        movement(kind.interchangePayer(), issuer, fee, currency));
+  }
+
+  private Movement movement(Payer payer, String issuer, long amount, String currency) {
+    Movement fromIssuer =
+        new Movement(
+            Accounts.position(issuer, currency),
+            Accounts.position(file.member(), currency),
+            amount,
+            currency);
+    return payer == Payer.ISSUER ? fromIssuer : fromIssuer.back();
+  }
+
+  private boolean clears(String member, String currency) {
+    return tables.members().get(member).currencies().contains(currency);
+  }
+
+  private Rejection refuseSender(Presentment record, boolean isOwnArn) {
+    if (hasSenderLeft) {
+      return Rejection.of(
+          record, Field.ARN, "member_left", "a member that has left sends only disputes");
+    }
+    if (isOwnArn) {
+      return null;
+    }
+    String rule =
+        ownDigits.map(own -> "the sender's arn_digits, " + own).orElse("a BIN of the sender");
+    return Rejection.of(record, Field.ARN, "arn_not_yours", "digits 2 to 7 of an ARN are " + rule);
+  }
+
+  private boolean isOwn(String arn) {
+    String bin = Arn.bin(arn);
+    if (!bin.equals(latestBin)) {
+      latestBinIsOwn = tables.arnDigits().allows(file.member(), bin);
+      latestBin = bin;
+    }
+    return latestBinIsOwn;
+  }
+
+  private static Decision rejected(Presentment record, Field field, String code, String text) {
+    return Decision.of(Rejection.of(record, field, code, text));
+  }
+}

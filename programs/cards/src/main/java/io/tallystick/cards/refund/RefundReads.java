@@ -1,0 +1,139 @@
+package io.tallystick.cards.refund;
+
+import io.tallystick.cards.card.RecordRows;
+import io.tallystick.cards.dispute.Sale;
+import io.tallystick.cards.dispute.Sales;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.presentment.Originals;
+import io.tallystick.cards.presentment.RecordTransfers;
+import io.tallystick.cards.presentment.TakenFile;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Settled;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads what {@link RefundRules} require for hundreds of records at a time. Not thread-safe. */
+public final class RefundReads {
+  private final Ledger ledger;
+  private final TakenFile file;
+  private final RefundRules rules;
+  private final RefundTotals totals;
+  private final UnbackedSales unbacked;
+  private final LaterSales laterSales;
+  private boolean areSalesCleared;
+
+  /** Clears the file's sales ahead of their turn, since a refund may precede its sale. */
+  public interface LaterSales {
+    void clearAfter(int line) throws IOException;
+  }
+
+  public RefundReads(
+      Ledger ledger,
+      TakenFile file,
+      RefundRules rules,
+      RefundTotals totals,
+      UnbackedSales unbacked,
+      LaterSales laterSales) {
+    this.ledger = ledger;
+    this.file = file;
+    this.rules = rules;
+    this.totals = totals;
+    this.unbacked = unbacked;
+    this.laterSales = laterSales;
+  }
+
+  /**
+   * The current state of all that the records concern.
+   *
+   * @param onKeptCards those of them that credit or charge a kept card
+   */
+  public RefundBook book(List<RecordTransfers> refunds, List<RecordTransfers> onKeptCards)
+      throws IOException {
+    List<Presentment> records = refunds.stream().map(RecordTransfers::presentment).toList();
+    Map<String, Sale> named = named(records);
+    List<NamedSale> sales =
+        refunds.stream().flatMap(refund -> RefundBook.saleOf(refund, named).stream()).toList();
+    Map<String, RefundRoom> rooms = new HashMap<>();
+    Map<Integer, Long> toKeptCards = new HashMap<>();
+    // In this order, a sale that clears in between makes no room.
+    unfunded(records)
+        .forEach(
+            (currency, unfunded) -> {
+              List<RecordTransfers> credits =
+                  onKeptCards.stream()
+                      .filter(one -> one.presentment().currency().equals(currency))
+                      .filter(
+                          one -> one.presentment().kind().isDebit() == one.presentment().reversal())
+                      .toList();
+              if (credits.isEmpty()) {
+                rooms.put(currency, new RefundRoom(unfunded, 0));
+              } else {
+                UnbackedSales.Unsettled unsettled = unbacked.read(file.member(), currency);
+                rooms.put(currency, new RefundRoom(unfunded, unsettled.unbacked()));
+                toKeptCards.putAll(reversedParts(credits, unsettled));
+              }
+            });
+    return new RefundBook(rules, named, totals.read(sales), rooms, toKeptCards);
+  }
+
+  /** By line, the unbacked part of the unsettled sale that a record reverses; otherwise 0. */
+  private Map<Integer, Long> reversedParts(
+      List<RecordTransfers> credits, UnbackedSales.Unsettled unsettled) {
+    Map<Integer, Long> parts = new HashMap<>();
+    credits.forEach(one -> parts.put(one.presentment().line(), 0L));
+    List<RecordTransfers> reversals =
+        credits.stream().filter(one -> one.presentment().reversal()).toList();
+    Ids ids = new Ids();
+    Iterator<Lookup> charges =
+        ledger
+            .findAll(
+                reversals.stream()
+                    .map(one -> RecordRows.originalId(one.presentment(), ids))
+                    .toList())
+            .iterator();
+    for (RecordTransfers one : reversals) {
+      Optional<Settled> charge = charges.next().transfer();
+      if (charge.filter(row -> unsettled.includes().test(row.timestampNs())).isPresent()) {
+        long amount = one.presentment().amount();
+        parts.put(
+            one.presentment().line(),
+            RefundRoom.unbackedPart(amount - one.feeOfSender(), amount, charge));
+      }
+    }
+    return parts;
+  }
+
+  private Map<String, Sale> named(List<Presentment> records) throws IOException {
+    Set<String> arns =
+        records.stream()
+            .map(record -> record.reversal() ? record.reversedArn() : record.originalArn())
+            .filter(arn -> !arn.isEmpty())
+            .collect(Collectors.toSet());
+    Map<String, Original> found = new Originals(ledger).find(arns);
+    if (!areSalesCleared
+        && arns.stream().anyMatch(arn -> !found.containsKey(arn) && rules.isOwn(arn))) {
+      areSalesCleared = true;
+      laterSales.clearAfter(records.get(0).line());
+      return named(records);
+    }
+    return new Sales(ledger).read(found);
+  }
+
+  private Map<String, Long> unfunded(List<Presentment> records) {
+    Set<String> currencies =
+        records.stream()
+            .map(Presentment::currency)
+            .filter(currency -> rules.stopAt(currency).isPresent())
+            .collect(Collectors.toSet());
+    return UnfundedDebits.read(ledger, file.member(), currencies);
+  }
+}

@@ -1,0 +1,240 @@
+package io.tallystick.cards.refund;
+
+import io.tallystick.cards.card.RecordRows;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Kind;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.Original;
+import io.tallystick.cards.presentment.Originals;
+import io.tallystick.cards.window.UnsettledWindows;
+import io.tallystick.cards.window.WindowClock;
+import io.tallystick.cards.window.WindowReads;
+import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.protocol.Id;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * Adds up an acquirer's unsettled records for its {@link RefundRoom}. It reads each record once,
+ * and none from before the oldest unsettled window. Not thread-safe.
+ */
+public final class UnbackedSales {
+  private final Ledger ledger;
+  private final WindowClock clock;
+  private final Ids ids = new Ids();
+
+  /** By currency. */
+  private final Map<String, Projection<UnsettledWindows>> windows = new HashMap<>();
+
+  /** By position. */
+  private final Map<String, Projection<Sums>> sums = new HashMap<>();
+
+  /**
+   * The totals of the unsettled windows, in minor units.
+   *
+   * @param unbacked see {@link RefundRoom}
+   * @param toKeptCards refunds and reversals that have credited kept cards
+   * @param includes whether a time, in nanoseconds since 1970, is in one of these windows
+   */
+  public record Unsettled(long unbacked, long toKeptCards, LongPredicate includes) {}
+
+  public UnbackedSales(Ledger ledger) {
+    this.ledger = ledger;
+    this.clock = new WindowClock(ledger);
+  }
+
+  public Unsettled read(String member, String currency) {
+    UnsettledWindows unsettled =
+        windows
+            .computeIfAbsent(
+                currency,
+                any -> new Projection<>(ledger, new UnsettledWindows.Definition(currency)))
+            .catchUp();
+    Sums all =
+        sums.computeIfAbsent(
+                Accounts.position(member, currency),
+                position -> new Projection<>(ledger, new Records(position, unsettled)))
+            .catchUp(ledger.newestNs());
+    return new Unsettled(
+        Sums.total(all.unbacked, unsettled),
+        Sums.total(all.toKeptCards, unsettled),
+        timeNs -> unsettled.includes(clock.windowOf(timeNs)));
+  }
+
+  /** Minor units by window. Those of settled windows may be incomplete. */
+  private static final class Sums implements Projection.State {
+    final Map<Integer, Long> unbacked = new HashMap<>();
+    final Map<Integer, Long> toKeptCards = new HashMap<>();
+
+    /** The user data in which the feed passes on a record's changes, each with its window. */
+    static UserData change(int window, long unbacked, int ownWindow, long toKeptCard) {
+      return new UserData(new Id(ownWindow, toKeptCard), unbacked, window);
+    }
+
+    @Override
+    public void apply(Settled record) {
+      UserData change = record.data();
+      unbacked.merge(change.data32(), change.data64(), Long::sum);
+      toKeptCards.merge((int) change.data128().high(), change.data128().low(), Long::sum);
+    }
+
+    static long total(Map<Integer, Long> byWindow, UnsettledWindows unsettled) {
+      return byWindow.keySet().stream().filter(unsettled::includes).mapToLong(byWindow::get).sum();
+    }
+
+    @Override
+    public void write(DataOutput out) throws IOException {
+      for (Map<Integer, Long> byWindow : List.of(unbacked, toKeptCards)) {
+        out.writeInt(byWindow.size());
+        for (Map.Entry<Integer, Long> sum : byWindow.entrySet()) {
+          out.writeInt(sum.getKey());
+          out.writeLong(sum.getValue());
+        }
+      }
+    }
+  }
+
+  /** Its feed has the records that the owner of a position has sent. */
+  private final class Records implements Projection.Definition<Sums> {
+    private final String position;
+    private final UnsettledWindows unsettled;
+
+    Records(String position, UnsettledWindows unsettled) {
+      this.position = position;
+      this.unsettled = unsettled;
+    }
+
+    @Override
+    public String name() {
+      return "unbacked-sales-1/" + position;
+    }
+
+    @Override
+    public Sums empty() {
+      return new Sums();
+    }
+
+    @Override
+    public Sums read(DataInput in) throws IOException {
+      Sums read = empty();
+      for (Map<Integer, Long> byWindow : List.of(read.unbacked, read.toKeptCards)) {
+        for (int left = in.readInt(); left > 0; left--) {
+          byWindow.put(in.readInt(), in.readLong());
+        }
+      }
+      return read;
+    }
+
+    @Override
+    public Feed feed() {
+      return (any, fromNs, toNs, each) -> {
+        long sinceNs = Math.max(fromNs, new WindowReads(ledger).beganNs(unsettled.oldest()));
+        Deque<Settled> principal = new ArrayDeque<>();
+        List<Original> part = new ArrayList<>();
+        ledger.transfersOf(
+            position,
+            sinceNs,
+            toNs,
+            row -> {
+              if (isSent(row)) {
+                principal.push(row);
+              } else if (row.code() == Code.INTERCHANGE && !principal.isEmpty()) {
+                part.add(new Original(principal.pop(), row));
+              }
+              if (part.size() == Originals.TOGETHER_MAX) {
+                pass(part, each);
+                part.clear();
+              }
+            });
+        pass(part, each);
+        return new Feed.Progress(toNs, 0);
+      };
+    }
+
+    private boolean isSent(Settled row) {
+      return RecordNote.isRecord(row.note())
+          && Kind.ofCode(row.code())
+              .filter(
+                  kind ->
+                      (kind.isDebit() != RecordNote.isReversal(row.note())) == (credit(row) > 0))
+              .isPresent();
+    }
+
+    private long credit(Settled row) {
+      Movement moved = row.movement();
+      return moved.credit().equals(position) ? moved.amount() : -moved.amount();
+    }
+
+    private void pass(List<Original> records, Consumer<Settled> each) {
+      List<Id> onCards = new ArrayList<>();
+      for (Original record : records) {
+        String note = record.principal().note();
+        if (RecordNote.isReversal(note)) {
+          onCards.add(RecordRows.id(RecordNote.reversedArn(note), true, ids));
+          onCards.add(RecordRows.id(RecordNote.reversedArn(note), false, ids));
+        } else {
+          onCards.add(RecordRows.id(RecordNote.field(note, Field.ARN), false, ids));
+        }
+      }
+      Iterator<Lookup> found = ledger.findAll(onCards).iterator();
+      if (!records.isEmpty()) {
+        // The latest first, so that the others require no request.
+        clock.windowOf(records.get(records.size() - 1).principal().timestampNs());
+      }
+      for (Original record : records) {
+        Optional<Settled> own = found.next().transfer();
+        Optional<Settled> reversed =
+            RecordNote.isReversal(record.principal().note())
+                ? found.next().transfer()
+                : Optional.empty();
+        each.accept(record.principal().with(change(record, own, reversed), ""));
+      }
+    }
+
+    /**
+     * @param own the record's charge or credit on a kept card
+     * @param reversed the same of the record that it reverses
+     */
+    private UserData change(Original record, Optional<Settled> own, Optional<Settled> reversed) {
+      long amount = record.principal().movement().amount();
+      long net = credit(record.principal()) + credit(record.interchange());
+      int window = clock.windowOf(record.principal().timestampNs());
+      if (credit(record.principal()) > 0) {
+        return Sums.change(window, RefundRoom.unbackedPart(net, amount, own), window, 0);
+      }
+      if (own.isEmpty()) {
+        return Sums.change(window, net, window, 0);
+      }
+      // A reversal is set against its own sale only, which may have settled.
+      return reversed
+          .map(
+              sale ->
+                  Sums.change(
+                      clock.windowOf(sale.timestampNs()),
+                      -RefundRoom.unbackedPart(-net, amount, reversed),
+                      window,
+                      -net))
+          .orElseGet(() -> Sums.change(window, 0, window, -net));
+    }
+  }
+}

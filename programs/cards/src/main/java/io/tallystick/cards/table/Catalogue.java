@@ -1,0 +1,190 @@
+package io.tallystick.cards.table;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.NumberedTransfers;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Reads the tables in force at a given time from the ledger. Not thread-safe. */
+public final class Catalogue {
+  private final Ledger ledger;
+  private final Ids ids = new Ids();
+  private final Map<TableName, NumberedTransfers> changes = new EnumMap<>(TableName.class);
+
+  private final Parsed parsed;
+
+  private Map<TableName, Id> latestVersions = Map.of();
+  private Tables latest;
+
+  private record Version(Id version, List<Row> rows) {}
+
+  /** The rows of each table that were read last. Catalogues on several threads may share them. */
+  public static final class Parsed {
+    private final Map<TableName, Version> byTable = new ConcurrentHashMap<>();
+  }
+
+  public Catalogue(Ledger ledger) {
+    this(ledger, new Parsed());
+  }
+
+  public Catalogue(Ledger ledger, Parsed parsed) {
+    this.ledger = ledger;
+    this.parsed = parsed;
+    for (TableName table : TableName.values()) {
+      changes.put(
+          table, new NumberedTransfers(ledger, number -> TableStore.change(table, number, ids)));
+    }
+  }
+
+  /** The tables as of a time, in nanoseconds since 1970. */
+  public Tables asOf(long timestampNs) {
+    Map<TableName, Settled> inForce = inForce(timestampNs);
+    if (!inForce.containsKey(TableName.MEMBERS)) {
+      throw missing();
+    }
+    Map<TableName, Id> versions = new EnumMap<>(TableName.class);
+    inForce.forEach((table, change) -> versions.put(table, version(change)));
+    if (!versions.equals(latestVersions)) {
+      latest = Tables.of(rows(inForce));
+      latestVersions = versions;
+    }
+    return latest;
+  }
+
+  /**
+   * Some of the tables loaded now; the others are empty. Fee tables can have hundreds of thousands
+   * of rows, which not every program needs.
+   */
+  public Tables latest(Set<TableName> some) {
+    return asOf(some, Long.MAX_VALUE);
+  }
+
+  /** The same as of a time, in nanoseconds since 1970. */
+  public Tables asOf(Set<TableName> some, long timestampNs) {
+    return Tables.of(rows(inForce(some, timestampNs)));
+  }
+
+  /** The members as of a time, without the other tables. */
+  public Collection<Member> membersAsOf(long timestampNs) {
+    Settled change = inForce(TableName.MEMBERS, timestampNs).orElseThrow(Catalogue::missing);
+    Map<TableName, Settled> alone = Map.of(TableName.MEMBERS, change);
+    return Tables.of(rows(alone)).members().values();
+  }
+
+  /**
+   * Refuses unknown members and currencies that a member does not clear. A transfer to a missing
+   * account would use up its reference.
+   */
+  public void requireMember(String name, String currency) {
+    for (Member member : membersAsOf(Long.MAX_VALUE)) {
+      if (member.code().equals(name) && member.currencies().contains(currency)) {
+        return;
+      }
+    }
+    throw TallystickException.of(
+        ErrorKind.NOT_FOUND,
+        "member_unknown",
+        name + " is not a member that clears " + currency + ": see members.csv");
+  }
+
+  /**
+   * A member by its short name.
+   *
+   * @throws TallystickException {@code member_unknown}
+   */
+  public Member member(String name) {
+    return membersAsOf(Long.MAX_VALUE).stream()
+        .filter(member -> member.code().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.NOT_FOUND,
+                    "member_unknown",
+                    name + " is not a member: see members.csv"));
+  }
+
+  /** The rows in force at a time, by table. */
+  public Map<TableName, List<Row>> rowsAsOf(long timestampNs) {
+    return rows(inForce(timestampNs));
+  }
+
+  private static TallystickException missing() {
+    return TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "tables_missing",
+        "no members are loaded: run cards table import DIR");
+  }
+
+  /** The transfers that put the tables of a time in force; see {@link TableStore#inForce}. */
+  public Map<TableName, Settled> inForce(long timestampNs) {
+    return inForce(EnumSet.allOf(TableName.class), timestampNs);
+  }
+
+  private Map<TableName, Settled> inForce(Set<TableName> some, long timestampNs) {
+    Map<TableName, Settled> inForce = new EnumMap<>(TableName.class);
+    for (TableName table : some) {
+      inForce(table, timestampNs).ifPresent(change -> inForce.put(table, change));
+    }
+    return inForce;
+  }
+
+  /** The transfer that put a table of a time in force. */
+  public Optional<Settled> inForce(TableName table, long timestampNs) {
+    return Optional.ofNullable(changes.get(table).lastAt(timestampNs).transfer());
+  }
+
+  private Map<TableName, List<Row>> rows(Map<TableName, Settled> inForce) {
+    Map<TableName, List<Row>> rows = new EnumMap<>(TableName.class);
+    inForce.forEach((table, change) -> rows.put(table, rows(table, change)));
+    return rows;
+  }
+
+  private static Id version(Settled change) {
+    return change.data().data128();
+  }
+
+  private List<Row> rows(TableName table, Settled change) {
+    Version known = parsed.byTable.get(table);
+    if (known == null || !known.version().equals(version(change))) {
+      known = new Version(version(change), parse(table, text(change)));
+      parsed.byTable.put(table, known);
+    }
+    return known.rows();
+  }
+
+  /** The text that a change put in force, as CSV. */
+  public String text(Settled change) {
+    // Its parts settled between the first part and the change.
+    long fromNs = ledger.find(TableStore.firstPart(change, ids)).orElseThrow().timestampNs();
+    Query parts =
+        Query.of(Code.TABLE_PART).with(version(change)).between(fromNs, change.timestampNs());
+    return TableStore.text(ledger.find(parts), version(change));
+  }
+
+  private static List<Row> parse(TableName table, String text) {
+    try {
+      return TableFiles.read(
+          table, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

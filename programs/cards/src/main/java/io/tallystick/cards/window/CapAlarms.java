@@ -1,0 +1,68 @@
+package io.tallystick.cards.window;
+
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Cap;
+import io.tallystick.cards.table.Tables;
+import io.tallystick.client.Balances;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Raises one alarm each time a position reaches the next threshold of its member's cap. */
+public final class CapAlarms {
+  private final Ledger ledger;
+
+  /** The last alarm of each account, in percent. */
+  private final Map<String, Integer> raised = new HashMap<>();
+
+  /**
+   * A position that has reached a threshold of its cap.
+   *
+   * @param percent 50, 80 or 95
+   * @param position minor units, negative
+   */
+  public record Alarm(Cap cap, int percent, long position) {
+    @Override
+    public String toString() {
+      return "alarm: "
+          + cap.member()
+          + " has reached "
+          + percent
+          + " % of its cap: "
+          + Money.format(position, cap.currency())
+          + " of "
+          + Money.format(cap.cap(), cap.currency())
+          + ' '
+          + cap.currency();
+    }
+  }
+
+  public CapAlarms(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /** Alarms raised since the last call. */
+  public List<Alarm> risen(Tables tables) {
+    Collection<Cap> caps = tables.caps();
+    Map<String, Balances> positions =
+        ledger.balances(caps.stream().map(CapAlarms::position).toList(), Ledger.NOW);
+    List<Alarm> risen = new ArrayList<>();
+    for (Cap cap : caps) {
+      long position = positions.get(position(cap)).net();
+      int percent = cap.alarm(position);
+      Integer before = raised.put(position(cap), percent);
+      if (percent > (before == null ? 0 : before)) {
+        risen.add(new Alarm(cap, percent, position));
+      }
+    }
+    return risen;
+  }
+
+  private static String position(Cap cap) {
+    return Accounts.position(cap.member(), cap.currency());
+  }
+}

@@ -1,0 +1,86 @@
+package io.tallystick.cards.window;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.MemberAccounts;
+import io.tallystick.client.Balances;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Suspends and reinstates members. A member is suspended while its account {@link
+ * Accounts#suspended} has a balance of 1, so one request reads all members as of any time. Not
+ * thread-safe.
+ */
+public final class Suspensions {
+  private final Ledger ledger;
+  private final Ids ids = new Ids();
+
+  public Suspensions(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /**
+   * Those of some members that are suspended at a time.
+   *
+   * @param atNs nanoseconds since 1970, or {@link Ledger#NOW}
+   */
+  public static Set<String> at(Ledger ledger, Collection<String> members, long atNs) {
+    Map<String, Balances> balances =
+        ledger.balances(members.stream().map(Accounts::suspended).toList(), atNs);
+    return members.stream()
+        .filter(member -> balances.get(Accounts.suspended(member)).net() > 0)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Requests a member's suspension. A second person approves it. */
+  public PaymentOutcome suspend(String member, String reason, String who) {
+    return change(member, /* suspends= */ true, reason, who);
+  }
+
+  /** Requests the end of a member's suspension. A second person approves it. */
+  public PaymentOutcome reinstate(String member, String reason, String who) {
+    return change(member, /* suspends= */ false, reason, who);
+  }
+
+  private PaymentOutcome change(String member, boolean suspends, String reason, String who) {
+    String account = Accounts.suspended(member);
+    Balances before = ledger.balances(List.of(account), Ledger.NOW).get(account);
+    if ((before.net() > 0) == suspends) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    ledger.open(List.of(MemberAccounts.suspended(member)));
+    // Changes are numbered, so two requests from the same state cannot both take effect.
+    String key = "suspension/" + member + '/' + (before.creditsPosted() + before.debitsPosted());
+    Movement suspension = new Movement(Accounts.MARKED, account, 1, Ops.LEDGER);
+    Movement movement = suspends ? suspension : suspension.back();
+    String note = (suspends ? "suspend " : "reinstate ") + member + ": " + reason + " by " + who;
+    Evidence evidence = Evidence.NONE.and("The requester's reason: " + reason);
+    Booking booking =
+        new Booking(
+            attempt -> Posting.of(ids.of(key, attempt), Code.SUSPENSION, movement).with(note),
+            () ->
+                TallystickException.of(
+                    ErrorKind.CONFLICT,
+                    "request_waiting",
+                    "another request for " + member + " waits: approve or decline that one first"),
+            Answers::refused);
+    return new Treasury(ledger)
+        .payIn(booking, List.of(), (row, none) -> evidence.on(FourEyes.typed(row, none, ids)));
+  }
+}
