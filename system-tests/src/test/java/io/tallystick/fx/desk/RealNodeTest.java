@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.fx.desk.settle.SettlementRun;
-import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.day.DayClose;
 import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;

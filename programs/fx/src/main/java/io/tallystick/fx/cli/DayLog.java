@@ -1,11 +1,11 @@
 package io.tallystick.fx.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.fx.day.DayEvents;
-import io.tallystick.fx.defaults.Order;
-import io.tallystick.fx.desk.DayClose;
-import io.tallystick.fx.desk.defaults.Payable;
-import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.day.scheduled.DayEvents;
+import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.defaults.book.Order;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.program.cli.ServerLog;

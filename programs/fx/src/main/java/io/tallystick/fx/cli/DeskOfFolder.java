@@ -1,10 +1,10 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.tables.SharedTables;
-import io.tallystick.fx.desk.tables.TableVersions;
+import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.time.InstantSource;

@@ -4,7 +4,7 @@ import static io.tallystick.options.grammar.Grammar.Task.task;
 import static io.tallystick.options.grammar.Noun.noun;
 import static io.tallystick.options.grammar.Verb.verb;
 
-import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.nostro.cli.BankCommands;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;

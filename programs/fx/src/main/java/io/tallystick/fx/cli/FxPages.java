@@ -1,12 +1,12 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.bank.AnnouncedPayOuts;
-import io.tallystick.fx.bank.DeskBank;
-import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.console.DeskDay;
 import io.tallystick.fx.console.DeskPages;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.funding.bank.AnnouncedPayOuts;
+import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.nostro.console.NostroAccounts;
 import io.tallystick.nostro.load.BankFolder;

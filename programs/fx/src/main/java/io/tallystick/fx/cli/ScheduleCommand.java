@@ -2,7 +2,7 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.Schedule;
+import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.ScheduleView;

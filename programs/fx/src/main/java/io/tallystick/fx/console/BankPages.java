@@ -1,11 +1,11 @@
 package io.tallystick.fx.console;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.load.Member;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.fx.risk.RiskTest;
 import io.tallystick.fx.risk.Room;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.console.Cell;

@@ -1,7 +1,7 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.defaults.DefaultBook;
-import io.tallystick.fx.defaults.Order;
+import io.tallystick.fx.defaults.book.DefaultBook;
+import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Net.Position;

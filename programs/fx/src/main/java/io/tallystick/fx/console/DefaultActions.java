@@ -2,10 +2,10 @@ package io.tallystick.fx.console;
 
 import static io.tallystick.fx.console.DeskActions.fx;
 
-import io.tallystick.fx.defaults.Order;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Debt;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.defaults.Offer;
+import io.tallystick.fx.defaults.DefaultStatus.Debt;
+import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.defaults.Offer;
+import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.Member;

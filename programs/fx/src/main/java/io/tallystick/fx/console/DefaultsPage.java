@@ -1,9 +1,9 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.defaults.Claim;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.defaults.Payable;
-import io.tallystick.fx.desk.defaults.Shortfall;
+import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.defaults.Shortfall;
+import io.tallystick.fx.defaults.book.Claim;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.NextSteps;
 import io.tallystick.program.console.Cell;

@@ -1,6 +1,6 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Terms;

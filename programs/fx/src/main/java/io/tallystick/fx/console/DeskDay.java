@@ -1,17 +1,17 @@
 package io.tallystick.fx.console;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.bank.AnnouncedPayOuts;
-import io.tallystick.fx.bank.OpenDesk;
+import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.money.Payment;
-import io.tallystick.fx.desk.position.PositionReader;
-import io.tallystick.fx.desk.settle.Settlement;
-import io.tallystick.fx.desk.settle.Waiting;
+import io.tallystick.fx.funding.Payment;
+import io.tallystick.fx.funding.bank.AnnouncedPayOuts;
+import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.load.Member;
+import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.risk.RiskTest;
+import io.tallystick.fx.settle.Settlement;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.nostro.console.NostroAccounts;

@@ -1,11 +1,11 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.day.ScheduledDay;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.money.Payment;
-import io.tallystick.fx.desk.money.RecordedFunds;
-import io.tallystick.fx.desk.settle.Waiting;
+import io.tallystick.fx.day.scheduled.ScheduledDay;
+import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.funding.Payment;
+import io.tallystick.fx.funding.RecordedFunds;
 import io.tallystick.fx.load.Member;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;

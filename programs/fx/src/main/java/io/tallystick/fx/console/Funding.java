@@ -1,11 +1,11 @@
 package io.tallystick.fx.console;
 
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.desk.Schedule;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Net;
 import io.tallystick.fx.net.Nets;
 import io.tallystick.fx.net.Saving;
+import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.Ledger;
 import java.time.Instant;

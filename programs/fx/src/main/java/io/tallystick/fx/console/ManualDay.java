@@ -2,8 +2,8 @@ package io.tallystick.fx.console;
 
 import static io.tallystick.fx.console.DeskActions.fx;
 
-import io.tallystick.fx.desk.defaults.Payable;
-import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.program.console.Cell;

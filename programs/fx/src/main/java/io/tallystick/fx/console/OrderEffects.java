@@ -2,7 +2,7 @@ package io.tallystick.fx.console;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.defaults.Order;
+import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.console.EarlierCredits;

@@ -1,8 +1,8 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.report.ChangeText;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;

@@ -1,8 +1,8 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.report.ChangeText;
 import io.tallystick.fx.report.NearMissList;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;

@@ -1,5 +1,2 @@
-/**
- * The day that {@code fx serve} keeps: opening, late instalments, the close, the report and the
- * pay-outs. Progress is on the ledger, so a restarted or second server continues it.
- */
+/** Opens and closes value dates. The package {@code scheduled} does so by the clock. */
 package io.tallystick.fx.day;

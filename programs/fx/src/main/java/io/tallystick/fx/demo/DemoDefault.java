@@ -1,14 +1,14 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.currency.CurrencyPair;
-import io.tallystick.fx.defaults.Quote;
-import io.tallystick.fx.desk.DayClose;
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.defaults.DefaultProcedure;
+import io.tallystick.fx.defaults.Offer;
+import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.defaults.book.Quote;
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.desk.defaults.DefaultProcedure;
-import io.tallystick.fx.desk.defaults.Offer;
-import io.tallystick.fx.desk.defaults.Payable;
-import io.tallystick.fx.desk.position.PositionReader;
+import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.trade.References;

@@ -1,8 +1,8 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.desk.Schedule;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Net.Position;
+import io.tallystick.fx.net.Schedule;
 import io.tallystick.nostro.simulator.BankDay;
 import java.io.IOException;
 import java.time.LocalDate;

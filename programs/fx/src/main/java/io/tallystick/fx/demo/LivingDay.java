@@ -1,7 +1,7 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.bank.DeskBank;
 import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.nostro.simulator.BankDay;
 import java.io.IOException;
 import java.time.InstantSource;

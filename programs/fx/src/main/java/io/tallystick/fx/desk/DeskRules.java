@@ -3,7 +3,7 @@ package io.tallystick.fx.desk;
 import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.calendar.DayHours;
 import io.tallystick.fx.currency.Scales;
-import io.tallystick.fx.desk.tables.TableVersions;
+import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.CutOffs;

@@ -1,15 +1,16 @@
 package io.tallystick.fx.desk;
 
-import io.tallystick.fx.desk.DayClose.ShortBank;
-import io.tallystick.fx.desk.history.History;
-import io.tallystick.fx.desk.position.Positions;
-import io.tallystick.fx.desk.settle.Headroom;
+import io.tallystick.fx.day.DayClose.ShortBank;
+import io.tallystick.fx.history.History;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Net;
 import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.net.Nets;
 import io.tallystick.fx.net.Saving;
+import io.tallystick.fx.net.Schedule;
+import io.tallystick.fx.position.Positions;
+import io.tallystick.fx.settle.Headroom;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.currency.MinorUnits;

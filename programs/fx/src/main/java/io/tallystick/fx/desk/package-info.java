@@ -1,8 +1,5 @@
 /**
- * The currency desk: trades are captured, matched, netted, funded, tested for risk and settled
- * payment versus payment. Its only state is on the ledger: every step is a transfer.
- *
- * <p>Packages {@code trades}, {@code settle} and {@code money} build on {@code turn}, {@code
- * position} and {@code history}, never the other way round.
+ * The currency desk as commands and servers use it. {@link io.tallystick.fx.desk.Desk} joins the
+ * packages that capture, match, fund and settle trades, and none of them uses it.
  */
 package io.tallystick.fx.desk;

@@ -1,10 +1,10 @@
 package io.tallystick.fx.file;
 
-import io.tallystick.fx.defaults.DefaultBook;
+import io.tallystick.fx.defaults.book.DefaultBook;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.Schedule;
 import io.tallystick.fx.net.Due;
+import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.NearMissList;
 import io.tallystick.fx.report.TradeCells;

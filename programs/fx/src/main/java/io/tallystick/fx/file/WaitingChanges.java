@@ -1,11 +1,11 @@
 package io.tallystick.fx.file;
 
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.booking.Capture;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

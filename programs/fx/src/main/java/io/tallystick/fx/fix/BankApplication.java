@@ -2,12 +2,12 @@ package io.tallystick.fx.fix;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.tables.TableVersions;
-import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.Failures;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,6 @@ package io.tallystick.fx.fix;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
-import io.tallystick.fx.desk.trades.Admission;
-import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.report.ChangeText;
@@ -13,6 +11,8 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Admission;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.Failures;
 import java.util.Set;
 import quickfix.Message;

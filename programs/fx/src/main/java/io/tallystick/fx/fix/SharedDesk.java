@@ -1,9 +1,9 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,7 +1,7 @@
 package io.tallystick.fx.report;
 
-import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.net.Saving;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.TradeId;
 import java.time.LocalDate;

@@ -3,10 +3,10 @@ package io.tallystick.fx.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.fx.defaults.Claim;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Debt;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.defaults.Payable;
+import io.tallystick.fx.defaults.DefaultStatus.Debt;
+import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.defaults.book.Claim;
 import io.tallystick.tables.TextTable;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.tallystick.fx.report;
 
-import io.tallystick.fx.defaults.Order;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Debt;
-import io.tallystick.fx.desk.defaults.DefaultStatus.Defaulter;
-import io.tallystick.fx.desk.defaults.Offer;
+import io.tallystick.fx.defaults.DefaultStatus.Debt;
+import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
+import io.tallystick.fx.defaults.Offer;
+import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.program.ledger.Ops;
 import java.util.ArrayList;
 import java.util.List;

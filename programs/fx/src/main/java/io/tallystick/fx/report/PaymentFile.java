@@ -1,7 +1,7 @@
 package io.tallystick.fx.report;
 
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.file.Pacs009.Order;
 import io.tallystick.program.file.Pacs009.Party;

@@ -1,8 +1,8 @@
 package io.tallystick.fx.report;
 
-import io.tallystick.fx.desk.Schedule;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Saving;
+import io.tallystick.fx.net.Schedule;
 import io.tallystick.tables.TextTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -30,6 +30,13 @@ class FxRoomsTest {
         .that()
         .resideInAnyPackage(
             "io.tallystick.fx.desk..",
+            "io.tallystick.fx.day",
+            "io.tallystick.fx.defaults..",
+            "io.tallystick.fx.funding",
+            "io.tallystick.fx.history",
+            "io.tallystick.fx.position",
+            "io.tallystick.fx.settle",
+            "io.tallystick.fx.tables",
             "io.tallystick.fx.ledger..",
             "io.tallystick.fx.trade..",
             "io.tallystick.fx.net..",
@@ -53,7 +60,8 @@ class FxRoomsTest {
         .resideInAnyPackage(
             "io.tallystick.fx.currency..",
             "io.tallystick.fx.calendar..",
-            "io.tallystick.fx.trade..",
+            "io.tallystick.fx.defaults.book",
+            "io.tallystick.fx.trade",
             "io.tallystick.fx.net..",
             "io.tallystick.fx.risk..")
         .should()

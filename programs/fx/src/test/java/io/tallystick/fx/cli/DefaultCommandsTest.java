@@ -3,11 +3,11 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.fx.bank.DeskBank;
-import io.tallystick.fx.bank.DeskPayOuts;
-import io.tallystick.fx.bank.OpenDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.funding.bank.DeskPayOuts;
+import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeId;

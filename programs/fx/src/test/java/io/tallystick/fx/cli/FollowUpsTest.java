@@ -2,10 +2,10 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.bank.DeskBank;
-import io.tallystick.fx.bank.OpenDesk;
-import io.tallystick.fx.day.DayContext;
-import io.tallystick.fx.day.ScheduledDay;
+import io.tallystick.fx.day.scheduled.DayContext;
+import io.tallystick.fx.day.scheduled.ScheduledDay;
+import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;

@@ -2,7 +2,7 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.nostro.desk.ForgottenFiles;
 import io.tallystick.nostro.ledger.BankTables;

@@ -2,7 +2,6 @@ package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Action;
@@ -10,6 +9,7 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.nio.file.Path;
 import java.time.Instant;

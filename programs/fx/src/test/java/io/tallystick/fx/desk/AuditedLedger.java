@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.desk.position.Positions;
 import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.position.Positions;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;

@@ -3,11 +3,11 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.fx.desk.history.Snapshot;
 import io.tallystick.fx.file.BankFolders;
 import io.tallystick.fx.file.BankFolders.Taken;
 import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.file.CapturedFile.Counts;
+import io.tallystick.fx.history.Snapshot;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

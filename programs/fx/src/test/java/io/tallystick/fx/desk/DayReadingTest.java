@@ -2,7 +2,7 @@ package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.desk.position.PositionReader;
+import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.report.DayFigures;
 import io.tallystick.fx.report.DayReading;
 import java.util.List;

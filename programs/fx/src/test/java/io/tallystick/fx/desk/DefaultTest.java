@@ -8,12 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
-import io.tallystick.fx.defaults.Quote;
-import io.tallystick.fx.desk.DayClose.ShortBank;
-import io.tallystick.fx.desk.defaults.Offer;
-import io.tallystick.fx.desk.position.PositionReader;
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.day.DayClose.ShortBank;
+import io.tallystick.fx.defaults.Offer;
+import io.tallystick.fx.defaults.book.Quote;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.NextSteps;
 import io.tallystick.fx.trade.Trade;

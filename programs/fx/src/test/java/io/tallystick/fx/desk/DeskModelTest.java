@@ -3,14 +3,14 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.money.Payment;
-import io.tallystick.fx.desk.money.PaymentResult;
-import io.tallystick.fx.desk.settle.Waiting;
-import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.funding.Payment;
+import io.tallystick.fx.funding.PaymentResult;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.tallystick.base.Seeds;
-import io.tallystick.fx.desk.settle.SettlementRun;
-import io.tallystick.fx.desk.settle.Waiting;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.ScheduleJson;
+import io.tallystick.fx.settle.SettlementRun;
+import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.Query;

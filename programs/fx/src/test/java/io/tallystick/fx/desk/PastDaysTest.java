@@ -3,11 +3,12 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.history.Snapshot;
-import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.history.Snapshot;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.booking.Capture;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tallystick.fx.desk;
 
-import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import java.util.List;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.money.LimitChange;
-import io.tallystick.fx.desk.money.LimitResult;
-import io.tallystick.fx.desk.tables.NewTables;
-import io.tallystick.fx.desk.tables.SharedTables;
-import io.tallystick.fx.desk.tables.TableVersions;
 import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.tables.LimitChange;
+import io.tallystick.fx.tables.LimitResult;
+import io.tallystick.fx.tables.NewTables;
+import io.tallystick.fx.tables.SharedTables;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.fx.desk.history.Snapshot;
+import io.tallystick.fx.history.Snapshot;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.trade.Action;

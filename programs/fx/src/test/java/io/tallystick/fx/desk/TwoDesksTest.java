@@ -3,7 +3,7 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.history.SharedTail;
+import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.trade.Trade;

@@ -3,7 +3,6 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.UserData;
-import io.tallystick.fx.desk.trades.Capture;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -11,6 +10,7 @@ import io.tallystick.fx.net.Due;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeNote;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.ledger.Posting;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,11 +3,12 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.fx.desk.DayClose.ShortBank;
-import io.tallystick.fx.desk.trades.Capture;
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.day.DayClose.ShortBank;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.booking.Capture;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
-import io.tallystick.fx.desk.money.Payment;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.FixSession;

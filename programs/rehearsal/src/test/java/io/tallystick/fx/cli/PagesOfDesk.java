@@ -1,6 +1,6 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.bank.DeskBank;
+import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Path;

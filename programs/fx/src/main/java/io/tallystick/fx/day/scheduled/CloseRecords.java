@@ -1,0 +1,58 @@
+package io.tallystick.fx.day.scheduled;
+
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.report.LongBalance;
+import io.tallystick.program.ledger.Ledger;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/** The ledger's records of a scheduled or manual close, for its report and pay-outs. */
+public final class CloseRecords {
+  private final DayRecords records;
+
+  public CloseRecords(Ledger ledger) {
+    this.records = new DayRecords(ledger);
+  }
+
+  /** Closes a value date. Under the table {@code day}, a server then reports and pays out. */
+  public DayClose close(OpenDesk open, LocalDate valueDate) {
+    Desk desk = open.desk();
+    boolean isOpen = desk.openDays().contains(valueDate);
+    if (isOpen && open.rules().hours().isPresent() && !records.isScheduled(valueDate)) {
+      records.schedule(valueDate);
+    }
+    DayClose close = desk.closeDay(valueDate);
+    if (isOpen) {
+      keepBack(desk, valueDate);
+    }
+    return close;
+  }
+
+  /** Records what the latest close keeps back. The first record stands. */
+  void keepBack(Desk desk, LocalDate valueDate) {
+    if (desk.defaults().lastEnded().equals(Optional.of(valueDate))) {
+      List<LongBalance> kept =
+          desk.defaults().payOuts().payable().stream()
+              .filter(one -> one.keptBack() > 0)
+              .map(one -> new LongBalance(one.bank(), one.currency(), one.keptBack()))
+              .toList();
+      if (!kept.isEmpty()) {
+        records.keepBack(valueDate, kept);
+      }
+    }
+  }
+
+  /** Whether a server pays out after this close. Only the latest close has pay-outs. */
+  public boolean hasPayOuts(Desk desk, LocalDate valueDate) {
+    return desk.defaults().lastEnded().equals(Optional.of(valueDate))
+        && records.isScheduled(valueDate);
+  }
+
+  /** As of the first close of the value date that kept anything back. */
+  public List<LongBalance> keptBack(LocalDate valueDate) {
+    return records.keptBack(valueDate);
+  }
+}

@@ -1,0 +1,35 @@
+package io.tallystick.fx.day.scheduled;
+
+import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.defaults.book.Order;
+import io.tallystick.fx.funding.Payment;
+import java.nio.file.Path;
+import java.time.LocalDate;
+
+/** Receives what the scheduled day does. */
+public interface DayEvents {
+  void opened(LocalDate valueDate);
+
+  void closed(DayClose close);
+
+  void reported(LocalDate valueDate, Path page);
+
+  void ordered(Payment payment, Path file);
+
+  void awaitsApproval(Payment payment);
+
+  /** Part of a long balance is not paid out, because the next settlement day needs it. */
+  void keptBack(LocalDate valueDate, Payable balance);
+
+  /** An approved order on a bank in default has taken effect. */
+  void carriedOut(Order order);
+
+  /**
+   * Something needs an operator. Each alarm is raised once, and again after a restart or new
+   * tables.
+   *
+   * @param code stable, in snake_case
+   */
+  void alarm(String code, String message);
+}

@@ -1,0 +1,318 @@
+package io.tallystick.fx.defaults;
+
+import static io.tallystick.fx.defaults.DefaultContext.refused;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
+import io.tallystick.fx.defaults.book.DefaultBook;
+import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.defaults.book.Order;
+import io.tallystick.fx.defaults.book.ProRata;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.net.Net.Position;
+import io.tallystick.fx.position.Positions;
+import io.tallystick.fx.risk.Exposure;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.queue.settle.chain.QueueAccounts;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Checks an order against the present balances, and derives its transfers. Books nothing. */
+final class OrderRules {
+
+  private final DefaultContext desk;
+  private final DefaultBook book;
+  private final LossShares shares;
+
+  OrderRules(DefaultContext desk, LossShares shares) {
+    this.desk = desk;
+    this.book = desk.book();
+    this.shares = shares;
+  }
+
+  /** The transfers that carry out an order; throws its refusal. */
+  Entries entries(Order order) {
+    if (order instanceof Order.Suspend) {
+      return suspension(order.bank());
+    }
+    requireSuspended(order.bank());
+    if (order instanceof Order.Cover cover) {
+      return cover(cover);
+    }
+    if (order instanceof Order.WriteOff writeOff) {
+      return writeOff(writeOff);
+    }
+    return order instanceof Order.ShareLoss loss ? loss(loss) : reinstatement(order.bank());
+  }
+
+  private void requireSuspended(String bank) {
+    if (!book.isSuspended(bank)) {
+      throw refused(
+          "bank_not_suspended",
+          bank + " is not suspended: ./tallystick fx default list shows who is");
+    }
+  }
+
+  /** The used part of each short limit becomes a debt, so that the limit can be withdrawn. */
+  private Entries suspension(String bank) {
+    if (book.isSuspended(bank)) {
+      throw refused("bank_suspended", bank + " is already suspended");
+    }
+    Positions positions = desk.balances().posted();
+    Entries entries = new Entries().note(DefaultNotes.suspended(bank));
+    if (desk.isShort(positions, bank)) {
+      desk.history().turns().open().stream()
+          .filter(day -> !book.held().contains(day))
+          .forEach(day -> entries.note(DefaultNotes.shortOn(bank, day)));
+    }
+    Map<String, Balances> debts =
+        desk.ledger()
+            .balances(
+                desk.currencies().stream().map(currency -> Accounts.debt(bank, currency)).toList(),
+                Ledger.NOW);
+    for (String currency : desk.currencies()) {
+      long used =
+          debts.get(Accounts.debt(bank, currency)).net() - positions.of(bank).balance(currency);
+      if (used > 0) {
+        entries.debt(bank, currency, used, "short position at the suspension");
+      }
+    }
+    return entries;
+  }
+
+  private Entries reinstatement(String bank) {
+    Positions positions = desk.balances().posted();
+    List<String> owed =
+        desk.currencies().stream()
+            .filter(
+                currency ->
+                    desk.owed(positions, bank, currency) > 0
+                        || book.unrecovered(bank, currency) > 0)
+            .map(currency -> desk.text(currency, desk.owed(positions, bank, currency)))
+            .toList();
+    if (!owed.isEmpty()) {
+      throw refused(
+          "debt_unpaid",
+          bank
+              + " still owes "
+              + String.join(" and ", owed)
+              + ": it has to pay that in first, unless the loss is shared and written off");
+    }
+    return new Entries().note(DefaultNotes.reinstated(bank));
+  }
+
+  private Entries cover(Order.Cover cover) {
+    String bank = cover.bank();
+    String missing = cover.currency();
+    String sold = cover.boughtCurrency();
+    Positions positions = desk.balances().available();
+    long amount = desk.minor(cover.amount(), missing);
+    long owed = desk.owed(desk.balances().posted(), bank, missing);
+    if (amount > owed) {
+      throw refused(
+          "cover_exceeds_debt",
+          "%s owes %s: cover no more than that".formatted(bank, desk.text(missing, owed)));
+    }
+    BigDecimal has = desk.units(Math.max(0, positions.of(bank).balance(sold)), sold);
+    if (cover.bought().compareTo(has) > 0) {
+      throw refused(
+          "cover_exceeds_balance",
+          "%s has only %s %s, which is worth %s %s at this rate: cover no more than that"
+              .formatted(
+                  bank,
+                  sold,
+                  has.toPlainString(),
+                  missing,
+                  cover.quote().worth(sold, has, desk.scales().of(missing)).toPlainString()));
+    }
+    long bought = desk.minor(cover.bought(), sold);
+    requireProvider(cover, positions, amount, bought);
+    return new Entries()
+        .move(Code.COVER, between(cover.provider(), bank, amount, missing), cover.note())
+        .move(Code.COVER, between(bank, cover.provider(), bought, sold), cover.note());
+  }
+
+  private void requireProvider(Order.Cover cover, Positions positions, long amount, long bought) {
+    String provider = cover.provider();
+    Exposure exposure = positions.of(provider);
+    if (book.defaulters().contains(provider)
+        || !new Arrears(desk).among(List.of(provider), positions).isEmpty()) {
+      throw refused("provider_in_default", provider + " is in default itself: name another bank");
+    }
+    long has = exposure.balance(cover.currency());
+    if (has < amount) {
+      throw refused(
+          Treasury.FUNDS_MISSING,
+          "%s has %s: it has to pay in the rest first"
+              .formatted(provider, desk.text(cover.currency(), has)));
+    }
+    exposure.add(cover.currency(), -amount);
+    exposure.add(cover.boughtCurrency(), bought);
+    exposure
+        .report()
+        .failure()
+        .ifPresent(
+            room -> {
+              throw refused(
+                  room.test().code(),
+                  provider + " would fail this risk test: it has to pay in first, or cover less");
+            });
+  }
+
+  private static Movement between(String payer, String payee, long amount, String currency) {
+    return new Movement(
+        Accounts.balance(payer, currency), Accounts.balance(payee, currency), amount, currency);
+  }
+
+  /** The defaulter's position is made good at once, from accounts that the shares then refill. */
+  private Entries loss(Order.ShareLoss loss) {
+    String bank = loss.bank();
+    String currency = loss.currency();
+    long debt = -desk.balances().posted().of(bank).balance(currency);
+    if (debt <= 0) {
+      throw refused("nothing_owed", bank + " is not short of " + currency + ": there is no loss");
+    }
+    long amount = Math.min(debt, desk.minor(loss.amount(), currency));
+    LocalDate dueOn = desk.nextSettlementDay(currency, desk.latestDay());
+    Entries entries = new Entries();
+    shares
+        .approved(loss, amount)
+        .forEach(
+            (member, share) -> {
+              AccountDraft account = Accounts.lossShareDraft(member, currency);
+              Position due = new Position(member, currency, dueOn);
+              entries
+                  .opening(account)
+                  .move(
+                      Code.LOSS_SHARE,
+                      new Movement(
+                          account.name(), Accounts.balance(bank, currency), share, currency),
+                      "share of " + member + " in the loss from " + bank)
+                  .note(DefaultNotes.claim(book.claim(bank, currency, member).plus(share, 0)))
+                  .note(DefaultNotes.due(due, book.shareDue(due) + share));
+            });
+    return entries;
+  }
+
+  /** Moves no money: the members have borne their shares already. */
+  private Entries writeOff(Order.WriteOff order) {
+    String bank = order.bank();
+    String currency = order.currency();
+    long open = book.unrecovered(bank, currency);
+    if (open == 0) {
+      throw refused(
+          "nothing_owed",
+          "%s owes no shared loss in %s: only what fx default share-loss has shared can be written off"
+              .formatted(bank, currency));
+    }
+    if (open > desk.minor(order.amount(), currency)) {
+      throw refused(
+          "loss_changed",
+          "the shared loss has grown to %s: ask again".formatted(desk.text(currency, open)));
+    }
+    unsold(bank)
+        .forEach(
+            (sold, amount) -> {
+              if (amount.compareTo(order.left().getOrDefault(sold, BigDecimal.ZERO)) > 0) {
+                throw refused(
+                    "balances_unsold",
+                    "%s still has %s, which it could take home: sell that with fx default cover, or confirm with --leave-balances that it keeps it"
+                        .formatted(bank, desk.text(sold, desk.minor(amount, sold))));
+              }
+            });
+    Entries entries = new Entries();
+    book.claims(bank, currency)
+        .forEach(claim -> entries.note(DefaultNotes.claim(claim.writeOff())));
+    return entries;
+  }
+
+  /**
+   * Warns the second person of what a bank still has at the desk and in the payment queue.
+   *
+   * @param sentence for each unsold balance; a format for the bank and the amount
+   */
+  Evidence warningOfBalances(String bank, String sentence) {
+    List<String> sentences = new ArrayList<>();
+    unsold(bank)
+        .forEach(
+            (currency, units) ->
+                sentences.add(
+                    sentence.formatted(bank, desk.text(currency, desk.minor(units, currency)))));
+    for (String currency : desk.currencies()) {
+      String account = QueueAccounts.paying(bank, currency);
+      long queued = desk.ledger().balances(List.of(account), Ledger.NOW).get(account).net();
+      if (queued > 0) {
+        sentences.add(
+            "%s has %s in the payment queue, which no cover can sell. It can take that out once it is reinstated."
+                .formatted(bank, desk.text(currency, queued)));
+      }
+    }
+    return new Evidence(sentences);
+  }
+
+  /** A bank's long balances that it does not owe in their own currency, in whole units. */
+  SortedMap<String, BigDecimal> unsold(String bank) {
+    Positions positions = desk.balances().posted();
+    SortedMap<String, BigDecimal> unsold = new TreeMap<>();
+    for (String currency : desk.currencies()) {
+      long amount =
+          positions.of(bank).balance(currency)
+              - book.unrecovered(bank, currency)
+              - book.shareDue(bank, currency);
+      if (amount > 0) {
+        unsold.put(currency, desk.units(amount, currency));
+      }
+    }
+    return unsold;
+  }
+
+  /** Whether an order could be carried out now. */
+  boolean allows(Supplier<Order> order) {
+    try {
+      entries(order.get());
+      return true;
+    } catch (TallystickException e) {
+      if (e.kind() != ErrorKind.UNPROCESSABLE) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Returns a defaulter's long balances to those who shared its loss in that currency. */
+  Entries recoveries(Positions positions) {
+    Entries entries = new Entries();
+    for (String bank : desk.defaulters()) {
+      for (String currency : desk.currencies()) {
+        long amount =
+            Math.min(positions.of(bank).balance(currency), book.unrecovered(bank, currency));
+        if (amount > 0) {
+          ProRata.recovery(amount, book.claims(bank, currency))
+              .forEach(
+                  (member, part) ->
+                      entries
+                          .move(
+                              Code.RECOVERY,
+                              between(bank, member, part, currency),
+                              "recovered from " + bank)
+                          .note(
+                              DefaultNotes.claim(
+                                  book.claim(bank, currency, member).plus(0, part))));
+        }
+      }
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,134 @@
+package io.tallystick.fx.defaults;
+
+import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.TurnNote;
+import io.tallystick.nostro.ledger.TakenBack;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the value dates that a bank funded with pay-ins which its settlement bank has reversed
+ * since. A reversal counts unless a later close found the bank without a short position.
+ */
+public final class ReversedPayIns {
+  /** Begins the note of the debit that takes a pay-in back. */
+  public static final String TAKEN_BACK = "taken back by the bank:";
+
+  /** How far a pay-in and the bank's report of it can be apart. */
+  private static final long LAG_NS = Duration.ofDays(45).toNanos();
+
+  private final DefaultContext desk;
+  private final String bank;
+  private final PastPositions past;
+
+  /** When short banks first kept value dates open. */
+  private final Map<LocalDate, Long> heldNs = new HashMap<>();
+
+  /** The first close of a value date, whether or not a short bank kept the date open. */
+  private record Close(LocalDate valueDate, long atNs) {}
+
+  private record Reversal(String currency, long amount, long paidInNs, long reversedNs) {
+    boolean funded(Close close) {
+      return paidInNs < close.atNs && close.atNs < reversedNs;
+    }
+  }
+
+  ReversedPayIns(DefaultContext desk, String bank) {
+    this.desk = desk;
+    this.bank = bank;
+    this.past = new PastPositions(desk);
+    desk.ledger()
+        .forEach(
+            Query.of(Code.DEFAULT_RECORD),
+            row ->
+                DefaultNotes.heldDate(row.note())
+                    .ifPresent(date -> heldNs.put(date, row.timestampNs())));
+  }
+
+  /** The value dates at whose close the bank would have been short without those pay-ins. */
+  List<LocalDate> shortDays() {
+    long soundNs =
+        closes(0)
+            .filter(close -> !desk.book().held().contains(close.valueDate))
+            .filter(close -> !past.wasShort(bank, close.atNs))
+            .findFirst()
+            .map(Close::atNs)
+            .orElse(0L);
+    List<Reversal> reversals = reversals(soundNs);
+    long firstNs = reversals.stream().mapToLong(Reversal::paidInNs).min().orElse(Long.MAX_VALUE);
+    return closes(firstNs)
+        .filter(close -> wouldBeShort(close, reversals))
+        .map(Close::valueDate)
+        .toList();
+  }
+
+  private boolean wouldBeShort(Close close, List<Reversal> reversals) {
+    return reversals.stream()
+        .filter(one -> one.funded(close))
+        .collect(Collectors.toMap(Reversal::currency, Reversal::amount, Long::sum))
+        .entrySet()
+        .stream()
+        .anyMatch(sum -> past.of(bank, sum.getKey(), close.atNs) < sum.getValue());
+  }
+
+  /** The closes after a time; newest first, except that a held date comes when it was closed. */
+  private Stream<Close> closes(long afterNs) {
+    Stream<Close> stillHeld =
+        desk.book().held().descendingSet().stream().map(date -> new Close(date, heldNs.get(date)));
+    Stream<Close> closed =
+        past.newestFirst(Code.TURN, afterNs)
+            .filter(turn -> TurnNote.read(turn.note()).kind() == TurnNote.Kind.CLOSE)
+            .map(
+                turn -> {
+                  LocalDate date = TurnNote.read(turn.note()).valueDate();
+                  return new Close(date, heldNs.getOrDefault(date, turn.timestampNs()));
+                });
+    return Stream.concat(stillHeld, closed);
+  }
+
+  /** Operators may also have assigned the reversal's debit to the bank. */
+  private List<Reversal> reversals(long afterNs) {
+    return Stream.of(Code.PAY_OUT, Codes.BANK_MONEY)
+        .flatMap(code -> find(code, afterNs + 1, Long.MAX_VALUE))
+        .filter(row -> isOfBank(row.movement().debit()))
+        .filter(row -> row.code() != Code.PAY_OUT || row.note().startsWith(TAKEN_BACK))
+        .flatMap(debit -> reversal(debit).stream())
+        .toList();
+  }
+
+  /** Of equal pay-ins, it took back the one that is nearest to the bank's report. */
+  private Optional<Reversal> reversal(Settled debit) {
+    Movement taken = debit.movement();
+    long reportedNs = TakenBack.reportedNs(desk.ledger(), "fx", debit).orElse(debit.timestampNs());
+    return Stream.of(Code.PAY_IN, Codes.BANK_MONEY)
+        .flatMap(code -> find(code, Math.max(0, reportedNs - LAG_NS), debit.timestampNs()))
+        .filter(row -> row.movement().credit().equals(taken.debit()))
+        .filter(row -> row.movement().amount() == taken.amount())
+        .min(Comparator.comparingLong(row -> Math.abs(row.timestampNs() - reportedNs)))
+        .map(
+            payIn ->
+                new Reversal(
+                    taken.ledger(), taken.amount(), payIn.timestampNs(), debit.timestampNs()));
+  }
+
+  private Stream<Settled> find(int code, long fromNs, long toNs) {
+    return desk.ledger().find(Query.of(code).between(fromNs, toNs)).stream();
+  }
+
+  private boolean isOfBank(String account) {
+    return Accounts.isBalance(account) && Accounts.memberOf(account).equals(bank);
+  }
+}

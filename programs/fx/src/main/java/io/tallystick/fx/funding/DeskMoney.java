@@ -1,0 +1,183 @@
+package io.tallystick.fx.funding;
+
+import io.tallystick.client.Balances;
+import io.tallystick.client.UserData;
+import io.tallystick.fx.defaults.ReversedPayIns;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.nostro.ledger.BankBooks;
+import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.ReferenceNote;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Transfers of members' balances for settlement banks, and of the desk's nostro positions. */
+public final class DeskMoney implements MemberMoney {
+  private static final String TYPED = Typed.PAY_IN + ' ';
+
+  private final Ledger ledger;
+  private final BankBooks books;
+  private final KeptTransfers typedPayIns;
+  private final DeskTables tables;
+  private final RecordedFunds funds;
+  private final Ids ids = new Ids();
+  private final PaymentRows rows = new PaymentRows();
+
+  public DeskMoney(Ledger ledger, BankBooks books, DeskTables tables) {
+    this.funds = new RecordedFunds(ledger);
+    this.tables = tables;
+    this.ledger = ledger;
+    this.books = books;
+    this.typedPayIns =
+        books.kept(
+            ledger,
+            "typed-pay-ins-1/fx",
+            Feed.ofCodes(Code.PAY_IN).where(payIn -> payIn.note().startsWith(TYPED)));
+  }
+
+  @Override
+  public BankBooks books() {
+    return books;
+  }
+
+  @Override
+  public OrderBook orders() {
+    return books.orders(ledger, this);
+  }
+
+  @Override
+  public String program() {
+    return "fx";
+  }
+
+  @Override
+  public Collection<String> currencies(String member) {
+    return tables.members().containsKey(member)
+        ? new TreeSet<>(tables.instalments().keySet())
+        : List.of();
+  }
+
+  @Override
+  public String account(String member, String currency) {
+    return Accounts.balance(member, currency);
+  }
+
+  @Override
+  public List<Posting> payIn(
+      String member, long amount, Nostro nostro, String reference, String text) {
+    Payment payment =
+        new Payment(member, nostro.currency(), amount, reference, /* byHand= */ false, "the bank");
+    List<Posting> chain = new ArrayList<>(rows.in(payment));
+    chain.set(0, chain.get(0).with(UserData.NONE).with(("bank: " + text).strip()));
+    chain.addAll(
+        funds.repaying(nostro.currency(), amount, member + '/' + nostro.name() + '/' + reference));
+    return chain;
+  }
+
+  @Override
+  public Id payInId(String member, String currency, String reference) {
+    return rows.inId(member, currency, reference);
+  }
+
+  @Override
+  public List<Posting> takeBack(
+      String member, long amount, Nostro nostro, String reference, String text) {
+    List<Posting> chain = new ArrayList<>();
+    String currency = nostro.currency();
+    chain.add(
+        Posting.of(
+                ids.of("taken-back/" + member + '/' + currency + '/' + reference),
+                Code.PAY_OUT,
+                new Movement(
+                    Accounts.balance(member, currency),
+                    Accounts.bank(member, currency),
+                    amount,
+                    currency))
+            .with((ReversedPayIns.TAKEN_BACK + ' ' + text).strip()));
+    chain.addAll(beside(false, amount, nostro, "taken-back " + reference));
+    return chain;
+  }
+
+  @Override
+  public List<Posting> beside(boolean isIncoming, long amount, Nostro nostro, String reference) {
+    String currency = nostro.currency();
+    Movement in =
+        new Movement(Accounts.outside(currency), Accounts.nostro(currency), amount, currency);
+    String key = nostro.name() + '/' + reference;
+    List<Posting> chain = new ArrayList<>();
+    if (isIncoming) {
+      chain.add(Posting.of(ids.of("nostro/bank/" + key), Code.PAY_IN, in));
+      chain.addAll(funds.repaying(currency, amount, key));
+    } else {
+      chain.addAll(funds.drawing(currency, amount, key));
+      chain.add(Posting.of(ids.of("nostro/bank/" + key), Code.PAY_OUT, in.back()));
+    }
+    return chain;
+  }
+
+  /** A short limit is credited to the member's balance, but is not the member's money. */
+  @Override
+  public long creditLine(String member, String currency) {
+    String line = Accounts.line(member, currency);
+    return -ledger.balances(List.of(line), Ledger.NOW).getOrDefault(line, Balances.ZERO).net();
+  }
+
+  @Override
+  public Movement approval() {
+    return Ops.approval(Accounts.TURNED);
+  }
+
+  @Override
+  public List<Typed> typedPayIns(Nostro nostro, long fromNs, long toNs) {
+    return typedPayIns.between(fromNs, toNs).stream()
+        .filter(payIn -> payIn.movement().ledger().equals(nostro.currency()))
+        .map(this::typed)
+        .toList();
+  }
+
+  private Typed typed(Settled payIn) {
+    String member = Accounts.memberOf(payIn.movement().credit());
+    Movement movement = payIn.movement();
+    Predicate<String> isItsOwn =
+        reference ->
+            ledger.find(rows.inId(member, movement.ledger(), reference)).equals(Optional.of(payIn));
+    return new Typed(
+        Typed.PAY_IN,
+        payIn.id(),
+        member,
+        movement.amount(),
+        ReferenceNote.reference(payIn, Typed.PAY_IN, isItsOwn),
+        payIn.timestampNs());
+  }
+
+  /** Credit lines and loss shares are negative by what they have added to members' balances. */
+  @Override
+  public List<String> accounts(Nostro nostro) {
+    String currency = nostro.currency();
+    return tables.members().keySet().stream()
+        .flatMap(
+            member ->
+                Stream.of(
+                    Accounts.balance(member, currency),
+                    Accounts.line(member, currency),
+                    Accounts.lossShare(member, currency)))
+        .toList();
+  }
+}

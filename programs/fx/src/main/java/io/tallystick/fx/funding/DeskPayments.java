@@ -1,0 +1,210 @@
+package io.tallystick.fx.funding;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.defaults.PayOutRules;
+import io.tallystick.fx.history.History;
+import io.tallystick.fx.history.Retries;
+import io.tallystick.fx.history.StepResult;
+import io.tallystick.fx.history.Steps;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.fx.ledger.TurnNote;
+import io.tallystick.fx.position.AmountBound;
+import io.tallystick.fx.position.PositionReader;
+import io.tallystick.fx.position.Positions;
+import io.tallystick.fx.risk.Exposure;
+import io.tallystick.fx.risk.RiskTest;
+import io.tallystick.fx.risk.Room;
+import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Pay-ins and pay-outs of the desk. A pay-out takes a turn, since it must pass the risk tests. */
+public final class DeskPayments {
+  private static final int CENTS_PLACES = 2;
+
+  private static final Pattern REFERENCE =
+      Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._:/ +-]{0,63}");
+
+  private final Ledger ledger;
+  private final Treasury treasury;
+  private final Steps steps;
+  private final PositionReader balances;
+  private final PayOutRules rules;
+  private final RecordedFunds funds;
+  private final PaymentRows rows = new PaymentRows();
+
+  public DeskPayments(
+      Ledger ledger, History history, Steps steps, PositionReader balances, PayOutRules rules) {
+    this.rules = rules;
+    this.funds = new RecordedFunds(ledger);
+    this.ledger = ledger;
+    this.treasury = new Treasury(ledger, history::submit);
+    this.steps = steps;
+    this.balances = balances;
+  }
+
+  /**
+   * Records a funding payment.
+   *
+   * @param repayment the rows that repay the member's debt from it
+   */
+  public PaymentResult payIn(Payment payment, List<Posting> repayment) {
+    check(payment);
+    Posting row = rows.credit(payment);
+    PaymentOutcome outcome =
+        treasury.manualPayIn(
+            booking(payment, row, "pay-in"),
+            repayment,
+            (first, repaying) -> rows.in(payment, first, repaying));
+    return new PaymentResult(outcome, row.id());
+  }
+
+  private static Booking booking(Payment payment, Posting row, String what) {
+    return new Booking(
+        attempt -> row,
+        () -> referenceUsed(payment),
+        chain -> {
+          RowResult cause = ChainResult.of(chain).result();
+          return cause.isTakenOtherwise() ? referenceUsed(payment) : Refusals.error(what, cause);
+        });
+  }
+
+  /** Whether a pay-in with this reference has been recorded. */
+  public boolean isPaidIn(Payment payment) {
+    return ledger.find(rows.credit(payment).id()).isPresent();
+  }
+
+  /** Whether money has left under this reference. */
+  public boolean isPaidOut(Payment payment) {
+    return ledger.find(rows.outId(payment)).isPresent();
+  }
+
+  /**
+   * Pays out a long balance, provided that all risk tests pass and the nostro account covers it.
+   *
+   * @param order the first rows of the order by which the settlement bank pays; linked with the
+   *     money
+   */
+  public PaymentResult payOut(Payment payment, List<Posting> order) {
+    check(payment);
+    ledger.requirePayOutsAllowed();
+    Retries retries = new Retries("pay-out");
+    Booking booking = booking(payment, rows.reservation(payment), "pay-out");
+    while (!treasury.isBooked(booking)) {
+      List<Posting> allotments = requireFunds(payment, retries.attempt());
+      TurnNote note =
+          new TurnNote(TurnNote.Kind.PAY_OUT, payment.bank() + " " + payment.reference());
+      List<Posting> chain = new ArrayList<>(rows.out(payment, retries.attempt()));
+      // After the reservation, which has to stay the first row.
+      chain.addAll(
+          1,
+          funds.drawing(
+              payment.currency(),
+              payment.amount(),
+              retries.attempt() + "/" + PaymentRows.key(payment)));
+      chain.addAll(order);
+      chain.addAll(allotments);
+      StepResult result = steps.take(note, chain);
+      if (result.kind() == StepResult.Kind.DONE) {
+        return new PaymentResult(PaymentOutcome.DONE, rows.outId(payment));
+      }
+      // The next round tests the balances as they are by then.
+      retries.after(result);
+    }
+    return new PaymentResult(PaymentOutcome.DONE_BEFORE, rows.outId(payment));
+  }
+
+  /** Refuses a pay-out to a bank in default, one that breaks a risk test, or one without funds. */
+  public void requireFunds(Payment payment) {
+    requireFunds(payment, 0);
+  }
+
+  /** Returns the rows that reserve the other banks' shares of a short currency. */
+  private List<Posting> requireFunds(Payment payment, int attempt) {
+    String currency = payment.currency();
+    Positions positions = balances.available();
+    rules.requirePayable(payment.bank(), positions);
+    Exposure exposure = positions.of(payment.bank()).copy();
+    if (exposure.balance(currency) < payment.amount()) {
+      throw missing(
+          payment,
+          Treasury.FUNDS_MISSING,
+          "the bank has "
+              + balances.text(currency, exposure.balance(currency))
+              + onHold(currency, balance(Accounts.balance(payment.bank(), currency))));
+    }
+    exposure.add(currency, -payment.amount());
+    Optional<Room> failure = exposure.report().failure();
+    if (failure.isPresent()) {
+      Room room = failure.get();
+      // The tests across currencies count US cents, even at a desk that settles no dollars.
+      String lacking =
+          room.test() == RiskTest.SHORT_POSITION_LIMIT
+              ? balances.text(room.currency(), room.missing())
+              : room.currency() + ' ' + MinorUnits.format(room.missing(), CENTS_PLACES);
+      throw missing(payment, room.test().code(), "after it " + lacking + " would be missing");
+    }
+    return rules.requireShare(payment.bank(), currency, payment.amount(), attempt);
+  }
+
+  private Balances balance(String account) {
+    return ledger.balances(List.of(account), Ledger.NOW).getOrDefault(account, Balances.ZERO);
+  }
+
+  /**
+   * Names pending debits, which explain why a balance is not available. Empty if there are none.
+   */
+  private String onHold(String currency, Balances balance) {
+    return balance.debitsPending() == 0
+        ? ""
+        : " available; " + balances.text(currency, balance.debitsPending()) + " is on hold";
+  }
+
+  /** Refuses an amount or a reference that the desk cannot book. */
+  public static void check(Payment payment) {
+    AmountBound.check(payment.amount(), "amount");
+    checkReference(payment.reference());
+  }
+
+  /** Fails with {@code reference_malformed}. */
+  public static void checkReference(String reference) {
+    if (!REFERENCE.matcher(reference).matches()) {
+      throw refused(
+          "reference_malformed",
+          "reference",
+          reference,
+          "up to 64 letters, digits, blanks and . _ : / + -");
+    }
+  }
+
+  private TallystickException missing(Payment payment, String code, String rule) {
+    return refused(code, "amount", balances.text(payment.currency(), payment.amount()), rule);
+  }
+
+  private static TallystickException refused(String code, String field, String value, String rule) {
+    return TallystickException.field(
+        ErrorKind.UNPROCESSABLE, code, field, value, TallystickException.NO_ROW, rule);
+  }
+
+  private static TallystickException referenceUsed(Payment payment) {
+    return TallystickException.field(
+        ErrorKind.CONFLICT,
+        Treasury.REFERENCE_USED,
+        "reference",
+        payment.reference(),
+        TallystickException.NO_ROW,
+        "another payment has this reference: use a new one");
+  }
+}

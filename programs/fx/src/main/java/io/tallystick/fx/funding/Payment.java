@@ -1,0 +1,14 @@
+package io.tallystick.fx.funding;
+
+/**
+ * A payment between a member's balance and its external account.
+ *
+ * @param bank the member
+ * @param currency code of the ledger
+ * @param amount minor units, above 0
+ * @param reference the sender's, up to 64 characters; it makes a repeated payment harmless
+ * @param byHand whether an operator typed it, so that a pay-in may require approval
+ * @param who the requester, for the note
+ */
+public record Payment(
+    String bank, String currency, long amount, String reference, boolean byHand, String who) {}

@@ -1,0 +1,112 @@
+package io.tallystick.fx.funding;
+
+import io.tallystick.client.UserData;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.ReferenceNote;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Rows of pay-ins and pay-outs: the member's balance, and the same amount on the nostro account.
+ */
+public final class PaymentRows {
+  private final Ids ids = new Ids();
+
+  /** A pay-in. Its final debit of {@code control} subjects it to that account's approval policy. */
+  public List<Posting> in(Payment payment) {
+    return in(payment, credit(payment), List.of());
+  }
+
+  /** The first row of a pay-in. */
+  Posting credit(Payment payment) {
+    String currency = payment.currency();
+    Movement movement =
+        new Movement(
+            Accounts.bank(payment.bank(), currency),
+            Accounts.balance(payment.bank(), currency),
+            payment.amount(),
+            currency);
+    return ReferenceNote.on(
+        Posting.of(inId(payment.bank(), currency, payment.reference()), Code.PAY_IN, movement),
+        "pay-in",
+        payment.reference(),
+        payment.who());
+  }
+
+  /** A pay-in from its first row, with the rows that repay the member's debt from it. */
+  List<Posting> in(Payment payment, Posting credit, List<Posting> repayment) {
+    String key = key(payment);
+    String currency = payment.currency();
+    List<Posting> rows = new ArrayList<>(List.of(credit));
+    rows.add(
+        Posting.of(
+            ids.of("nostro/in/" + key),
+            Code.PAY_IN,
+            new Movement(
+                Accounts.outside(currency),
+                Accounts.nostro(currency),
+                payment.amount(),
+                currency)));
+    rows.addAll(repayment);
+    if (payment.byHand()) {
+      rows.add(Posting.of(ids.of("control/in/" + key), Code.PAY_IN, Ops.approval(Accounts.TURNED)));
+    }
+    return Ops.chain(rows);
+  }
+
+  /** The row that credits the member with a pay-in. */
+  public Id inId(String member, String currency, String reference) {
+    return ids.of("in/" + member + '/' + currency + '/' + reference);
+  }
+
+  /** The row that reserves a pay-out's reference. Refusals for lack of funds do not burn its id. */
+  Id outId(Payment payment) {
+    return ids.of("out/" + key(payment));
+  }
+
+  /** The first row of a pay-out. Its digest distinguishes pay-outs with the same reference. */
+  public Posting reservation(Payment payment) {
+    Id digest = ids.digest("out/" + key(payment) + '/' + payment.amount());
+    return Posting.of(outId(payment), Code.PAY_OUT, Accounts.none())
+        .with(new UserData(digest, 0, 0))
+        .with("pay-out " + payment.reference() + " by " + payment.who());
+  }
+
+  /**
+   * A pay-out.
+   *
+   * @param attempt from 0; a refusal burns the ids of an attempt
+   */
+  List<Posting> out(Payment payment, int attempt) {
+    String key = attempt + "/" + key(payment);
+    String currency = payment.currency();
+    return List.of(
+        reservation(payment),
+        Posting.of(
+            ids.of("paid/" + key),
+            Code.PAY_OUT,
+            new Movement(
+                Accounts.balance(payment.bank(), currency),
+                Accounts.bank(payment.bank(), currency),
+                payment.amount(),
+                currency)),
+        Posting.of(
+            ids.of("nostro/out/" + key),
+            Code.PAY_OUT,
+            new Movement(
+                Accounts.nostro(currency),
+                Accounts.outside(currency),
+                payment.amount(),
+                currency)));
+  }
+
+  static String key(Payment payment) {
+    return payment.bank() + '/' + payment.currency() + '/' + payment.reference();
+  }
+}

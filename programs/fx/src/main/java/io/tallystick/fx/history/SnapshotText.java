@@ -1,0 +1,165 @@
+package io.tallystick.fx.history;
+
+import io.tallystick.base.Checks;
+import io.tallystick.fx.history.PastDays.Stretch;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.trade.ChangeState;
+import io.tallystick.fx.trade.SharedValues;
+import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeNote;
+import io.tallystick.fx.trade.TradeReference;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeView;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.projection.SnapshotFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.time.LocalDate;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Text form of the desk's state:
+ *
+ * <pre>
+ * fx-snapshot 2
+ * read ID TIMESTAMP_NS
+ * copy NUMBER TRANSFERS                    the newest on the ledger, and transfers read since
+ * turn LAST LAST_OF_LIMITS
+ * tables limits=ID members=ID  versions in force, if the ledger names them
+ * day 2026-11-12 open
+ * default suspended D                      a note of the book of defaults
+ * first 2026-11-12 TIMESTAMP_NS            of the value date's first trade
+ * past 2026-11-12 FROM_NS TO_NS TRADES     a value date whose trades are not below
+ * change AMEND_REQUESTED A/18 1            of the next trade: kind, replacement or -, requests
+ * trade MATCHED B/9 {…}        the match, or -, and the trade's note
+ * reference cancel A/c-17 A/17             a reference's note
+ * end
+ * </pre>
+ */
+final class SnapshotText {
+  private static final String HEAD = "fx-snapshot 2";
+  private static final String LAST = "end";
+  private static final String NONE = "-";
+  private static final String OPEN = "open";
+  private static final String TABLES = "tables";
+  private static final String REFERENCE = "reference";
+  private static final String DEFAULT = "default";
+  private static final int WORDS_OF_TRADE = 4;
+
+  private SnapshotText() {}
+
+  static void write(History history, Writer out) throws IOException {
+    LastRead readTo = history.readTo();
+    Turns turns = history.turns();
+    out.write(HEAD + '\n');
+    out.write("read " + readTo.transfer() + ' ' + readTo.timestampNs() + '\n');
+    LastCopy copy = history.lastCopy();
+    out.write("copy " + copy.number() + ' ' + copy.transfersSince() + '\n');
+    out.write("turn " + turns.last() + ' ' + turns.lastOfLimits() + '\n');
+    if (!turns.tables().isEmpty()) {
+      out.write(TABLES + ' ' + turns.tables() + '\n');
+    }
+    for (LocalDate day : turns.open()) {
+      out.write("day " + day + ' ' + OPEN + '\n');
+    }
+    for (LocalDate day : turns.closed()) {
+      out.write("day " + day + " closed\n");
+    }
+    for (String note : turns.defaults().notes()) {
+      out.write(DEFAULT + ' ' + note + '\n');
+    }
+    for (Map.Entry<LocalDate, Long> day : history.past().firstNs().entrySet()) {
+      out.write("first " + day.getKey() + ' ' + day.getValue() + '\n');
+    }
+    for (Map.Entry<LocalDate, Stretch> day : history.past().all().entrySet()) {
+      Stretch stretch = day.getValue();
+      out.write(
+          "past %s %d %d %d\n"
+              .formatted(day.getKey(), stretch.fromNs(), stretch.toNs(), stretch.trades()));
+    }
+    Iterator<TradeView> trades = history.book().trades().iterator();
+    while (trades.hasNext()) {
+      TradeView view = trades.next();
+      String match = view.match().map(TradeId::toString).orElse(NONE);
+      ChangeState change = view.change();
+      if (!change.equals(ChangeState.NONE)) {
+        String replacement = change.replacement().map(TradeId::toString).orElse(NONE);
+        out.write("change " + change.kind() + ' ' + replacement + ' ' + change.requests() + '\n');
+      }
+      out.write("trade " + view.state() + ' ' + match + ' ' + TradeNote.write(view.trade()) + '\n');
+    }
+    for (TradeReference reference : history.book().amendments().references()) {
+      out.write(REFERENCE + ' ' + reference.note() + '\n');
+    }
+    out.write(LAST + '\n');
+  }
+
+  static History read(
+      BufferedReader lines, Ledger ledger, SnapshotFile file, TradeBook book, PastDays past)
+      throws IOException {
+    Checks.that(HEAD.equals(lines.readLine()), "the file is a snapshot of the desk");
+    Turns turns = new Turns();
+    SharedValues values = new SharedValues();
+    LastRead readTo = LastRead.NOTHING;
+    LastCopy lastCopy = LastCopy.NONE;
+    ChangeState change = ChangeState.NONE;
+    String line = lines.readLine();
+    while (!LAST.equals(line)) {
+      Checks.that(line != null, "a snapshot has an end");
+      String[] words = line.split(" ", WORDS_OF_TRADE);
+      switch (words[0]) {
+        case "read" -> readTo = new LastRead(id(words[1]), Long.parseLong(words[2]));
+        case "copy" ->
+            lastCopy = new LastCopy(Integer.parseInt(words[1]), Long.parseLong(words[2]));
+        case "turn" -> turns.restore(Long.parseLong(words[1]), Long.parseLong(words[2]));
+        case TABLES -> turns.take(TableVersions.parse(line.substring(TABLES.length() + 1)));
+        case "day" -> turns.restoreDay(LocalDate.parse(words[1]), words[2].equals(OPEN));
+        case DEFAULT -> turns.defaults().take(line.substring(DEFAULT.length() + 1));
+        case "first" -> past.captured(LocalDate.parse(words[1]), Long.parseLong(words[2]));
+        case "past" -> past.restore(LocalDate.parse(words[1]), stretch(words[2], words[3]));
+        case "change" ->
+            change =
+                new ChangeState(
+                    ChangeState.Kind.valueOf(words[1]),
+                    trade(words[2]),
+                    Integer.parseInt(words[3]));
+        case "trade" -> {
+          book.restore(
+              TradeNote.read(words[3], values),
+              TradeState.valueOf(words[1]),
+              trade(words[2]).orElse(null),
+              change);
+          change = ChangeState.NONE;
+        }
+        case REFERENCE ->
+            book.amendments().restore(TradeReference.read(line.substring(REFERENCE.length() + 1)));
+        default -> Checks.that(false, "lines of a snapshot have a known kind");
+      }
+      line = lines.readLine();
+    }
+    // Reading past the last line makes gzip verify its checksum.
+    Checks.that(lines.readLine() == null, "nothing follows the end");
+    return new History(ledger, file, book, turns, past, readTo, lastCopy);
+  }
+
+  private static Optional<TradeId> trade(String word) {
+    return word.equals(NONE) ? Optional.empty() : Optional.of(TradeId.parse(word));
+  }
+
+  private static Stretch stretch(String fromNs, String rest) {
+    String[] words = rest.split(" ");
+    return new Stretch(
+        Long.parseLong(fromNs), Long.parseLong(words[0]), Integer.parseInt(words[1]));
+  }
+
+  private static PublicId id(String hex) {
+    return new PublicId(KeyedIds.ofDigest(HexFormat.of().parseHex(hex)));
+  }
+}

@@ -1,0 +1,140 @@
+package io.tallystick.fx.history;
+
+import io.tallystick.base.Checks;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Attempts;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.UserData;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.ledger.TurnNote;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes the desk's numbered steps. A step carries the digest of its rows: if two desks submit the
+ * same number, the first moves money and the other learns that its view is stale.
+ */
+public final class Steps {
+  /** Code of a step under tables that are no longer in force. */
+  public static final String TABLES_CHANGED = "tables_changed";
+
+  /** Most rows of a step, without its own. */
+  public static final int ROWS_MAX = Ledger.ROWS_MAX - 1;
+
+  private final History history;
+  private final TableVersions tables;
+  private final Ids ids = new Ids();
+
+  /**
+   * The steps of one desk.
+   *
+   * @param tables versions of the tables that the desk uses
+   */
+  public Steps(History history, TableVersions tables) {
+    this.history = history;
+    this.tables = tables;
+  }
+
+  /** The refusal of a desk whose tables have been replaced. */
+  public static TallystickException tablesChanged() {
+    return TallystickException.of(
+        ErrorKind.CONFLICT,
+        TABLES_CHANGED,
+        "new tables came into force during this command: run it again");
+  }
+
+  /**
+   * Takes the step after the last known one and waits for the answer. Steps are numbered, so money
+   * never moves under tables that this desk has not read.
+   */
+  public StepResult take(TurnNote note, List<Posting> rows) {
+    Checks.inRange(rows.size(), 0, ROWS_MAX, "rows of a step");
+    if (note.kind() != TurnNote.Kind.TABLES && !history.turns().tables().equals(tables)) {
+      throw tablesChanged();
+    }
+    long number = history.turns().last() + 1;
+    StepResult result =
+        Attempts.first(
+            attempt ->
+                Optional.of(submit(note, rows, number, attempt)).filter(one -> !isTurnUsedUp(one)));
+    if (history.turns().last() < number) {
+      // Another desk took the step, possibly with the same rows.
+      history.catchUp();
+    }
+    return result;
+  }
+
+  private StepResult submit(TurnNote note, List<Posting> rows, long number, int attempt) {
+    List<Posting> chain = new ArrayList<>(rows.size() + 1);
+    chain.add(
+        Posting.of(ids.turn(number, attempt), Code.TURN, Accounts.none())
+            .with(new UserData(digest(note, rows), number, 0))
+            .with(note.toString()));
+    chain.addAll(rows);
+    return judge(history.submit(Ops.chain(chain)));
+  }
+
+  /**
+   * Whether an earlier refusal has burnt the step's id, so that the next attempt is due. Such
+   * refusals occur while the desk's accounts are closed, and are thrown.
+   */
+  private static boolean isTurnUsedUp(StepResult result) {
+    boolean isTurn =
+        result.kind() == StepResult.Kind.REFUSED
+            && result.row() == StepResult.NO_ROW
+            && result.refusal().isBurnt();
+    if (isTurn && !result.refusal().result().equals(RowResult.ID_ALREADY_FAILED)) {
+      throw Refusals.error("step of the desk", result.refusal());
+    }
+    return isTurn;
+  }
+
+  private static StepResult judge(List<RowResult> results) {
+    if (results.get(0).isSettled()) {
+      // In a chain that was submitted before, only the first row reports it.
+      return StepResult.DONE;
+    }
+    if (results.get(0).isTakenOtherwise()) {
+      return StepResult.TURN_TAKEN;
+    }
+    ChainResult cause = ChainResult.of(results);
+    Checks.that(
+        !cause.code().equals(RowResult.LINKED_EVENT_FAILED),
+        "a refused chain names the row that broke it");
+    return StepResult.refused(cause.row() - 1, cause.result());
+  }
+
+  /**
+   * The digest of a text: the note, then one line per row with its id, accounts and amount,
+   * separated by spaces.
+   */
+  private Id digest(TurnNote note, List<Posting> rows) {
+    StringBuilder text = new StringBuilder();
+    text.append(note).append('\n');
+    for (Posting row : rows) {
+      Movement movement = row.movement();
+      text.append(KeyedIds.hex(row.id()))
+          .append(' ')
+          .append(movement.debit())
+          .append(' ')
+          .append(movement.credit())
+          .append(' ')
+          .append(movement.amount())
+          .append('\n');
+    }
+    return ids.digest(text.toString());
+  }
+}

@@ -1,0 +1,95 @@
+package io.tallystick.fx.history;
+
+import io.tallystick.fx.defaults.book.DefaultBook;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.ledger.TurnNote;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The desk's steps so far, and the value dates opened and closed by them. */
+public final class Turns {
+  private final NavigableSet<LocalDate> open = new TreeSet<>();
+  private final NavigableSet<LocalDate> closed = new TreeSet<>();
+  private final DefaultBook defaults = new DefaultBook();
+  private TableVersions tables = TableVersions.NONE;
+  private long last;
+  private long lastOfLimits;
+
+  /** Applies a step; applying it twice has no effect. */
+  public void take(long number, String note) {
+    if (number <= last) {
+      return;
+    }
+    last = number;
+    TurnNote step = TurnNote.read(note);
+    switch (step.kind()) {
+      case OPEN -> open.add(step.valueDate());
+      case CLOSE -> {
+        open.remove(step.valueDate());
+        closed.add(step.valueDate());
+        defaults.closed(step.valueDate());
+      }
+      case LIMITS, TABLES -> lastOfLimits = number;
+      case SETTLE, PAY_OUT, DEFAULT -> {
+        // Their other rows have the effects.
+      }
+    }
+  }
+
+  /** Applies a change of the tables in force. */
+  public void take(TableVersions versions) {
+    tables = versions;
+  }
+
+  /** The tables that are in force. */
+  public TableVersions tables() {
+    return tables;
+  }
+
+  /** Number of the latest step; 0 if none. */
+  public long last() {
+    return last;
+  }
+
+  /** Number of the latest step that changed short limits; 0 if none. */
+  public long lastOfLimits() {
+    return lastOfLimits;
+  }
+
+  /** Open value dates. */
+  public NavigableSet<LocalDate> open() {
+    return Collections.unmodifiableNavigableSet(open);
+  }
+
+  /** Closed value dates. */
+  public NavigableSet<LocalDate> closed() {
+    return Collections.unmodifiableNavigableSet(closed);
+  }
+
+  /** The latest value date whose close has run, even if a short bank keeps it open. */
+  public Optional<LocalDate> lastEnded() {
+    return Stream.of(closed, defaults.held())
+        .filter(days -> !days.isEmpty())
+        .map(NavigableSet::last)
+        .max(Comparator.naturalOrder());
+  }
+
+  public DefaultBook defaults() {
+    return defaults;
+  }
+
+  /** Restores the counters of a snapshot. */
+  void restore(long lastTurn, long lastLimits) {
+    last = lastTurn;
+    lastOfLimits = lastLimits;
+  }
+
+  void restoreDay(LocalDate valueDate, boolean isOpen) {
+    (isOpen ? open : closed).add(valueDate);
+  }
+}

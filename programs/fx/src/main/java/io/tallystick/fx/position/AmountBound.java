@@ -1,0 +1,39 @@
+package io.tallystick.fx.position;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.program.currency.MinorUnits;
+
+/**
+ * The largest amount of a trade or payment. It keeps all sums and valuations within 63 bits, so
+ * that a mistyped amount cannot stop the desk.
+ */
+public final class AmountBound {
+  /** Minor units: a trillion dollars, or 100 trillion yen. */
+  public static final long AMOUNT_MAX = 100_000_000_000_000L;
+
+  private AmountBound() {}
+
+  /**
+   * Fails with {@code amount_malformed} or {@code amount_too_large} unless it is within 1 … max.
+   */
+  public static void check(long amount, String field) {
+    if (amount <= 0) {
+      throw refused(MinorUnits.MALFORMED, field, amount, "above 0");
+    }
+    if (amount > AMOUNT_MAX) {
+      throw refused(
+          MinorUnits.TOO_LARGE, field, amount, "at most " + AMOUNT_MAX + " minor units: split it");
+    }
+  }
+
+  private static TallystickException refused(String code, String field, long amount, String rule) {
+    return TallystickException.field(
+        ErrorKind.UNPROCESSABLE,
+        code,
+        field,
+        Long.toString(amount),
+        TallystickException.NO_ROW,
+        rule);
+  }
+}

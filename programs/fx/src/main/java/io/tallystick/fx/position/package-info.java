@@ -1,0 +1,5 @@
+/**
+ * Members' balances and short limits on the ledger as of one moment. Uses {@code fx.risk}, {@code
+ * fx.load}, {@code fx.ledger} and {@code program.ledger}.
+ */
+package io.tallystick.fx.position;

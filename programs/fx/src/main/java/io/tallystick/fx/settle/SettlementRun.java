@@ -1,0 +1,21 @@
+package io.tallystick.fx.settle;
+
+import io.tallystick.fx.trade.MatchedTrade;
+import java.util.List;
+
+/**
+ * Result of a settlement run.
+ *
+ * @param settled trades settled by this run, in order
+ * @param waiting trades of open value dates that have to wait, in order of capture
+ * @param bodies number of requests that moved money
+ */
+public record SettlementRun(List<MatchedTrade> settled, List<Waiting> waiting, int bodies) {
+  /** A run without any trades. */
+  public static final SettlementRun NOTHING = new SettlementRun(List.of(), List.of(), 0);
+
+  public SettlementRun {
+    settled = List.copyOf(settled);
+    waiting = List.copyOf(waiting);
+  }
+}

@@ -1,0 +1,71 @@
+package io.tallystick.fx.tables;
+
+import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.load.Member;
+import io.tallystick.fx.position.Positions;
+import io.tallystick.program.currency.MinorUnits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A difference between a limit in force and the new tables.
+ *
+ * @param currency of a short limit, or {@link #AGGREGATE}
+ * @param from minor units in force
+ * @param to minor units in the new tables
+ */
+public record LimitChange(String member, String currency, long from, long to) {
+  /** Takes the place of a currency where the aggregate short limit changes. */
+  public static final String AGGREGATE = "aggregate_usd";
+
+  private static final int CENTS_PLACES = 2;
+
+  /** Short limits that differ, by member and currency. */
+  static List<LimitChange> between(Positions positions, DeskTables tables) {
+    List<LimitChange> changes = new ArrayList<>();
+    for (Member member : tables.members().values()) {
+      var lines = positions.of(member.id()).limits().shortByCurrency();
+      for (String currency : tables.instalments().keySet().stream().sorted().toList()) {
+        long from = lines.getOrDefault(currency, 0L);
+        long to = member.limits().shortByCurrency().getOrDefault(currency, 0L);
+        if (from != to) {
+          changes.add(new LimitChange(member.id(), currency, from, to));
+        }
+      }
+    }
+    return changes;
+  }
+
+  /** Aggregate limits that differ. A new member starts from 0. */
+  static List<LimitChange> ofAggregates(Map<String, Member> before, Map<String, Member> now) {
+    List<LimitChange> changes = new ArrayList<>();
+    for (Member member : now.values()) {
+      Member old = before.get(member.id());
+      long from = old == null ? 0 : old.limits().aggregateCents();
+      long to = member.limits().aggregateCents();
+      if (from != to) {
+        changes.add(new LimitChange(member.id(), AGGREGATE, from, to));
+      }
+    }
+    return changes;
+  }
+
+  /** Whether this is the aggregate limit of all short positions, in US cents. */
+  public boolean isAggregate() {
+    return currency.equals(AGGREGATE);
+  }
+
+  /** Such as {@code A EUR 100.00 > 250.00}. */
+  String text(Scales scales) {
+    int scale = isAggregate() ? CENTS_PLACES : scales.of(currency);
+    return member
+        + ' '
+        + currency
+        + ' '
+        + MinorUnits.format(from, scale)
+        + " > "
+        + MinorUnits.format(to, scale);
+  }
+}

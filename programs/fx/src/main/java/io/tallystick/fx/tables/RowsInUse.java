@@ -1,0 +1,79 @@
+package io.tallystick.fx.tables;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.defaults.book.Claim;
+import io.tallystick.fx.history.History;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.program.ledger.Ledger;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Prevents the removal of members and currencies that have balances, debts, limits or open trades.
+ */
+final class RowsInUse {
+  /** Code of a member or currency that is in use but missing from the new tables. */
+  static final String ROW_NEEDED = "row_needed";
+
+  private RowsInUse() {}
+
+  /** Fails with {@code row_needed} if the new tables omit one that is in use. */
+  static void check(DeskTables before, DeskTables now, Ledger ledger, History history) {
+    List<String> lost = new ArrayList<>();
+    for (String member : before.members().keySet()) {
+      for (String currency : before.instalments().keySet()) {
+        if (!has(now, member, currency)) {
+          lost.add(Accounts.balance(member, currency));
+          lost.add(Accounts.debt(member, currency));
+          lost.add(Accounts.lossShare(member, currency));
+        }
+      }
+    }
+    ledger
+        .balances(lost, Ledger.NOW)
+        .forEach(
+            (account, balance) -> {
+              if (balance.net() != 0) {
+                throw needed(account, "it has a balance or a limit");
+              }
+            });
+    for (Claim claim : history.turns().defaults().claims()) {
+      if (claim.outstanding() > 0
+          && has(now, claim.defaulter(), claim.currency())
+          && !has(now, claim.member(), claim.currency())) {
+        throw needed(
+            claim.member(), "it may recover its share of the loss from " + claim.defaulter());
+      }
+    }
+    history
+        .book()
+        .trades()
+        .filter(view -> !view.state().isEnd())
+        .map(view -> view.trade())
+        .filter(
+            trade ->
+                !has(now, trade.party(), trade.paidCurrency())
+                    || !has(now, trade.counterparty(), trade.receivedCurrency()))
+        .findFirst()
+        .ifPresent(
+            trade -> {
+              throw needed(trade.id().toString(), "the trade is still open");
+            });
+  }
+
+  private static boolean has(DeskTables tables, String member, String currency) {
+    return tables.members().containsKey(member) && tables.instalments().containsKey(currency);
+  }
+
+  private static TallystickException needed(String what, String rule) {
+    return TallystickException.field(
+        ErrorKind.UNPROCESSABLE,
+        ROW_NEEDED,
+        "table",
+        what,
+        TallystickException.NO_ROW,
+        rule + ": keep its member and currency in the tables");
+  }
+}

@@ -1,0 +1,129 @@
+package io.tallystick.fx.tables;
+
+import io.tallystick.base.Checks;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.NoteText;
+import io.tallystick.program.ledger.NumberedTransfers;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The desk's tables on the ledger: their texts in notes, addressed by version, and the transfer
+ * that puts versions in force. That transfer is part of a step, so no desk can settle by other
+ * tables at the same time.
+ */
+public final class SharedTables {
+  private final Ledger ledger;
+  private final Ids ids = new Ids();
+  private final NumberedTransfers changes;
+
+  public SharedTables(Ledger ledger) {
+    this.ledger = ledger;
+    this.changes = new NumberedTransfers(ledger, ids::tables);
+  }
+
+  /** The versions in force. */
+  public TableVersions inForce() {
+    Settled last = changes.last().transfer();
+    return last == null ? TableVersions.NONE : TableVersions.parse(last.note());
+  }
+
+  /** All distinct texts of a table that were ever in force. */
+  public List<String> textsOf(String table) {
+    Set<Id> versions = new LinkedHashSet<>();
+    history()
+        .forEach(
+            change ->
+                Optional.ofNullable(TableVersions.parse(change.note()).byTable().get(table))
+                    .ifPresent(versions::add));
+    return versions.stream().map(this::text).toList();
+  }
+
+  /** When the current version of each table took effect, by table name. */
+  public Map<String, Instant> since() {
+    Map<String, Instant> since = new HashMap<>();
+    TableVersions before = TableVersions.NONE;
+    for (Settled change : history()) {
+      TableVersions versions = TableVersions.parse(change.note());
+      for (var table : versions.byTable().entrySet()) {
+        if (!table.getValue().equals(before.byTable().get(table.getKey()))) {
+          since.put(table.getKey(), change.time());
+        }
+      }
+      before = versions;
+    }
+    return since;
+  }
+
+  /** All changes of tables, oldest first. */
+  private List<Settled> history() {
+    List<Settled> history = new ArrayList<>();
+    int last = changes.last().number();
+    for (int number = 1; number <= last; number++) {
+      history.add(changes.find(number).orElseThrow());
+    }
+    return history;
+  }
+
+  /** The text of a version. */
+  public String text(Id version) {
+    List<String> notes = new ArrayList<>();
+    Optional<Settled> part = ledger.find(part(version, 0));
+    while (part.isPresent()) {
+      notes.add(part.get().note());
+      part = ledger.find(part(version, notes.size()));
+    }
+    String text = NoteText.join(notes);
+    Checks.that(ids.digest(text).equals(version), "a table's text has its version");
+    return text;
+  }
+
+  private Id part(Id version, int number) {
+    return ids.of("table/" + KeyedIds.hex(version) + '/' + number);
+  }
+
+  /** Stores texts on the ledger without putting them in force. Existing ones are kept. */
+  public void keep(Collection<String> texts) {
+    List<List<Posting>> parts = new ArrayList<>();
+    texts.forEach(text -> parts(text).forEach(part -> parts.add(List.of(part))));
+    for (Body body : Body.of(parts)) {
+      for (RowResult result : ledger.submit(body.rows()).join()) {
+        if (!result.isSettled()) {
+          throw Refusals.error("text of a table", result);
+        }
+      }
+    }
+  }
+
+  private List<Posting> parts(String text) {
+    Id version = ids.digest(text);
+    return NoteText.parts(
+        text,
+        version,
+        number -> Posting.of(part(version, number), Code.TABLE_PART, Accounts.none()));
+  }
+
+  /** The row that puts versions in force, for the chain of the next step. */
+  public Posting change(TableVersions versions) {
+    return Posting.of(ids.tables(changes.last().number() + 1), Code.TABLES, Accounts.none())
+        .with(versions.toString());
+  }
+}

@@ -1,0 +1,151 @@
+package io.tallystick.fx.tables;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.history.History;
+import io.tallystick.fx.history.Retries;
+import io.tallystick.fx.history.StepResult;
+import io.tallystick.fx.history.Steps;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.ledger.TurnNote;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.position.PositionReader;
+import io.tallystick.fx.position.Positions;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Puts tables in force and aligns the short limits on the ledger with them. Where limits change,
+ * both are subject to approval.
+ */
+public final class TableLoading {
+  /** Code of a limit below the bank's current short position. */
+  public static final String LIMIT_IN_USE = "limit_in_use";
+
+  private static final String WHAT = "new limits";
+
+  private final Ledger ledger;
+  private final History history;
+  private final Steps steps;
+  private final PositionReader balances;
+  private final SharedTables shared;
+  private final LimitRows rows = new LimitRows();
+
+  public TableLoading(
+      Ledger ledger, History history, Steps steps, PositionReader balances, SharedTables shared) {
+    this.ledger = ledger;
+    this.history = history;
+    this.steps = steps;
+    this.balances = balances;
+    this.shared = shared;
+  }
+
+  /**
+   * Applies the differences. Members and currencies with balances or open trades cannot be removed.
+   * Changes approved earlier take effect.
+   *
+   * @param versions of the tables
+   * @param fresh the new tables
+   */
+  public LimitResult load(
+      DeskTables tables, Scales scales, TableVersions versions, NewTables fresh) {
+    fresh.inForce().ifPresent(before -> RowsInUse.check(before, tables, ledger, history));
+    List<LimitChange> changed = new ArrayList<>();
+    Retries retries = new Retries(WHAT);
+    while (true) {
+      boolean isNew = isNew(versions, fresh);
+      List<LimitChange> next = next(tables, isNew ? fresh : NewTables.NONE);
+      if (next.isEmpty() && !isNew) {
+        return new LimitResult(changed, List.of(), null);
+      }
+      long after = history.turns().lastOfLimits();
+      Optional<Id> waiting = next.isEmpty() ? Optional.empty() : order(next, after, scales);
+      if (waiting.isPresent()) {
+        return new LimitResult(changed, next, waiting.get());
+      }
+      List<Posting> chain = rows.move(next, after, retries.attempt());
+      if (isNew) {
+        chain.add(shared.change(versions));
+      }
+      TurnNote.Kind kind = isNew ? TurnNote.Kind.TABLES : TurnNote.Kind.LIMITS;
+      StepResult result = steps.take(new TurnNote(kind, next.size() + " limits changed"), chain);
+      if (result.kind() == StepResult.Kind.DONE) {
+        changed.addAll(next);
+        retries = new Retries(WHAT);
+      } else {
+        // The next round starts from the limits in force by then.
+        retries.after(result);
+      }
+    }
+  }
+
+  private boolean isNew(TableVersions versions, NewTables fresh) {
+    TableVersions now = history.turns().tables();
+    if (!now.equals(versions) && !now.equals(fresh.before())) {
+      throw Steps.tablesChanged();
+    }
+    return !now.equals(versions);
+  }
+
+  /** The limits that change with the next step, aggregate limits first. */
+  private List<LimitChange> next(DeskTables tables, NewTables fresh) {
+    Positions positions = balances.available();
+    List<LimitChange> lines = LimitChange.between(positions, tables);
+    lines.forEach(change -> checkUse(change, positions));
+    List<LimitChange> all = new ArrayList<>();
+    // Until the first tables are in force, no bank may be short.
+    fresh
+        .inForce()
+        .ifPresent(
+            before -> all.addAll(LimitChange.ofAggregates(before.members(), tables.members())));
+    if (all.size() > LimitRows.CHANGES_MAX) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "limits_too_many",
+          all.size()
+              + " aggregate limits change at once: load members.csv in parts of up to "
+              + LimitRows.CHANGES_MAX);
+    }
+    all.addAll(lines);
+    return all.subList(0, Math.min(all.size(), LimitRows.CHANGES_MAX));
+  }
+
+  /** Requests changes; returns the first transfer that awaits approval, if any. */
+  private Optional<Id> order(List<LimitChange> changes, long after, Scales scales) {
+    List<Posting> order = rows.order(changes, after, scales);
+    RowResult ordered = ChainResult.of(history.submit(order)).result();
+    if (!ordered.isWaiting() && !ordered.isSettled()) {
+      throw Refusals.error(WHAT, ordered);
+    }
+    return ordered.isWaiting() ? Optional.of(order.get(0).id()) : Optional.empty();
+  }
+
+  /** A debt is part of the short position, but uses no limit. */
+  private long debt(LimitChange change) {
+    String account = Accounts.debt(change.member(), change.currency());
+    return -ledger.balances(List.of(account), Ledger.NOW).get(account).net();
+  }
+
+  private void checkUse(LimitChange change, Positions positions) {
+    long balance = positions.of(change.member()).balance(change.currency());
+    if (balance + change.to() < 0 && balance + debt(change) + change.to() < 0) {
+      throw TallystickException.field(
+          ErrorKind.UNPROCESSABLE,
+          LIMIT_IN_USE,
+          "short_limit",
+          change.member() + " " + change.currency(),
+          TallystickException.NO_ROW,
+          "the bank is short by %s and has to pay in first, or be suspended"
+              .formatted(balances.text(change.currency(), -balance)));
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.tallystick.fx.trade.booking;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.history.Turns;
+import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.position.AmountBound;
+import io.tallystick.fx.position.Positions;
+import io.tallystick.fx.trade.CaptureChecks;
+import io.tallystick.fx.trade.Tolerance;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeNote;
+import io.tallystick.program.ledger.Posting;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+
+/** Validates new trades: members, currencies, amounts, dates and cut-offs. */
+public final class Admission {
+  /** Code of a currency that {@code currencies.csv} does not list. */
+  public static final String CURRENCY_UNKNOWN = "currency_unknown";
+
+  /** Code of references that exceed the length of a note. */
+  public static final String REFERENCE_TOO_LONG = "reference_too_long";
+
+  /** Code of a closed value date. */
+  public static final String VALUE_DATE_CLOSED = "value_date_closed";
+
+  private final DeskTables tables;
+  private final CaptureChecks checks;
+  private final Turns turns;
+
+  /**
+   * The rules of a desk.
+   *
+   * @param turns the source of closed value dates
+   */
+  public Admission(DeskTables tables, CaptureChecks checks, Turns turns) {
+    this.tables = tables;
+    this.checks = checks;
+    this.turns = turns;
+  }
+
+  void check(Trade trade, Instant moment) {
+    for (String bank : List.of(trade.party(), trade.counterparty())) {
+      if (!tables.members().containsKey(bank)) {
+        throw Positions.unknown(bank);
+      }
+    }
+    checkCurrency(tables, trade.paidCurrency());
+    checkCurrency(tables, trade.receivedCurrency());
+    AmountBound.check(trade.terms().baseAmount(), "base_amount");
+    AmountBound.check(trade.terms().quoteAmount(), "quote_amount");
+    checks.check(trade, moment);
+    if (turns.closed().contains(trade.terms().valueDate())) {
+      throw closed(trade.terms().valueDate());
+    }
+    checkNote(trade);
+  }
+
+  Tolerance tolerance() {
+    return tables.tolerance();
+  }
+
+  boolean canStillMatch(Trade trade, Instant moment) {
+    return !checks.isTooLateToMatch(trade.terms(), moment)
+        && !turns.closed().contains(trade.terms().valueDate());
+  }
+
+  /** The refusal of a closed value date. */
+  public static TallystickException closed(LocalDate valueDate) {
+    return TallystickException.field(
+        ErrorKind.UNPROCESSABLE,
+        VALUE_DATE_CLOSED,
+        "value_date",
+        valueDate.toString(),
+        TallystickException.NO_ROW,
+        "this value date is closed: use a later one");
+  }
+
+  /** A note that is too long would cause the whole request to be refused. */
+  private static void checkNote(Trade trade) {
+    int bytes = TradeNote.write(trade).getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > Posting.NOTE_BYTES_MAX) {
+      throw TallystickException.field(
+          ErrorKind.UNPROCESSABLE,
+          REFERENCE_TOO_LONG,
+          "uti",
+          trade.references().uti(),
+          TallystickException.NO_ROW,
+          "UTI and broker's reference are too long together: shorten one");
+    }
+  }
+
+  /** Fails with {@code currency_unknown} unless this desk settles the currency. */
+  public static void checkCurrency(DeskTables tables, String currency) {
+    if (!tables.instalments().containsKey(currency)) {
+      throw TallystickException.field(
+          ErrorKind.UNPROCESSABLE,
+          CURRENCY_UNKNOWN,
+          "currency",
+          currency,
+          TallystickException.NO_ROW,
+          "currencies.csv does not list this currency: add it and load the tables again");
+    }
+  }
+}
