@@ -1,5 +1,6 @@
 package io.tallystick.client;
 
+import io.tallystick.protocol.TransferResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -30,6 +31,11 @@ public record ChainResult(int row, RowResult result) {
   /** The name of the result, such as {@code exceeds_credits}. */
   public String code() {
     return result.result();
+  }
+
+  /** Whether the deciding row has this result. */
+  public boolean is(TransferResult known) {
+    return result.is(known);
   }
 
   private static Optional<ChainResult> first(List<RowResult> chain, Predicate<RowResult> test) {

@@ -2,6 +2,8 @@ package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.protocol.TransferResult;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Result of one row in a list.
@@ -40,6 +42,11 @@ public record RowResult(String result, long timestampNs, long amount, String fir
     return new RowResult(result, 0, Transfer.NO_AMOUNT, "");
   }
 
+  /** The same for a transfer. */
+  public static RowResult ofTransfer(TransferResult result) {
+    return of(result.wireName());
+  }
+
   /** Parses a row of a response. */
   static RowResult of(JsonNode row) {
     return new RowResult(
@@ -47,6 +54,24 @@ public record RowResult(String result, long timestampNs, long amount, String fir
         Json.number(row, "timestamp"),
         row.has("amount") ? Json.number(row, "amount") : Transfer.NO_AMOUNT,
         Json.text(row, "first_result"));
+  }
+
+  /** Whether a transfer has this result. */
+  public boolean is(TransferResult known) {
+    return result.equals(known.wireName());
+  }
+
+  /** Whether a transfer has one of these results. */
+  public boolean isAnyOf(Set<TransferResult> results) {
+    return known().filter(results::contains).isPresent();
+  }
+
+  /**
+   * A transfer's result as a constant. Empty while the transfer waits, and for a refusal that a
+   * newer server has added.
+   */
+  public Optional<TransferResult> known() {
+    return TransferResult.named(result);
   }
 
   /** Whether this request settled the row. */
@@ -71,7 +96,8 @@ public record RowResult(String result, long timestampNs, long amount, String fir
 
   /** Whether one of its accounts does not exist. */
   public boolean isAccountMissing() {
-    return result.equals("debit_account_not_found") || result.equals("credit_account_not_found");
+    return is(TransferResult.DEBIT_ACCOUNT_NOT_FOUND)
+        || is(TransferResult.CREDIT_ACCOUNT_NOT_FOUND);
   }
 
   /** Whether a retry of the transfer requires a new id. */

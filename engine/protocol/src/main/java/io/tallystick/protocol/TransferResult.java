@@ -2,7 +2,8 @@ package io.tallystick.protocol;
 
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -135,11 +136,9 @@ public enum TransferResult {
   private static final ResultNumbers<TransferResult> BY_NUMBER =
       new ResultNumbers<>(values(), TransferResult::number);
 
-  private static final Set<String> BURNING =
+  private static final Map<String, TransferResult> BY_NAME =
       Arrays.stream(values())
-          .filter(TransferResult::transientResult)
-          .map(TransferResult::wireName)
-          .collect(Collectors.toUnmodifiableSet());
+          .collect(Collectors.toUnmodifiableMap(TransferResult::wireName, result -> result));
 
   private final int number;
   private final String wireName;
@@ -180,7 +179,12 @@ public enum TransferResult {
 
   /** Whether the refusal with this name uses up the transfer's id; see {@link #transientResult}. */
   public static boolean burnsId(String wireName) {
-    return BURNING.contains(wireName);
+    return named(wireName).filter(TransferResult::transientResult).isPresent();
+  }
+
+  /** The result with this name in JSON; empty if this release does not know the name. */
+  public static Optional<TransferResult> named(String wireName) {
+    return Optional.ofNullable(BY_NAME.get(wireName));
   }
 
   /**

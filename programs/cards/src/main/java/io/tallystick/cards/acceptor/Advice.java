@@ -18,6 +18,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -171,7 +172,7 @@ final class Advice {
     if (result.isCreated()) {
       return completedFuture(plan.response());
     }
-    if (result.result().equals(MessageSender.TOO_MANY_HOLDS)) {
+    if (result.is(TransferResult.TOO_MANY_PENDING)) {
       return copies.withoutHold(ResponseCode.LEDGER_UNAVAILABLE);
     }
     MessageSender.requireTaken(result);

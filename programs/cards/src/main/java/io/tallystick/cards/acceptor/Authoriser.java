@@ -10,7 +10,7 @@ import io.tallystick.cards.card.MessageRows;
 import io.tallystick.cards.card.MessageType;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.client.RowResult;
-import io.tallystick.program.ledger.Treasury;
+import io.tallystick.protocol.TransferResult;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,11 +115,11 @@ final class Authoriser {
   }
 
   private static CompletableFuture<CardResponse> refused(Copies copies, RowResult result) {
-    return switch (result.result()) {
-      case Treasury.EXCEEDS_CREDITS ->
-          completedFuture(CardResponse.of(ResponseCode.INSUFFICIENT_FUNDS));
-      case MessageSender.TOO_MANY_HOLDS -> copies.withoutHold(ResponseCode.LEDGER_UNAVAILABLE);
-      default -> copies.repeated(result);
-    };
+    if (result.is(TransferResult.EXCEEDS_CREDITS)) {
+      return completedFuture(CardResponse.of(ResponseCode.INSUFFICIENT_FUNDS));
+    }
+    return result.is(TransferResult.TOO_MANY_PENDING)
+        ? copies.withoutHold(ResponseCode.LEDGER_UNAVAILABLE)
+        : copies.repeated(result);
   }
 }

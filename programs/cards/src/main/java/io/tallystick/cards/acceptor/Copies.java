@@ -16,6 +16,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -118,7 +119,7 @@ final class Copies {
         .submit(List.of(new CopyRows().beforeArrival(request)))
         .thenCompose(
             result -> {
-              if (result.isCreated() || result.result().equals(RowResult.ID_ALREADY_FAILED)) {
+              if (result.isCreated() || result.is(TransferResult.ID_ALREADY_FAILED)) {
                 return completedFuture(null);
               }
               MessageSender.requireTaken(result);

@@ -9,7 +9,7 @@ import io.tallystick.cards.card.MessageRows;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.file.Tcf;
 import io.tallystick.client.RowResult;
-import io.tallystick.program.ledger.Treasury;
+import io.tallystick.protocol.TransferResult;
 import java.util.concurrent.CompletableFuture;
 
 /** Decides a request that raises a hold. */
@@ -51,12 +51,13 @@ final class Increment {
   }
 
   private CompletableFuture<CardResponse> refused(RowResult result) {
-    return switch (result.result()) {
-      // The refusal of an interrupted attempt has used up the new hold's id.
-      case Treasury.EXCEEDS_CREDITS, RowResult.ID_ALREADY_FAILED ->
-          copies.withoutHold(ResponseCode.INSUFFICIENT_FUNDS);
-      case MessageSender.TOO_MANY_HOLDS -> copies.withoutHold(ResponseCode.LEDGER_UNAVAILABLE);
-      default -> MessageRows.isOvertaken(result) ? decide() : copies.repeated(result);
-    };
+    // The refusal of an interrupted attempt has used up the new hold's id.
+    if (result.is(TransferResult.EXCEEDS_CREDITS) || result.is(TransferResult.ID_ALREADY_FAILED)) {
+      return copies.withoutHold(ResponseCode.INSUFFICIENT_FUNDS);
+    }
+    if (result.is(TransferResult.TOO_MANY_PENDING)) {
+      return copies.withoutHold(ResponseCode.LEDGER_UNAVAILABLE);
+    }
+    return MessageRows.isOvertaken(result) ? decide() : copies.repeated(result);
   }
 }

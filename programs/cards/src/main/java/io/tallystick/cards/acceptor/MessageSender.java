@@ -5,12 +5,12 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.CardHistory;
-import io.tallystick.cards.card.MessageRows;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
+import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -25,7 +25,6 @@ import java.util.function.Function;
  * and the message is judged again.
  */
 final class MessageSender {
-  static final String TOO_MANY_HOLDS = "too_many_pending";
 
   /** Each further read means that another change of the same hold has settled. */
   private static final int READS_MAX = 1_000;
@@ -67,7 +66,7 @@ final class MessageSender {
             result -> {
               if (result.isCreated()) {
                 limits.held(found.accounts(), heldChange);
-              } else if (result.result().equals(MessageRows.HOLD_EXPIRED)) {
+              } else if (result.is(TransferResult.PENDING_TRANSFER_EXPIRED)) {
                 expired.add(found.hold().id());
               }
               return result;
@@ -104,8 +103,9 @@ final class MessageSender {
 
   /** Whether a row's id was in use before. */
   static boolean isTaken(RowResult row) {
-    return row.result().startsWith(RowResult.EXISTS)
-        || row.result().equals(RowResult.ID_ALREADY_FAILED);
+    return row.is(TransferResult.EXISTS)
+        || row.isTakenOtherwise()
+        || row.is(TransferResult.ID_ALREADY_FAILED);
   }
 
   static void requireTaken(RowResult refusal) {
@@ -115,10 +115,10 @@ final class MessageSender {
   }
 
   static TallystickException unexpected(RowResult refusal) {
-    if (refusal.result().equals(TOO_MANY_HOLDS)) {
+    if (refusal.is(TransferResult.TOO_MANY_PENDING)) {
       return TallystickException.of(
           ErrorKind.UNAVAILABLE,
-          TOO_MANY_HOLDS,
+          refusal.result(),
           "the ledger takes no further hold: see ledger.pendings-max");
     }
     return TallystickException.of(

@@ -6,7 +6,6 @@ import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.payment.DuePayOuts;
-import io.tallystick.cards.payment.PayOutGate;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.nostro.desk.OrderFolder;
@@ -26,7 +25,6 @@ import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.ledger.Treasury;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -249,25 +247,20 @@ public final class AutomaticPayOuts {
     if (Failures.isOutage(reason)) {
       throw reason;
     }
-    String code = reason.code();
-    boolean lacksMoney = Set.of(Treasury.FUNDS_MISSING, "nostro_short").contains(code);
-    boolean isAtGate = PayOutGate.CODES.contains(code);
-    boolean isOvertaken =
-        (lacksMoney
-                || isAtGate
-                || Set.of(CardPayments.OVER_LIMIT, "collateral_needed").contains(code))
-            && payments.isPaidOut(payment);
-    if (isOvertaken) {
+    PayOutRefusal refusal = PayOutRefusal.of(reason);
+    if (refusal.mayFollowPayOut() && payments.isPaidOut(payment)) {
       return;
     }
-    if (retries.failed(payment, code)) {
+    if (retries.failed(payment, reason.code())) {
       results.refused(payment, reason);
     }
     boolean isOld = ledger.newestNs() - payOuts.fixedNs(payment) > AT_GATE_MAX.toNanos();
-    if ((lacksMoney || (isAtGate && isOld)) && use(payment) == Use.SETTLEMENT) {
+    boolean isStuck =
+        refusal == PayOutRefusal.LACKS_MONEY || (refusal == PayOutRefusal.AT_GATE && isOld);
+    if (isStuck && use(payment) == Use.SETTLEMENT) {
       withholdAgain(payment, who);
     }
-    if (Set.of("order_withdrawn", "reference_used").contains(reason.code())) {
+    if (refusal == PayOutRefusal.ENDED) {
       payOuts.end(payment);
       retries.succeeded(payment);
     }

@@ -16,8 +16,8 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.RequestingLedger;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.ledger.Treasury;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -182,11 +182,11 @@ public final class CardLoading {
     if (decisive.isTakenOtherwise()) {
       return Funding.REFERENCE_USED;
     }
-    if (decisive.result().equals(RowResult.ID_ALREADY_FAILED)) {
+    if (decisive.is(TransferResult.ID_ALREADY_FAILED)) {
       // Only a withdrawal has its money in the second row.
       return chain.get(0).isBurnt() ? Funding.REFERENCE_USED : Funding.FUNDS_MISSING;
     }
-    if (decisive.result().equals(Treasury.EXCEEDS_CREDITS)) {
+    if (decisive.is(TransferResult.EXCEEDS_CREDITS)) {
       return Funding.FUNDS_MISSING;
     }
     throw Answers.refused(chain);

@@ -14,17 +14,30 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The chain of each message. One of its rows takes the message's id, so a repeat changes nothing.
  * Not thread-safe.
  */
 public final class MessageRows {
-  /** The ledger's result for a post or void of a hold whose time is up. */
-  public static final String HOLD_EXPIRED = "pending_transfer_expired";
+  /** Results of a post or void whose hold is no longer as it was read. */
+  private static final Set<TransferResult> OVERTAKEN =
+      Set.of(
+          TransferResult.PENDING_TRANSFER_NOT_FOUND,
+          TransferResult.PENDING_TRANSFER_NOT_PENDING,
+          TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_DEBIT_ACCOUNT_ID,
+          TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_CREDIT_ACCOUNT_ID,
+          TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_LEDGER,
+          TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_CODE,
+          TransferResult.PENDING_TRANSFER_HAS_DIFFERENT_AMOUNT,
+          TransferResult.PENDING_TRANSFER_ALREADY_POSTED,
+          TransferResult.PENDING_TRANSFER_ALREADY_VOIDED,
+          TransferResult.PENDING_TRANSFER_EXPIRED);
 
   private final Ids ids = new Ids();
 
@@ -44,7 +57,7 @@ public final class MessageRows {
 
   /** Whether the hold that a row ends had ended before. */
   public static boolean isOvertaken(RowResult row) {
-    return row.result().startsWith("pending_transfer_");
+    return row.isAnyOf(OVERTAKEN);
   }
 
   public Id id(MessageKey key) {

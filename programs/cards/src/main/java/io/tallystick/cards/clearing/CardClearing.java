@@ -24,6 +24,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -198,7 +199,7 @@ final class CardClearing {
       CardQueue.Planned planned = round.get(at);
       Presentment record = planned.waiting().record();
       RowResult last = own.get(own.size() - 1);
-      if (planned.waiting().unlessApproved.isPresent() && last.result().equals(RowResult.EXISTS)) {
+      if (planned.waiting().unlessApproved.isPresent() && last.is(TransferResult.EXISTS)) {
         decidedBefore.add(planned.waiting());
         refused.push(planned);
       } else if (planned.rejection().isPresent()) {
@@ -206,7 +207,7 @@ final class CardClearing {
         rejected.put(record.line(), planned.rejection().get());
       } else if (!take(planned, chains.get(at), own)) {
         refused.push(planned);
-      } else if (own.get(0).result().equals(RowResult.EXISTS)) {
+      } else if (own.get(0).is(TransferResult.EXISTS)) {
         repeated.add(record);
       }
     }

@@ -20,6 +20,7 @@ import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -197,7 +198,7 @@ final class CardQueue {
     Waiting record = planned.waiting();
     if (row.phase().endsHold() && MessageRows.isOvertaken(result)) {
       Checks.that(++record.rebuilds <= REBUILDS_MAX, "a card's history shows how its holds ended");
-      if (result.result().equals(MessageRows.HOLD_EXPIRED)) {
+      if (result.is(TransferResult.PENDING_TRANSFER_EXPIRED)) {
         expired.add(row.phase().hold());
       }
       history = null;
@@ -207,7 +208,9 @@ final class CardQueue {
       record.mayMark = false;
     } else {
       // A record in another currency than its card's has nothing to book there.
-      record.isUnbooked = !result.result().contains("_same_ledger");
+      record.isUnbooked =
+          !result.is(TransferResult.ACCOUNTS_MUST_HAVE_THE_SAME_LEDGER)
+              && !result.is(TransferResult.TRANSFER_MUST_HAVE_THE_SAME_LEDGER_AS_ACCOUNTS);
       record.accounts = null;
     }
   }

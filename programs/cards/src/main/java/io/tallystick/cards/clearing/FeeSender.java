@@ -14,6 +14,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Turnover;
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ final class FeeSender {
     for (Body body :
         Body.of(SchemeFeePostings.of(file, due, attempt, ids).stream().map(List::of).toList())) {
       for (RowResult result : ledger.submit(body.rows()).join()) {
-        if (result.result().equals(RowResult.ID_ALREADY_FAILED)) {
+        if (result.is(TransferResult.ID_ALREADY_FAILED)) {
           left.add(due.get(fee));
         } else if (!result.isSettled()
             && !result.isTakenOtherwise()

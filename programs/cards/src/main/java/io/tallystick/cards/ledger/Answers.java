@@ -6,12 +6,11 @@ import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Turnover;
+import io.tallystick.protocol.TransferResult;
 import java.util.List;
 
 /** Checks results of transfers that should settle unless accounts are missing. */
 public final class Answers {
-  /** Result of a debit of {@link Ops#CONTROL} before it has a policy. */
-  private static final String NO_POLICY = "authorisation_required";
 
   private Answers() {}
 
@@ -29,7 +28,7 @@ public final class Answers {
   }
 
   private static boolean isOfBrokenChain(RowResult row) {
-    return row.result().equals(RowResult.LINKED_EVENT_FAILED);
+    return row.is(TransferResult.LINKED_EVENT_FAILED);
   }
 
   /** The error for a refused chain, from the row that broke it. */
@@ -38,7 +37,7 @@ public final class Answers {
     if (cause.isAccountMissing()) {
       return accountsMissing();
     }
-    return cause.result().equals(NO_POLICY)
+    return cause.is(Ops.NO_POLICY)
         ? refused("approvers_unknown", Ops.POLICY_MISSING)
         : refused("transfer_refused", "the ledger refused a transfer: " + text(cause));
   }

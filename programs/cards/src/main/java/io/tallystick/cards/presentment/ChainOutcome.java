@@ -3,6 +3,7 @@ package io.tallystick.cards.presentment;
 import io.tallystick.base.Checks;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Turnover;
+import io.tallystick.protocol.TransferResult;
 import java.util.List;
 
 /** Outcome of a record's chain, by the ledger's answer. */
@@ -40,7 +41,7 @@ public enum ChainOutcome {
   /** The outcome of a chain that failed for another reason than a taken id. */
   public static ChainOutcome ofRefused(List<RowResult> chain) {
     for (RowResult row : chain) {
-      if (row.result().equals(RowResult.ID_ALREADY_FAILED)) {
+      if (row.is(TransferResult.ID_ALREADY_FAILED)) {
         return NEXT_ATTEMPT;
       }
       if (row.isAccountMissing()) {

@@ -237,7 +237,7 @@ public final class WindowDesk {
 
   private Step change(StateChange next, List<Shortfall> shortfalls) {
     RowResult result = ledger.submit(List.of(next.posting(ids))).join().get(0);
-    return result.result().equals(RowResult.CREATED)
+    return result.isCreated()
         ? new Step(next, Progress.CHANGED, shortfalls)
         : new Step(latest(next.window(), next.currency()), Progress.AS_BEFORE, shortfalls);
   }

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -59,7 +60,7 @@ public final class KeyedIds {
    * up, so the step doubles.
    */
   public static int nextAttempt(RowResult refusal, int attempt) {
-    return refusal.result().equals(RowResult.ID_ALREADY_FAILED) ? 2 * attempt + 1 : attempt + 1;
+    return refusal.is(TransferResult.ID_ALREADY_FAILED) ? 2 * attempt + 1 : attempt + 1;
   }
 
   /** The first 128 bits of SHA-256 over a text. */

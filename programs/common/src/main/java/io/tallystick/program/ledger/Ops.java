@@ -1,5 +1,6 @@
 package io.tallystick.program.ledger;
 
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +18,7 @@ public final class Ops {
   public static final String CONTROL = "control";
 
   /** The result of a debit of {@link #CONTROL} if the account has no policy. */
-  public static final String NO_POLICY = "authorisation_required";
+  public static final TransferResult NO_POLICY = TransferResult.AUTHORISATION_REQUIRED;
 
   /**
    * The one explanation of a debit of {@link #CONTROL} without a policy. Released commands report

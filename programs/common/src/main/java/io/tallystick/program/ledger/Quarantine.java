@@ -290,14 +290,16 @@ public final class Quarantine {
     if (first.isSettled()) {
       return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
     }
-    String cause = ChainResult.of(results).code();
-    if (cause.equals(Ops.NO_POLICY)) {
+    ChainResult cause = ChainResult.of(results);
+    if (cause.is(Ops.NO_POLICY)) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE, "approvers_unknown", Ops.POLICY_MISSING);
     }
     throw TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         "transfer_refused",
-        "the ledger refused the quarantine: " + cause + ". Nothing moved; run the command again");
+        "the ledger refused the quarantine: "
+            + cause.code()
+            + ". Nothing moved; run the command again");
   }
 }

@@ -5,6 +5,7 @@ import io.tallystick.client.Attempts;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +26,6 @@ public final class Treasury {
 
   /** Code of a pay-out above the member's available balance. */
   public static final String FUNDS_MISSING = "funds_missing";
-
-  /** The ledger's result for a debit above the account's credits. */
-  public static final String EXCEEDS_CREDITS = "exceeds_credits";
 
   private final Ledger ledger;
   private final ChainAttempts attempts;
@@ -139,7 +137,7 @@ public final class Treasury {
               rows.addAll(guards);
               return Ops.chain(rows);
             });
-    if (results.get(order.size()).result().equals(EXCEEDS_CREDITS)) {
+    if (results.get(order.size()).is(TransferResult.EXCEEDS_CREDITS)) {
       // Funds were debited after the check, which now reports what is left.
       requireFunds.run();
     }

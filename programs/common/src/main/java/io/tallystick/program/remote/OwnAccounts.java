@@ -14,6 +14,7 @@ import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Quarantine;
+import io.tallystick.protocol.AccountResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 /** Opens, lists and restricts the accounts of all programs in the caller's scope. Thread-safe. */
 final class OwnAccounts {
   private static final String PATH = "/v1/accounts";
-  private static final String OTHER_FLAGS = "exists_with_different_flags";
 
   /** Card clearing's marks and states have one id each, which a closed account would use up. */
   private static final List<String> MARKS = List.of("mark", "marked");
@@ -65,7 +65,10 @@ final class OwnAccounts {
   void open(List<NewAccount> rows) {
     Optional<List<RowResult>> restricted = restriction.create(rows);
     boolean hasOlder =
-        restricted.stream().flatMap(List::stream).anyMatch(row -> row.result().equals(OTHER_FLAGS));
+        restricted.stream()
+            .flatMap(List::stream)
+            .anyMatch(
+                row -> row.result().equals(AccountResult.EXISTS_WITH_DIFFERENT_FLAGS.wireName()));
     // Without the restriction the request compares the other flags.
     List<RowResult> results =
         restricted.filter(any -> !hasOlder).orElseGet(() -> client.createAccounts(rows));

@@ -77,7 +77,7 @@ class TreasuryTest {
         };
     assertThatThrownBy(() -> payOut(60, "anna", unfunded)).hasMessage(Treasury.FUNDS_MISSING);
     assertThat(ledger.isRefused(ids.of("out/0"))).isFalse();
-    assertThatThrownBy(() -> payOut(60, "anna", UNCHECKED)).hasMessage(Treasury.EXCEEDS_CREDITS);
+    assertThatThrownBy(() -> payOut(60, "anna", UNCHECKED)).hasMessage("exceeds_credits");
     assertThat(ledger.isRefused(ids.of("out/0"))).isTrue();
 
     payIn(200, "anna");

@@ -19,6 +19,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,7 @@ public final class Steps {
         result.kind() == StepResult.Kind.REFUSED
             && result.row() == StepResult.NO_ROW
             && result.refusal().isBurnt();
-    if (isTurn && !result.refusal().result().equals(RowResult.ID_ALREADY_FAILED)) {
+    if (isTurn && !result.refusal().is(TransferResult.ID_ALREADY_FAILED)) {
       throw Refusals.error("step of the desk", result.refusal());
     }
     return isTurn;
@@ -112,7 +113,7 @@ public final class Steps {
     }
     ChainResult cause = ChainResult.of(results);
     Checks.that(
-        !cause.code().equals(RowResult.LINKED_EVENT_FAILED),
+        !cause.is(TransferResult.LINKED_EVENT_FAILED),
         "a refused chain names the row that broke it");
     return StepResult.refused(cause.row() - 1, cause.result());
   }

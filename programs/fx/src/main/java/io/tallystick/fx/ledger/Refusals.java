@@ -10,8 +10,6 @@ public final class Refusals {
   /** Code of a refusal that the desk cannot resolve. */
   public static final String TRANSFER_REFUSED = "transfer_refused";
 
-  private static final String NO_POLICY = "authorisation_required";
-
   private Refusals() {}
 
   /**
@@ -20,7 +18,7 @@ public final class Refusals {
    * @param what the refused action, such as {@code trade A/17}
    */
   public static TallystickException error(String what, RowResult result) {
-    String cure = result.result().equals(NO_POLICY) ? ": " + Ops.POLICY_MISSING : "";
+    String cure = result.is(Ops.NO_POLICY) ? ": " + Ops.POLICY_MISSING : "";
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         TRANSFER_REFUSED,

@@ -16,6 +16,8 @@ import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.program.ledger.Turnover;
+import io.tallystick.protocol.TransferResult;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -212,7 +214,7 @@ public final class Settlement {
     /** Retries a row whose id was burnt before; otherwise its trade waits until the next run. */
     void onRefusal(Row row, StepResult result) {
       RowResult refusal = result.refusal();
-      boolean wasBurnt = refusal.result().equals(RowResult.ID_ALREADY_FAILED);
+      boolean wasBurnt = refusal.is(TransferResult.ID_ALREADY_FAILED);
       if (refusal.isBurnt()) {
         rows.renew(row, refusal);
       }
@@ -227,7 +229,7 @@ public final class Settlement {
   private static Waiting waitingFor(Row row, RowResult refusal) {
     MatchedTrade trade = row.trade();
     Trade side = row.side();
-    if (row.posting().code() == Code.LEG && refusal.result().startsWith("overflows_credits")) {
+    if (row.posting().code() == Code.LEG && Turnover.isCreditAccountFull(refusal)) {
       // The full account is the payee's.
       side = side.equals(trade.first()) ? trade.second() : trade.first();
     }

@@ -35,7 +35,7 @@ final class Approvals {
       return true;
     }
     List<RowResult> results = ledger.submit(evidence.on(Ops.chain(chain))).join();
-    if (results.get(rows.size()).result().equals(Ops.NO_POLICY)) {
+    if (results.get(rows.size()).is(Ops.NO_POLICY)) {
       if (ledger.isPolicyLost()) {
         return false;
       }
@@ -49,8 +49,8 @@ final class Approvals {
 
   /** The error for a refused chain, with the result of the row that broke it. */
   static TallystickException refusal(List<RowResult> results, String what) {
-    String code = ChainResult.of(results).code();
-    String message = code.equals(Ops.NO_POLICY) ? Ops.POLICY_MISSING : "the ledger refused " + what;
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
+    ChainResult cause = ChainResult.of(results);
+    String message = cause.is(Ops.NO_POLICY) ? Ops.POLICY_MISSING : "the ledger refused " + what;
+    return TallystickException.of(ErrorKind.UNPROCESSABLE, cause.code(), message);
   }
 }

@@ -143,10 +143,10 @@ final class ItemRequests {
     if (results.get(0).isSettled()) {
       return results.get(0).isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
     }
-    String result = ChainResult.of(results).code();
+    ChainResult cause = ChainResult.of(results);
     throw ItemDecisions.refused(
-        result,
-        result.equals(Ops.NO_POLICY)
+        cause.code(),
+        cause.is(Ops.NO_POLICY)
             ? Ops.POLICY_MISSING
             : "the ledger refused this ("
                 + what

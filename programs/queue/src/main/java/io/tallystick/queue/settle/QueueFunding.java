@@ -17,6 +17,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.Treasury;
 import io.tallystick.program.ledger.Treasury.Booking;
+import io.tallystick.protocol.TransferResult;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.chain.QueueIds;
@@ -238,7 +239,7 @@ public final class QueueFunding {
         row,
         () -> Refusals.referenceUsed(money.name()),
         chain ->
-            chain.get(0).result().equals(Treasury.EXCEEDS_CREDITS)
+            chain.get(0).is(TransferResult.EXCEEDS_CREDITS)
                 ? fundsMissing(money)
                 : Refusals.of(ChainResult.of(chain).result()));
   }

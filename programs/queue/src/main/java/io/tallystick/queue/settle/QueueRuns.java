@@ -8,6 +8,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import io.tallystick.queue.settle.chain.ChainAnswer;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -213,6 +214,6 @@ public final class QueueRuns {
   private static boolean isOver(RowResult result) {
     return result != null
         && !result.isTakenOtherwise()
-        && !result.result().equals(RowResult.ID_ALREADY_FAILED);
+        && !result.is(TransferResult.ID_ALREADY_FAILED);
   }
 }

@@ -17,7 +17,7 @@ final class Refusals {
   private Refusals() {}
 
   static TallystickException of(RowResult result) {
-    return result.result().equals("authorisation_required")
+    return result.is(Ops.NO_POLICY)
         ? TallystickException.of(
             ErrorKind.UNPROCESSABLE, "control_without_policy", Ops.POLICY_MISSING)
         : TallystickException.of(

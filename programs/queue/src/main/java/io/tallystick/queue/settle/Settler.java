@@ -8,6 +8,7 @@ import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
 import io.tallystick.queue.settle.chain.ChainAnswer;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -27,7 +28,7 @@ import java.util.Map;
  */
 final class Settler {
   private static final int ATTEMPTS_MAX = 1_000;
-  private static final RowResult USED_UP = RowResult.of(RowResult.ID_ALREADY_FAILED);
+  private static final RowResult USED_UP = RowResult.ofTransfer(TransferResult.ID_ALREADY_FAILED);
 
   private final Ledger ledger;
   private final QueueIds ids = new QueueIds();
@@ -74,7 +75,7 @@ final class Settler {
       if (result.isSettled() || result.isTakenOtherwise()) {
         return result.isSettled();
       }
-      if (!result.result().equals(RowResult.ID_ALREADY_FAILED)) {
+      if (!result.is(TransferResult.ID_ALREADY_FAILED)) {
         throw Refusals.of(result);
       }
       usedUp.put(entry.id(), number);

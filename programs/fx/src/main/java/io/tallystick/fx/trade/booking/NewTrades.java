@@ -17,6 +17,7 @@ import io.tallystick.fx.trade.booking.ChainBodies.Answer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -103,7 +104,7 @@ final class NewTrades {
     if (result.isBurnt() && !isUti) {
       rows.renew(answer.row());
     }
-    return result.result().equals(RowResult.ID_ALREADY_FAILED)
+    return result.is(TransferResult.ID_ALREADY_FAILED)
         ? Optional.empty()
         : Optional.of(Refusals.error("trade " + trade.id(), result));
   }

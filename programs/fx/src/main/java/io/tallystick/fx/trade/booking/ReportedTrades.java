@@ -17,6 +17,7 @@ import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.booking.ChainBodies.Answer;
+import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -194,7 +195,7 @@ final class ReportedTrades {
       }
       if (result.isSettled()) {
         take(aliases.get(at), past.versions(), /* isRepeat= */ true);
-      } else if (!result.result().equals(RowResult.ID_ALREADY_FAILED)) {
+      } else if (!result.is(TransferResult.ID_ALREADY_FAILED)) {
         aliases.get(at).refusal = Optional.of(Refusals.error("reference of a trade", result));
       }
     }

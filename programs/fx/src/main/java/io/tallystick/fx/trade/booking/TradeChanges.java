@@ -18,6 +18,7 @@ import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.ChainBodies.Answer;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -162,7 +163,7 @@ final class TradeChanges {
       }
       if (!result.isSettled()
           && !result.isTakenOtherwise()
-          && !result.result().equals(RowResult.ID_ALREADY_FAILED)) {
+          && !result.is(TransferResult.ID_ALREADY_FAILED)) {
         return Capture.refused(message.id(), Refusals.error("change of a trade", result));
       }
       if (tries == TRIES_MAX) {

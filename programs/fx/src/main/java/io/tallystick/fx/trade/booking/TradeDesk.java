@@ -3,7 +3,6 @@ package io.tallystick.fx.trade.booking;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.PastTrades;
 import io.tallystick.fx.ledger.Ids;
@@ -22,6 +21,7 @@ import io.tallystick.fx.trade.booking.ChainBodies.Answer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -227,7 +227,7 @@ public final class TradeDesk {
       if (answer.result().isBurnt()) {
         rows.renew(answer.row());
         isRenewed = true;
-        if (!answer.result().result().equals(RowResult.ID_ALREADY_FAILED)) {
+        if (!answer.result().is(TransferResult.ID_ALREADY_FAILED)) {
           throw Refusals.error("match or end of a trade", answer.result());
         }
       }

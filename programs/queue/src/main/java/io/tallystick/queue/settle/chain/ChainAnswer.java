@@ -5,6 +5,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Turnover;
+import io.tallystick.protocol.TransferResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,11 +34,6 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
   /** Code of a refusal that a retry cannot change. */
   public static final String REFUSED = "settlement_refused";
 
-  private static final String FUNDS = "exceeds_credits";
-
-  /** Prefix of results about the debited account, which for an advance is the queue's own. */
-  private static final String DEBIT_ACCOUNT = "debit_account";
-
   /** Interprets the results of a chain's rows. */
   public static ChainAnswer of(List<Posting> rows, List<RowResult> results) {
     // In a chain that settled before, possibly only the first row reports it.
@@ -44,28 +41,30 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
       return new ChainAnswer(Outcome.SETTLED, Optional.empty());
     }
     ChainResult cause = ChainResult.of(results);
-    String result = cause.code();
     Posting row = rows.get(cause.row());
-    return result.equals(RowResult.LINKED_EVENT_FAILED)
+    return cause.is(TransferResult.LINKED_EVENT_FAILED)
         ? new ChainAnswer(Outcome.CHANGED, Optional.empty())
-        : new ChainAnswer(outcome(row, result), Optional.of(row));
+        : new ChainAnswer(outcome(row, cause.result()), Optional.of(row));
   }
 
-  private static Outcome outcome(Posting row, String result) {
-    RowResult answer = RowResult.of(result);
-    if (result.equals(RowResult.ID_ALREADY_FAILED)) {
+  private static Outcome outcome(Posting row, RowResult result) {
+    if (result.is(TransferResult.ID_ALREADY_FAILED)) {
       return Outcome.ID_USED_UP;
     }
-    boolean isShort = result.equals(FUNDS) && row.code() != QueueCode.LEVEL;
-    if (isShort || answer.isSettled() || answer.isTakenOtherwise()) {
+    boolean isShort = result.is(TransferResult.EXCEEDS_CREDITS) && row.code() != QueueCode.LEVEL;
+    if (isShort || result.isSettled() || result.isTakenOtherwise()) {
       return Outcome.CHANGED;
     }
     boolean creditsBank = row.code() == QueueCode.ADVANCE || row.code() == QueueCode.PAID;
-    if (creditsBank && result.startsWith("overflows_credits")) {
+    if (creditsBank && Turnover.isCreditAccountFull(result)) {
       return Outcome.ACCOUNT_FULL;
     }
-    boolean isOwn = row.code() == QueueCode.ADVANCE && result.startsWith(DEBIT_ACCOUNT);
-    if (answer.isBurnt() && !result.equals(FUNDS) && !isOwn) {
+    // An advance debits the queue's own account.
+    boolean isOwn =
+        row.code() == QueueCode.ADVANCE
+            && (result.is(TransferResult.DEBIT_ACCOUNT_NOT_FOUND)
+                || result.is(TransferResult.DEBIT_ACCOUNT_ALREADY_CLOSED));
+    if (result.isBurnt() && !result.is(TransferResult.EXCEEDS_CREDITS) && !isOwn) {
       return Outcome.ACCOUNT_CLOSED;
     }
     throw TallystickException.of(
@@ -79,6 +78,6 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
                 + " to "
                 + row.movement().credit()
                 + ": "
-                + result);
+                + result.result());
   }
 }
