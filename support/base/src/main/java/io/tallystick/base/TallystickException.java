@@ -60,6 +60,12 @@ public final class TallystickException extends RuntimeException {
     return new TallystickException(kind, code, rule, field, value, row, 0, null);
   }
 
+  /** An error in one field that belongs to no row. */
+  public static TallystickException field(
+      ErrorKind kind, String code, String field, String value, String rule) {
+    return field(kind, code, field, value, NO_ROW, rule);
+  }
+
   /** A refusal without side effects; the request can be retried after {@code retryAfterMs}. */
   public static TallystickException retry(
       ErrorKind kind, String code, String message, long retryAfterMs) {

@@ -115,7 +115,6 @@ final class RunningCapture implements Closeable {
           FileCapture.PARTY_DIFFERS,
           "party",
           party,
-          TallystickException.NO_ROW,
           "this folder takes trades of " + bank.get() + " only");
     }
   }

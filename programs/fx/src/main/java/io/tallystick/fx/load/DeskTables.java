@@ -311,7 +311,6 @@ public record DeskTables(
   }
 
   private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, field, value, rule);
   }
 }

@@ -69,7 +69,6 @@ public final class HolidayTable {
                 "currency_unknown",
                 "currency",
                 currency,
-                TallystickException.NO_ROW,
                 files.fileName("currencies") + " does not list this currency");
           }
           return currency;

@@ -61,12 +61,10 @@ final class Lines {
         DeskTables.ROW_REPEATED,
         column,
         value,
-        TallystickException.NO_ROW,
         "it is in the table twice: remove one of the rows");
   }
 
   static TallystickException invalid(String column, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, VALUE_INVALID, column, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, VALUE_INVALID, column, value, rule);
   }
 }

@@ -60,7 +60,6 @@ public final class LoadRules {
             RiskReport.RATE_MISSING,
             "currency",
             currency,
-            TallystickException.NO_ROW,
             "no rate in " + files.fileName("rates") + " is valid now: keep the previous rows");
       }
     }

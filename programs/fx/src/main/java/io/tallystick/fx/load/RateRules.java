@@ -69,7 +69,6 @@ final class RateRules {
                         RiskReport.RATE_MISSING,
                         "currency",
                         line.rate.currency(),
-                        TallystickException.NO_ROW,
                         ("%s: line %d, currency \"%s\": %s does not list this currency, and"
                                 + " %s has no rate")
                             .formatted(
@@ -81,7 +80,6 @@ final class RateRules {
                         RiskReport.RATE_MISSING,
                         "currency",
                         currency,
-                        TallystickException.NO_ROW,
                         file + " needs a rate for every currency"));
       }
     }
@@ -130,7 +128,6 @@ final class RateRules {
         code,
         "usd_rate",
         value,
-        TallystickException.NO_ROW,
         "%s: line %d, usd_rate \"%s\": %s".formatted(file, line.number, value, rule));
   }
 }

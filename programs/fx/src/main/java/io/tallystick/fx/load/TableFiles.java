@@ -206,7 +206,6 @@ public final class TableFiles {
   }
 
   static TallystickException refused(String code, String table, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, "table", table, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, "table", table, rule);
   }
 }

@@ -68,7 +68,6 @@ public record RiskReport(List<Room> rooms) {
           RATE_MISSING,
           "currency",
           currency,
-          TallystickException.NO_ROW,
           "it has no rate: load one with rates.csv");
     }
     return valuation;

@@ -254,7 +254,6 @@ final class Mt300 {
   }
 
   static TallystickException refused(String code, String name, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, "field " + name, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, "field " + name, value, rule);
   }
 }

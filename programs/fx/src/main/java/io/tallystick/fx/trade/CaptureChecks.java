@@ -129,7 +129,6 @@ public final class CaptureChecks {
   }
 
   private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, code, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.UNPROCESSABLE, code, field, value, rule);
   }
 }

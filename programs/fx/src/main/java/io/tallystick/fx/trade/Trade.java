@@ -20,7 +20,6 @@ public record Trade(
           COUNTERPARTY_IS_PARTY,
           "counterparty",
           counterparty,
-          TallystickException.NO_ROW,
           "the other bank of the trade");
     }
   }

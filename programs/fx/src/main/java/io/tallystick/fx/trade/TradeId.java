@@ -71,7 +71,6 @@ public record TradeId(String bank, String id) {
           MALFORMED,
           "trade_id",
           text,
-          TallystickException.NO_ROW,
           "a bank, a slash and the bank's own id: BANK/ID");
     }
     return new TradeId(text.substring(0, slash), text.substring(slash + 1));
@@ -92,8 +91,7 @@ public record TradeId(String bank, String id) {
   }
 
   private static TallystickException malformed(String value, String field, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, MALFORMED, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, MALFORMED, field, value, rule);
   }
 
   @Override

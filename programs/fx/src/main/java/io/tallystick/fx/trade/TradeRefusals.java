@@ -57,6 +57,6 @@ public final class TradeRefusals {
 
   static TallystickException of(
       ErrorKind kind, String code, String field, String value, String rule) {
-    return TallystickException.field(kind, code, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(kind, code, field, value, rule);
   }
 }

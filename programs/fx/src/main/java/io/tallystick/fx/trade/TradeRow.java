@@ -269,7 +269,6 @@ public final class TradeRow {
   }
 
   private static TallystickException invalid(String code, String field, String text, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, text, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, field, text, rule);
   }
 }

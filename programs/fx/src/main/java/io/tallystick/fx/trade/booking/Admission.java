@@ -75,7 +75,6 @@ public final class Admission {
         VALUE_DATE_CLOSED,
         "value_date",
         valueDate.toString(),
-        TallystickException.NO_ROW,
         "this value date is closed: use a later one");
   }
 
@@ -88,7 +87,6 @@ public final class Admission {
           REFERENCE_TOO_LONG,
           "uti",
           trade.references().uti(),
-          TallystickException.NO_ROW,
           "UTI and broker's reference are too long together: shorten one");
     }
   }
@@ -101,7 +99,6 @@ public final class Admission {
           CURRENCY_UNKNOWN,
           "currency",
           currency,
-          TallystickException.NO_ROW,
           "currencies.csv does not list this currency: add it and load the tables again");
     }
   }

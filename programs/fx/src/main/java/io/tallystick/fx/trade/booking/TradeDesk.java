@@ -299,7 +299,6 @@ public final class TradeDesk {
         TRADE_CHANGED,
         "trade_id",
         id.toString(),
-        TallystickException.NO_ROW,
         "another desk changed it at the same time: check it, then retry");
   }
 }
