@@ -326,7 +326,8 @@ final class BalancesDecideTest {
           }
         };
 
-    new BankFileLoading(overtaken, bank.money, bank.tables, currency -> 2, InstantSource.system())
+    new BankFileLoading(
+            bank.money.on(overtaken), bank.tables, currency -> 2, InstantSource.system())
         .load(file);
 
     bank.assertReconciled(600_00, 600_00);

@@ -31,7 +31,7 @@ class BankFolderTest {
     BankFolder server =
         new BankFolder(
             folder,
-            new BankFileLoading(bank.ledger, bank.money, bank.tables, currency -> 2, clock),
+            new BankFileLoading(bank.money, bank.tables, currency -> 2, clock),
             new QuietFiles(clock),
             new BankFolder.Results() {
               @Override

@@ -3,15 +3,15 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.Balances;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.OrderStatus;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankBooking;
@@ -77,9 +77,9 @@ final class BankWeekTest {
           MEMBERS);
   private final BankFileLoading loading =
       new BankFileLoading(
-          ledger, money, tables, currency -> 2, () -> Instant.ofEpochSecond(0, ledger.newestNs()));
+          money, tables, currency -> 2, () -> Instant.ofEpochSecond(0, ledger.newestNs()));
   private final SimulatedBank bank = new SimulatedBank(NOSTRO);
-  private final OrderBook orders = money.orders();
+  private final OrderBook orders = OrderBook.of(money);
   private final Map<String, Long> expected = new TreeMap<>();
   private int files;
 
@@ -115,7 +115,7 @@ final class BankWeekTest {
         loading.load(message);
       }
       assertThat(balances()).as("members on " + day).isEqualTo(expected);
-      Reconciliation result = new Reconciler(new BankLedger(ledger, money, NOSTRO, tables)).on(day);
+      Reconciliation result = new Reconciler(new BankLedger(money, NOSTRO, tables)).on(day);
       assertThat(result.unexplained()).as(result.toString()).isZero();
       assertThat(loading.load(statement).entries()).isEmpty();
       ledger.pass(Duration.ofDays(1));
@@ -169,7 +169,7 @@ final class BankWeekTest {
   private Placed pay(String member, long amount, String reference) {
     PaymentOrder order =
         new PaymentOrder(amount, 2, reference, tables.instruction(member, "EUR"), NOSTRO);
-    OrderRequests requests = new OrderRequests(ledger, money, orders);
+    OrderRequests requests = new OrderRequests(money);
     assertThat(requests.isApproved(order, Evidence.NONE)).isFalse();
     ledger.approveAll();
     assertThat(requests.isApproved(order, Evidence.NONE)).isTrue();
@@ -177,7 +177,7 @@ final class BankWeekTest {
     chain.addAll(money.payOut(member, amount, "EUR", reference));
     assertThat(ledger.submit(Ops.chain(chain)).join()).allMatch(result -> result.isCreated());
     expected.merge(member, -amount, Long::sum);
-    return orders.find(OrderBook.payOut(member, "EUR", reference)).orElseThrow();
+    return orders.find(PaymentOrder.payOut(member, "EUR", reference)).orElseThrow();
   }
 
   private List<Path> statements(String form, int number, LocalDate day) throws IOException {

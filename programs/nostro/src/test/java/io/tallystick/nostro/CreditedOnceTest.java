@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.NostroFunds;
-import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -132,7 +132,7 @@ final class CreditedOnceTest {
             : statement("0", 100, 100, credit, reversal));
 
     assertThat(bank.item(-AMOUNT).isAlarm()).isTrue();
-    assertThat(new NostroFunds(bank.ledger, bank.money).cash(TestBank.NOSTRO, bank.tables))
+    assertThat(new NostroFunds(bank.money).cash(TestBank.NOSTRO, bank.tables))
         .isLessThanOrEqualTo(100_00);
     bank.ledger.approveAll();
     bank.approve(bank.decisions().match(item(), List.of("in-1")));
@@ -222,7 +222,7 @@ final class CreditedOnceTest {
     Path file = Files.writeString(folder.resolve("s"), statement("0", 100, 150, "0 C50 NORTH B1"));
 
     new BankFileLoading(
-            overtakenBefore(Codes.BANK_TURN), bank.money, bank.tables, any -> 2, bank::now)
+            bank.money.on(overtakenBefore(Codes.BANK_TURN)), bank.tables, any -> 2, bank::now)
         .load(file);
     bank.ledger.approveAll();
 
@@ -274,7 +274,7 @@ final class CreditedOnceTest {
   }
 
   private OpenItems items(Ledger ledger) {
-    return new OpenItems(ledger, bank.money, bank.tables, TestBank.NOSTRO);
+    return new OpenItems(bank.money.on(ledger), bank.tables, TestBank.NOSTRO);
   }
 
   private void step(Random random, String payer, List<List<Posting>> unsent) throws IOException {

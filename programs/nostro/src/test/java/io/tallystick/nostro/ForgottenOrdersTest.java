@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
@@ -91,7 +91,7 @@ final class ForgottenOrdersTest {
   }
 
   private ForgottenDecisions decisions() {
-    return new ForgottenDecisions(bank.ledger, bank.money, bank.tables);
+    return new ForgottenDecisions(bank.money, bank.tables);
   }
 
   private String automatic() {
@@ -245,7 +245,7 @@ final class ForgottenOrdersTest {
     program.serve();
 
     assertThat(MemberFolders.visible(program.out)).isEmpty();
-    assertThat(new OrderRequests(bank.ledger, bank.money, program.orders()).unpaid()).isEmpty();
+    assertThat(new OrderRequests(bank.money).unpaid()).isEmpty();
     bank.assertReconciled(60_00, 100_00);
   }
 

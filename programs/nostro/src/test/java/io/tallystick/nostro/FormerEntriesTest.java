@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.client.UserData;
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.ReportKind;
@@ -225,7 +225,7 @@ final class FormerEntriesTest {
     }
 
     assertThat(List.of(bank.has("NORTH"), bank.has("SOUTH"))).containsExactly(50_00L, 7_00L);
-    OpenItems items = new OpenItems(bank.ledger, bank.money, bank.tables, renamed);
+    OpenItems items = new OpenItems(bank.money, bank.tables, renamed);
     OpenItem item = items.list().get(0);
     assertThat(item.what()).contains("former name EUR1");
     new ItemDecisions(items, "anna").dismiss(item.name(), /* isCorrected= */ true);
@@ -238,7 +238,7 @@ final class FormerEntriesTest {
   void aRenamedAccountGoesOnAndItsGapCancelsItsDifference() throws IOException {
     Nostro renamed = rename();
     load(statement("0-1", 150, 157, "1 C7 SOUTH"));
-    OpenItems items = new OpenItems(bank.ledger, bank.money, bank.tables, renamed);
+    OpenItems items = new OpenItems(bank.money, bank.tables, renamed);
     assertThat(items.list()).extracting(OpenItem::amount).containsExactly(50_00L, -50_00L);
 
     for (OpenItem item : items.list()) {

@@ -12,12 +12,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.client.RowResult;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.ForwardCredits;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.register.EntryNote.Purpose;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Codes;
@@ -183,12 +183,9 @@ final class ForwardDatedCreditsTest {
     Instant begin =
         DAY.plusDays(2).atStartOfDay(ZoneOffset.UTC).plusHours(hoursAfterUtc).toInstant();
 
-    assertThat(
-            new ForwardCredits(bank.ledger, () -> begin.minusSeconds(1))
-                .bookDue(bank.money, bank.tables))
+    assertThat(new ForwardCredits(() -> begin.minusSeconds(1)).bookDue(bank.money, bank.tables))
         .isEmpty();
-    assertThat(new ForwardCredits(bank.ledger, () -> begin).bookDue(bank.money, bank.tables))
-        .hasSize(1);
+    assertThat(new ForwardCredits(() -> begin).bookDue(bank.money, bank.tables)).hasSize(1);
   }
 
   @Test
@@ -204,7 +201,8 @@ final class ForwardDatedCreditsTest {
           }
         };
 
-    assertThat(new ForwardCredits(overtaken, bank::now).bookDue(bank.money, bank.tables)).isEmpty();
+    assertThat(new ForwardCredits(bank::now).bookDue(bank.money.on(overtaken), bank.tables))
+        .isEmpty();
 
     bank.assertReconciled(50_00, 0);
   }

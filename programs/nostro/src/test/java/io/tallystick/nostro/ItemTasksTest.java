@@ -29,8 +29,7 @@ final class ItemTasksTest {
   }
 
   private List<String> buttons() {
-    NostroAccounts accounts =
-        new NostroAccounts(bank.ledger, bank.money, bank.tables, currency -> 2, folder);
+    NostroAccounts accounts = new NostroAccounts(bank.money, bank.tables, currency -> 2, folder);
     JsonNode page =
         new TreasuryPages(accounts, new PageClock(bank.now(), ZoneOffset.UTC), "members")
             .one("EUR1")

@@ -3,15 +3,15 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.program.ledger.ForwardingLedger;
@@ -87,9 +87,9 @@ final class LongHistoryTest {
     Path file = Files.writeString(folder.resolve("next"), statement(1, 100 + entries, 50));
 
     PlainMoney money = new PlainMoney(ledger, TestBank.MEMBERS, "EUR");
-    new BankFileLoading(ledger, money, bank.tables, currency -> 2, bank::now).load(file);
+    new BankFileLoading(money, bank.tables, currency -> 2, bank::now).load(file);
     Reconciliation result =
-        new Reconciler(new BankLedger(ledger, money, TestBank.NOSTRO, bank.tables)).latest();
+        new Reconciler(new BankLedger(money, TestBank.NOSTRO, bank.tables)).latest();
 
     assertThat(result.isEven()).isTrue();
     assertThat(result.matched()).hasSize(50);
@@ -135,7 +135,7 @@ final class LongHistoryTest {
     return List.of(
         books.statements().size(),
         books.payments().size(),
-        bank.money.orders().placed(TestBank.NOSTRO, 0, Long.MAX_VALUE).size());
+        OrderBook.of(bank.money).placed(TestBank.NOSTRO, 0, Long.MAX_VALUE).size());
   }
 
   @Test
@@ -145,17 +145,16 @@ final class LongHistoryTest {
         .as("statements, payments and orders")
         .isEqualTo(kept(bankAfter(8)))
         .containsExactly(5, 16, 5);
-    assertThat(OrderBook.whole(bank.ledger, bank.money).placed(TestBank.NOSTRO, 0, Long.MAX_VALUE))
-        .hasSize(80);
+    assertThat(OrderBook.whole(bank.money).placed(TestBank.NOSTRO, 0, Long.MAX_VALUE)).hasSize(80);
     List<Long> before = List.of(bank.has("NORTH"), bank.has("SOUTH"));
-    Placed first = bank.money.orders().called("out-1").orElseThrow();
+    Placed first = OrderBook.of(bank.money).called("out-1").orElseThrow();
 
     assertThat(bank.load(statement(1, first)).entries())
         .as("a statement that comes again")
         .isEmpty();
     assertThat(List.of(bank.has("NORTH"), bank.has("SOUTH"))).isEqualTo(before);
     assertThat(
-            new Reconciler(new BankLedger(bank.ledger, bank.money, TestBank.NOSTRO, bank.tables))
+            new Reconciler(new BankLedger(bank.money, TestBank.NOSTRO, bank.tables))
                 .on(TestBank.DAY.plusDays(DAYS_APART))
                 .matched())
         .hasSize(3);
@@ -167,7 +166,7 @@ final class LongHistoryTest {
     bank.approve(bank.decisions().assign(bank.item(7_00).name(), "NORTH"));
 
     bank.assertReconciled(before.get(0) + 3_00 + 7_00, before.get(1) - 2_00);
-    assertThat(bank.money.orders().find(first.payOut()).orElseThrow().state())
+    assertThat(OrderBook.of(bank.money).find(first.payOut()).orElseThrow().state())
         .isEqualTo(OrderState.RETURNED);
     assertThat(kept(bank))
         .as("with the reversal, its pay-in, the return and the assigned credit")
@@ -178,14 +177,14 @@ final class LongHistoryTest {
   void aPayInThatLeftMemoryCanBeTakenBack() throws IOException {
     TestBank bank = bankAfter(8);
     String name =
-        new Reconciler(new BankLedger(bank.ledger, bank.money, TestBank.NOSTRO, bank.tables))
+        new Reconciler(new BankLedger(bank.money, TestBank.NOSTRO, bank.tables))
             .on(TestBank.DAY.plusDays(DAYS_APART))
             .matched()
             .get(1)
             .name();
     bank.saveBooks();
 
-    OpenItems items = OpenItems.holding(bank.ledger, bank.money, bank.tables, name);
+    OpenItems items = OpenItems.holding(bank.money, bank.tables, name);
     bank.approve(new ItemDecisions(items, "anna").takeBack(name));
 
     assertThat(bank.has("SOUTH")).isEqualTo(14_00);

@@ -1,8 +1,8 @@
 package io.tallystick.nostro;
 
 import io.tallystick.nostro.ModelTruth.Fact;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.simulator.BankAnswer;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.nostro.simulator.BankBooking.Kind;

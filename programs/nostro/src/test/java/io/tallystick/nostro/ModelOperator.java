@@ -6,15 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ModelTruth.Fact;
 import io.tallystick.nostro.desk.Returns;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderDecisions;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.nostro.simulator.Habit;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -52,7 +53,7 @@ final class ModelOperator {
     log.accept(command);
     assertThat(decision.get()).isEqualTo(PaymentOutcome.WAITING);
     assertThat(books.ledger.approveAll()).containsExactly("created");
-    new Debts(books.ledger, books.money).collect(TestBank.MEMBERS);
+    new Debts(books.money).collect(TestBank.MEMBERS);
   }
 
   private void assign(OpenItem item, String owner) {
@@ -106,7 +107,7 @@ final class ModelOperator {
     books.ledger.approveAll();
     assertThat(returns.giveBack(item.name(), Counterparty.UNKNOWN, "anna").outcome())
         .isEqualTo(PaymentOutcome.DONE);
-    bank.take(books.money.orders().called(item.name() + "-1").orElseThrow());
+    bank.take(OrderBook.of(books.money).called(item.name() + "-1").orElseThrow());
   }
 
   /** Ends all doubts about statements in the same way. */
@@ -239,7 +240,7 @@ final class ModelOperator {
   }
 
   private Placed current(Placed order) {
-    return books.money.orders().find(order.payOut()).orElseThrow();
+    return OrderBook.of(books.money).find(order.payOut()).orElseThrow();
   }
 
   private boolean isDebited(Placed order) {
@@ -305,8 +306,7 @@ final class ModelOperator {
   private void rejectUnpaid() {
     for (Placed order : unpaid()) {
       decide(
-          "reject " + order.payOut(),
-          () -> new OrderDecisions(books.ledger, books.money).reject(order, "anna"));
+          "reject " + order.payOut(), () -> new OrderDecisions(books.money).reject(order, "anna"));
     }
   }
 }

@@ -8,15 +8,16 @@ import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.desk.Returns;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.InFlight;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.InFlight;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.nostro.simulator.BankPost.Letter;
@@ -108,7 +109,7 @@ final class ModelRun implements BankModelTest.Run {
     this.books = books;
     this.program = new PayingBank(books, folder);
     this.bank = new ModelBank(habits, random);
-    this.items = new OpenItems(books.ledger, books.money, books.tables, TestBank.NOSTRO);
+    this.items = new OpenItems(books.money, books.tables, TestBank.NOSTRO);
     this.orders = program.orders();
     this.returns =
         new Returns(books.ledger, program, books.tables, new OrderFolder(program.out, CALENDARS));
@@ -331,8 +332,8 @@ final class ModelRun implements BankModelTest.Run {
       return;
     }
     log.add(() -> "withdraw " + payOut);
-    new OrderRequests(books.ledger, books.money, orders)
-        .withdraw(OrderBook.payOut(member, "EUR", payOut.reference()), "anna");
+    new OrderRequests(books.money)
+        .withdraw(PaymentOrder.payOut(member, "EUR", payOut.reference()), "anna");
     books.ledger.approveAll();
     assertThatThrownBy(() -> program.pay(payOut)).hasMessageContaining("withdrawn");
     assertThat(worth(books, member)).isEqualTo(before);

@@ -1,7 +1,7 @@
 package io.tallystick.nostro;
 
 import io.tallystick.nostro.ModelTruth.Fact;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.simulator.BankAnswer;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.nostro.simulator.BankPost.Letter;

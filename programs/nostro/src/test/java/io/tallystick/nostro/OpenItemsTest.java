@@ -9,14 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.client.RowResult;
-import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.register.EntryNote.Purpose;
 import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -148,11 +148,11 @@ final class OpenItemsTest {
   }
 
   private Placed payOut(long amount) {
-    OrderBook orders = bank.money.orders();
+    OrderBook orders = OrderBook.of(bank.money);
     PaymentOrder order =
         new PaymentOrder(
             amount, 2, "out-1", bank.tables.instruction("NORTH", "EUR"), TestBank.NOSTRO);
-    OrderRequests requests = new OrderRequests(bank.ledger, bank.money, orders);
+    OrderRequests requests = new OrderRequests(bank.money);
     assertThat(requests.isApproved(order, Evidence.NONE)).isFalse();
     bank.ledger.approveAll();
     List<Posting> chain = new ArrayList<>(requests.placing(order, 0));

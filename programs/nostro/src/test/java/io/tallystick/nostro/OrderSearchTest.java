@@ -4,7 +4,7 @@ import static io.tallystick.nostro.TestBank.mt940;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,20 +7,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.desk.OrderLine;
+import io.tallystick.nostro.desk.NostroChanges;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.NostroChanges;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderDecisions;
-import io.tallystick.nostro.ledger.OrderRequests;
-import io.tallystick.nostro.ledger.OrderRequests.Stage;
-import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderDecisions;
+import io.tallystick.nostro.orderbook.OrderLine;
+import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.nostro.orderbook.OrderRequests.Stage;
+import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.StatedDay;
@@ -66,7 +66,7 @@ final class PayOutGuardsTest {
   }
 
   private OrderRequests requests() {
-    return new OrderRequests(bank.ledger, bank.money, program.orders());
+    return new OrderRequests(bank.money);
   }
 
   @Test
@@ -80,7 +80,7 @@ final class PayOutGuardsTest {
   }
 
   private List<String> listedStates() {
-    return OrderLine.all(bank.ledger, bank.money, program.orders(), List.of()).stream()
+    return OrderLine.all(bank.money, program.orders(), List.of()).stream()
         .map(OrderLine::state)
         .toList();
   }
@@ -127,7 +127,7 @@ final class PayOutGuardsTest {
     assertThat(MemberFolders.visible(program.out))
         .as("the lost history may have paid it")
         .isEmpty();
-    new ForgottenDecisions(bank.ledger, bank.money, bank.tables)
+    new ForgottenDecisions(bank.money, bank.tables)
         .release(program.orders().forgotten().payOuts().undecided());
     bank.ledger.approveAll();
     program.serve();
@@ -217,7 +217,7 @@ final class PayOutGuardsTest {
   }
 
   private void reject(Placed order) {
-    assertThat(new OrderDecisions(bank.ledger, bank.money).reject(order, "anna"))
+    assertThat(new OrderDecisions(bank.money).reject(order, "anna"))
         .isEqualTo(PaymentOutcome.WAITING);
     assertThat(bank.ledger.approveAll()).containsExactly("created");
   }
@@ -225,7 +225,7 @@ final class PayOutGuardsTest {
   @Test
   void aDecisionFailsIfTheBankDebitsTheOrderBeforeItsApproval() throws IOException {
     Placed order = program.payApproved(PAY_OUT);
-    new OrderDecisions(bank.ledger, bank.money).reject(order, "anna");
+    new OrderDecisions(bank.money).reject(order, "anna");
     bank.load(mt940("1", "100,", "60,", ":61:DAYD40,NTRF" + order.name().instruction()));
 
     bank.ledger.approveAll();
@@ -238,7 +238,7 @@ final class PayOutGuardsTest {
   void allMoneyRepaysADebtFirstAndNothingIsPaidOutMeanwhile() throws IOException {
     Placed order = program.payApproved(PAY_OUT);
     List<Posting> reversal =
-        new ArrayList<>(new Debts(bank.ledger, bank.money).cover("NORTH", NOSTRO, 150_00, "r"));
+        new ArrayList<>(new Debts(bank.money).cover("NORTH", NOSTRO, 150_00, "r"));
     reversal.addAll(bank.money.takeBack("NORTH", 150_00, NOSTRO, "r", ""));
     bank.ledger.submit(Ops.chain(reversal)).join();
     assertThat(owed()).isEqualTo(90_00);
@@ -410,8 +410,7 @@ final class PayOutGuardsTest {
   }
 
   private boolean isApproved(BankTables before, BankTables after, String version) {
-    return new NostroChanges(bank.ledger, bank.money, currency -> 2)
-        .isApproved(before, after, version);
+    return new NostroChanges(bank.money, currency -> 2).isApproved(before, after, version);
   }
 
   private static BankTables paying(String... accounts) {

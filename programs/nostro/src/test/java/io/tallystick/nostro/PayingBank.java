@@ -10,12 +10,12 @@ import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.desk.Returns;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.load.LoadedFile;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.ledger.Ledger;
@@ -87,12 +87,12 @@ final class PayingBank implements BankProgram, BankDesk.Results {
   }
 
   OrderBook orders() {
-    return bank.money.orders();
+    return OrderBook.of(bank.money);
   }
 
   Placed find(PayOut payOut) {
     return orders()
-        .find(OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference()))
+        .find(PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference()))
         .orElseThrow();
   }
 

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.simulator.PacsFile;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ops;

@@ -1,9 +1,9 @@
 package io.tallystick.nostro;
 
 import io.tallystick.client.UserData;
-import io.tallystick.nostro.ledger.BankBooks;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.AccountKind;
@@ -54,14 +54,19 @@ final class PlainMoney implements MemberMoney {
     return "set:" + member + ':' + currency;
   }
 
+  /** The same program in another process, with its own connection. */
+  PlainMoney on(Ledger other) {
+    return new PlainMoney(other, members, currency);
+  }
+
   @Override
   public BankBooks books() {
     return books;
   }
 
   @Override
-  public OrderBook orders() {
-    return books.orders(ledger, this);
+  public Ledger ledger() {
+    return ledger;
   }
 
   @Override

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.nostro.simulator.BankBooking.Kind;
 import io.tallystick.nostro.simulator.BankBooking.Names;
@@ -91,7 +91,7 @@ final class RecoveryRun implements BankModelTest.Run {
   /** {@code due} is empty for a manual pay-out. */
   private record Obligation(PayOut payOut, Optional<Due> due) {
     String key() {
-      return OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference());
+      return PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
     }
   }
 
@@ -316,7 +316,7 @@ final class RecoveryRun implements BankModelTest.Run {
     for (OpenItem item : books.items()) {
       end(item);
     }
-    new Debts(books.ledger, books.money).collect(TestBank.MEMBERS);
+    new Debts(books.money).collect(TestBank.MEMBERS);
     ForgottenPayOuts payOuts = program.orders().forgotten().payOuts();
     payOuts.update();
     payOuts.undecided().forEach(this::end);
@@ -334,7 +334,7 @@ final class RecoveryRun implements BankModelTest.Run {
 
   private void end(Undecided payOut) {
     log.add("  decides " + payOut);
-    ForgottenDecisions decisions = new ForgottenDecisions(books.ledger, books.money, books.tables);
+    ForgottenDecisions decisions = new ForgottenDecisions(books.money, books.tables);
     // With unique amounts, a debit that resembles a pay-out is its own.
     boolean isPaid = payOut.reason().isDebited() || payOut.reason() == Undecided.Reason.RESEMBLED;
     assertThat(isPaid ? decisions.withdraw(payOut, "anna") : decisions.release(List.of(payOut)))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.ledger.BankLedger;
+import io.tallystick.nostro.reconcile.BankLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +48,7 @@ final class RefusedStatementsTest {
   void aPayInThatTheBankHasReportedIsNotTyped() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(STATEMENT);
-    BankLedger reported = new BankLedger(bank.ledger, bank.money, NOSTRO, bank.tables);
+    BankLedger reported = new BankLedger(bank.money, NOSTRO, bank.tables);
 
     assertThatThrownBy(() -> reported.announcePayIn("NORTH", 5_00, "in-1"))
         .hasMessageContaining("the bank reported this amount on " + TestBank.DAY);

@@ -12,7 +12,7 @@ import static io.tallystick.nostro.TestBank.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
 import io.tallystick.nostro.table.Instruction;

@@ -4,8 +4,8 @@ import static io.tallystick.nostro.TestBank.NOSTRO;
 import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
@@ -28,7 +28,7 @@ final class SeveralAccountsTest {
   void open(@TempDir Path folder) {
     bank = new TestBank(folder);
     bank.tables = TestBank.tables(List.of(NOSTRO, SECOND), "AT-NORTH");
-    second = new OpenItems(bank.ledger, bank.money, bank.tables, SECOND);
+    second = new OpenItems(bank.money, bank.tables, SECOND);
   }
 
   private void loadSecond(String statement) throws IOException {
@@ -38,7 +38,7 @@ final class SeveralAccountsTest {
   private void assertReconciled(long north, long south, long secondClosing) {
     bank.assertReconciled(north, south);
     assertThat(second.list()).isEmpty();
-    Reconciliation result = new Reconciler(second).latest();
+    Reconciliation result = new Reconciler(second.bank()).latest();
     assertThat(result.isEven()).as(result.toString()).isTrue();
     assertThat(result.ours()).isEqualTo(secondClosing);
   }
@@ -70,7 +70,7 @@ final class SeveralAccountsTest {
     bank.load(statement("0", 100, 130, "0 C30 -"));
     loadSecond(statement("0", 10, 40, "0 C30 NORTH"));
     assertThat(bank.reconcile().onlyLedger()).hasSize(1);
-    assertThat(new Reconciler(second).latest().onlyLedger()).isEmpty();
+    assertThat(new Reconciler(second.bank()).latest().onlyLedger()).isEmpty();
 
     new ItemDecisions(second, "anna").match(second.list().get(0).name(), List.of("in-1"));
     bank.decisions().match(bank.item(30_00).name(), List.of("in-1"));

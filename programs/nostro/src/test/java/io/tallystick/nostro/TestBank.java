@@ -3,16 +3,17 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.client.UserData;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForwardCredits;
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.booking.ForwardCredits;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.table.Instruction;
@@ -65,7 +66,11 @@ final class TestBank {
 
   private TestBank(Path folder, UnaryOperator<Ledger> ofOrders) {
     this.folder = folder;
-    this.money = new PlainMoney(ofOrders.apply(ledger), MEMBERS, "EUR");
+    this.money = new PlainMoney(new SignedLedger(ledger), MEMBERS, "EUR");
+    money
+        .books()
+        .shared(
+            money.ledger(), OrderBook.class, () -> OrderBook.of(money.on(ofOrders.apply(ledger))));
   }
 
   /** A bank whose book of orders drops what is old at every read. */
@@ -83,7 +88,7 @@ final class TestBank {
 
   /** As a new process, which has read nothing. */
   void restart() {
-    money = new PlainMoney(ledger, MEMBERS, "EUR");
+    money = new PlainMoney(new SignedLedger(ledger), MEMBERS, "EUR");
   }
 
   static Nostro nostro(String name, String account, long opening) {
@@ -136,7 +141,7 @@ final class TestBank {
 
   /** Books the credits whose value date has begun, as a command does. */
   List<ForwardCredits.Credit> bookDue() {
-    return new ForwardCredits(ledger, this::now).bookDue(money, tables);
+    return new ForwardCredits(this::now).bookDue(money, tables);
   }
 
   long forward() {
@@ -144,8 +149,7 @@ final class TestBank {
   }
 
   LoadedFile load(Path file) throws IOException {
-    return new BankFileLoading(new SignedLedger(ledger), money, tables, currency -> 2, this::now)
-        .load(file);
+    return new BankFileLoading(money, tables, currency -> 2, this::now).load(file);
   }
 
   /** Only transfers that exist have a public id. */
@@ -163,7 +167,7 @@ final class TestBank {
   /** Writes snapshots of the books now, however little has settled since the last ones. */
   NostroBooks saveBooks() {
     ledger.keepSnapshotsIn(folder.resolve("snapshots"));
-    return new BankLedger(new BusyLedger(ledger), money, tables.nostros().get(0), tables)
+    return new BankLedger(money.on(new BusyLedger(ledger)), tables.nostros().get(0), tables)
         .standing()
         .books();
   }
@@ -194,7 +198,7 @@ final class TestBank {
   }
 
   Reconciliation reconcile() {
-    return new Reconciler(new BankLedger(ledger, money, NOSTRO, tables)).latest();
+    return new Reconciler(new BankLedger(money, NOSTRO, tables)).latest();
   }
 
   List<OpenItem> items() {
@@ -203,7 +207,7 @@ final class TestBank {
             .filter(one -> one.name().equals(NOSTRO.name()))
             .findFirst()
             .orElse(NOSTRO);
-    return new OpenItems(ledger, money, tables, current).list();
+    return new OpenItems(money, tables, current).list();
   }
 
   List<ItemKind> kinds() {
@@ -220,7 +224,7 @@ final class TestBank {
   }
 
   ItemDecisions decisions() {
-    return new ItemDecisions(new OpenItems(ledger, money, tables, NOSTRO), "anna");
+    return new ItemDecisions(new OpenItems(money, tables, NOSTRO), "anna");
   }
 
   /** Announces a manual pay-in as its command does, and returns the chain to submit. */

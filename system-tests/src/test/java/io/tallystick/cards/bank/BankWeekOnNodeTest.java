@@ -8,10 +8,11 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.Balances;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.simulator.CamtFile;
 import io.tallystick.nostro.simulator.MtFile;
 import io.tallystick.nostro.simulator.PacsFile;
@@ -96,7 +97,7 @@ class BankWeekOnNodeTest {
       load();
       CardBank program = new CardBank();
       BankTables tables = program.tables(ledger);
-      orders = program.money(ledger).orders();
+      orders = OrderBook.of(program.money(ledger));
       for (Nostro nostro : tables.nostros()) {
         banks.put(nostro.currency(), new SimulatedBank(nostro));
       }
@@ -206,7 +207,7 @@ class BankWeekOnNodeTest {
     String reference = "out-" + number;
     String out = folder.resolve("out").toString();
     run(0, "pay-out", member, currency, amount, "--reference", reference, "--payments", out);
-    return orders.find(OrderBook.payOut(member, currency, reference)).orElseThrow();
+    return orders.find(PaymentOrder.payOut(member, currency, reference)).orElseThrow();
   }
 
   private Path statement(Form form, SimulatedBank bank, int number, LocalDate day)

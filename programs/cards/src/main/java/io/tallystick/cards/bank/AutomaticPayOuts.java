@@ -12,11 +12,12 @@ import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderRequests;
 import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.forgotten.Due;
@@ -161,8 +162,7 @@ public final class AutomaticPayOuts {
 
   /** A net that is never paid out counts against a pay-out that a recovery has forgotten. */
   private void setOff(Payment spent) {
-    bank.money(ledger)
-        .orders()
+    OrderBook.of(bank.money(ledger))
         .forgotten()
         .payOuts()
         .withheld(
@@ -269,10 +269,9 @@ public final class AutomaticPayOuts {
   /** The withdrawal keeps an order that was approved meanwhile from paying the amount too. */
   private void withholdAgain(Payment payment, String who) {
     MemberMoney money = bank.money(ledger);
-    String key = OrderBook.payOut(payment.member(), payment.currency(), payment.reference());
+    String key = PaymentOrder.payOut(payment.member(), payment.currency(), payment.reference());
     try {
-      new OrderRequests(ledger, money, money.orders())
-          .withdraw(key, who, payOuts.withholding(payment));
+      new OrderRequests(money).withdraw(key, who, payOuts.withholding(payment));
       retries.succeeded(payment);
     } catch (TallystickException e) {
       // Otherwise another program has made or ended the pay-out, as the next round reads.

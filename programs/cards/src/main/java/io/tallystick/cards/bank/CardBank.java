@@ -13,13 +13,13 @@ import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.desk.NostroChanges;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.AccountClaims;
-import io.tallystick.nostro.ledger.BankBooks;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.NostroChanges;
+import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.calendar.Calendars;
@@ -95,12 +95,10 @@ public final class CardBank implements BankProgram {
                 who,
                 (before, after) ->
                     new NostroChanges(
-                            ledger,
-                            new CardMoney(ledger, books, after.members().values()),
-                            Money::scale)
+                            new CardMoney(ledger, books, after.members().values()), Money::scale)
                         .isApproved(ofBanks(before), ofBanks(after), version));
     if (changed.isPresent()) {
-      new AccountClaims(ledger, money(ledger)).update(former, tables(ledger).nostros());
+      new AccountClaims(money(ledger)).update(former, tables(ledger).nostros());
     }
     return changed;
   }
@@ -113,7 +111,7 @@ public final class CardBank implements BankProgram {
         use == Use.COLLATERAL
             ? Accounts.collateral(member, currency)
             : Accounts.settlement(member, currency);
-    return new Debts(ledger, money(ledger))
+    return new Debts(money(ledger))
         .repaymentOfTyped(member, currency, account, payment.amount(), payment.reference());
   }
 

@@ -7,10 +7,9 @@ import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.Member;
 import io.tallystick.client.Attempts;
-import io.tallystick.nostro.ledger.BankBooks;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.MemberMoney.Typed;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.ledger.Ledger;
@@ -58,8 +57,8 @@ final class CardMoney implements MemberMoney {
   }
 
   @Override
-  public OrderBook orders() {
-    return books.orders(ledger, this);
+  public Ledger ledger() {
+    return ledger;
   }
 
   @Override

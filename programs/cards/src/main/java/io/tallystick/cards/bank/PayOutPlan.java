@@ -9,10 +9,10 @@ import io.tallystick.cards.payment.PayOutGate;
 import io.tallystick.cards.payment.WithheldNets;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.client.Balances;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.NostroFunds;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
@@ -172,7 +172,7 @@ public final class PayOutPlan {
   }
 
   private long cash(Nostro nostro, BankTables tables) {
-    return new NostroFunds(ledger, bank.money(ledger)).cash(nostro, tables);
+    return new NostroFunds(bank.money(ledger)).cash(nostro, tables);
   }
 
   /** Without a nostro account: the recorded pay-ins less the pay-outs. */
@@ -190,7 +190,8 @@ public final class PayOutPlan {
    */
   private Map<String, Long> refunds(Nostro nostro) {
     Map<String, Long> refunds = new HashMap<>();
-    for (OrderBook.Placed placed : bank.money(ledger).orders().placed(nostro, 0, Long.MAX_VALUE)) {
+    for (OrderBook.Placed placed :
+        OrderBook.of(bank.money(ledger)).placed(nostro, 0, Long.MAX_VALUE)) {
       PaymentOrder order = placed.order();
       if (!order.isToPayer()) {
         String member = order.payee().member();

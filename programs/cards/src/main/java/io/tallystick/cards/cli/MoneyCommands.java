@@ -8,12 +8,13 @@ import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.payment.CollateralReturns;
 import io.tallystick.cards.payment.DuePayOuts;
 import io.tallystick.cards.table.Catalogue;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForwardCredits;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PaymentCommand;
@@ -139,7 +140,7 @@ final class MoneyCommands {
       }
       CardBank bank = new CardBank();
       BankTables tables = bank.tables(ledger);
-      new ForwardCredits(ledger, context.clock()).bookDue(bank.money(ledger), tables);
+      new ForwardCredits(context.clock()).bookDue(bank.money(ledger), tables);
       if (new CollateralReturns(ledger).isApproved(payment) != collateral
           && requestReturn(ledger, bank, payment).isWaiting()) {
         return PaymentReport.of(PaymentOutcome.WAITING);
@@ -163,10 +164,10 @@ final class MoneyCommands {
 
     /** A reference belongs either to a pay-out of funds or to a return of collateral. */
     private PaymentOutcome requestReturn(Ledger ledger, CardBank bank, Payment payment) {
-      String key = OrderBook.payOut(payment.member(), payment.currency(), payment.reference());
+      String key = PaymentOrder.payOut(payment.member(), payment.currency(), payment.reference());
       if (!collateral
           || new CardPayments(ledger).isPaidOut(payment)
-          || !bank.money(ledger).orders().due(key).equals(Due.NOW)) {
+          || !OrderBook.of(bank.money(ledger)).due(key).equals(Due.NOW)) {
         throw CardPayments.referenceUsed();
       }
       bank.requirePayable(ledger, payment.member());

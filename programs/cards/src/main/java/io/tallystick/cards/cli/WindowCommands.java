@@ -15,7 +15,7 @@ import io.tallystick.cards.window.WindowDesk.Progress;
 import io.tallystick.cards.window.WindowDesk.Step;
 import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowState;
-import io.tallystick.nostro.ledger.ForwardCredits;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
@@ -169,7 +169,7 @@ final class WindowCommands {
         throw notClosed(window);
       }
       CardBank bank = new CardBank();
-      new ForwardCredits(ledger, context.clock()).bookDue(bank.money(ledger), bank.tables(ledger));
+      new ForwardCredits(context.clock()).bookDue(bank.money(ledger), bank.tables(ledger));
       bank.collectDebts(ledger);
       WindowDesk desk = new WindowDesk(ledger);
       boolean refused = false;

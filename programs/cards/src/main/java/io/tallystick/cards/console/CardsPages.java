@@ -141,8 +141,7 @@ public final class CardsPages {
     Tables latest = catalogue.asOf(Long.MAX_VALUE);
     if (!latest.equals(tables)) {
 
-      nostros =
-          new NostroAccounts(ledger, bank.money(ledger), bank.tables(ledger), Money::scale, orders);
+      nostros = new NostroAccounts(bank.money(ledger), bank.tables(ledger), Money::scale, orders);
       tables = latest;
     }
     long newestNs = ledger.newestNs();

@@ -11,7 +11,7 @@ import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.nostro.console.BankTasks;
-import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.money.Debts;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Task;

@@ -5,7 +5,7 @@ import io.tallystick.cards.table.Cap;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.WindowReads;
-import io.tallystick.nostro.ledger.Debts;
+import io.tallystick.nostro.money.Debts;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;

@@ -15,7 +15,7 @@ import io.tallystick.cards.table.Tables;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowClosing;
 import io.tallystick.cards.window.WindowReads;
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.inbox.MemberFolders;

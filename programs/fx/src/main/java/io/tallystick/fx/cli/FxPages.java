@@ -94,7 +94,6 @@ final class FxPages {
       open = new OpenDesk(Desk.open(ledger, rules, place.snapshot(), clock), rules);
       nostros =
           new NostroAccounts(
-              ledger,
               bank.with(open).money(ledger),
               rules.banks(),
               rules.scales()::of,

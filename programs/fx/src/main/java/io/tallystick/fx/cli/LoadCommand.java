@@ -20,10 +20,10 @@ import io.tallystick.fx.tables.LimitChange;
 import io.tallystick.fx.tables.LimitResult;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.fx.trade.Trade;
-import io.tallystick.nostro.ledger.AccountClaims;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.NostroChanges;
+import io.tallystick.nostro.desk.NostroChanges;
+import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
@@ -101,13 +101,13 @@ final class LoadCommand extends LedgerCommand {
             ? new BankTables(List.of(), List.of(), List.of())
             : place.rules(ledger).banks();
     BankTables banks = loaded.rules().banks();
-    if (!new NostroChanges(ledger, money, loaded.rules().scales()::of)
+    if (!new NostroChanges(money, loaded.rules().scales()::of)
         .isApproved(former, banks, banksVersion(ledger))) {
       return nostrosWait(loaded.names());
     }
     LimitResult limits = desk.load(loaded.tables());
     if (desk.isUpToDate()) {
-      new AccountClaims(ledger, money).update(former.nostros(), banks.nostros());
+      new AccountClaims(money).update(former.nostros(), banks.nostros());
       // Updates the folder's copies, which fx calendar show reads without a server.
       place.rules(ledger);
     }

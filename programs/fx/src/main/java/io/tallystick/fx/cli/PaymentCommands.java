@@ -11,9 +11,9 @@ import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.funding.bank.DeskPayOuts;
 import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.report.Amounts;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.ForwardCredits;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
@@ -128,8 +128,7 @@ final class PaymentCommands {
       }
       DeskPayments.check(payment);
       DeskBank program = new DeskBank(open);
-      new ForwardCredits(ledger, context.clock())
-          .bookDue(program.money(ledger), open.rules().banks());
+      new ForwardCredits(context.clock()).bookDue(program.money(ledger), open.rules().banks());
       open.desk().catchUp();
       DeskPayOuts payOuts =
           new DeskPayOuts(

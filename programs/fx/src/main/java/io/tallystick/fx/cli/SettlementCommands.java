@@ -19,7 +19,7 @@ import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.report.ScheduleView;
 import io.tallystick.fx.report.WaitingView;
 import io.tallystick.fx.settle.SettlementRun;
-import io.tallystick.nostro.ledger.ForwardCredits;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.AccountKind.Program;
@@ -43,8 +43,7 @@ final class SettlementCommands {
     @Override
     int run(Desk desk, DeskRules rules) {
       DeskBank bank = new DeskBank(new OpenDesk(desk, rules));
-      new ForwardCredits(ledger(), context.clock())
-          .bookDue(bank.money(ledger()), bank.tables(ledger()));
+      new ForwardCredits(context.clock()).bookDue(bank.money(ledger()), bank.tables(ledger()));
       desk.catchUp();
       List<Ended> orders = desk.defaults().advance();
       SettlementRun run = desk.settle();
@@ -138,8 +137,7 @@ final class SettlementCommands {
     int run(Desk desk, DeskRules rules) {
       ForeignView.warnings(ledger(), Program.FX).forEach(this::warn);
       DeskBank bank = new DeskBank(new OpenDesk(desk, rules));
-      new ForwardCredits(ledger(), context.clock())
-          .bookDue(bank.money(ledger()), bank.tables(ledger()));
+      new ForwardCredits(context.clock()).bookDue(bank.money(ledger()), bank.tables(ledger()));
       CloseRecords records = new CloseRecords(ledger());
       DayClose close = records.close(new OpenDesk(desk, rules), date);
       bank.collectDebts(ledger());

@@ -4,7 +4,7 @@ import io.tallystick.fx.defaults.book.DefaultNotes;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.TurnNote;
-import io.tallystick.nostro.ledger.TakenBack;
+import io.tallystick.nostro.register.TakenBack;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Query;

@@ -7,7 +7,7 @@ import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.CutOffs;
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.program.calendar.Calendars;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.tallystick.fx.funding;
 
 import io.tallystick.fx.load.DeskTables;
-import io.tallystick.nostro.ledger.BankBooks;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.NostroFunds;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import java.util.function.ToLongFunction;
@@ -20,7 +20,7 @@ public final class DeskCash implements ToLongFunction<String> {
 
   public DeskCash(Ledger ledger, DeskTables tables, BankTables banks) {
     this.banks = banks;
-    this.atBank = new NostroFunds(ledger, new DeskMoney(ledger, new BankBooks(), tables));
+    this.atBank = new NostroFunds(new DeskMoney(ledger, new BankBooks(), tables));
     this.recorded = new RecordedFunds(ledger);
   }
 

@@ -7,9 +7,8 @@ import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.load.DeskTables;
-import io.tallystick.nostro.ledger.BankBooks;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -58,8 +57,8 @@ public final class DeskMoney implements MemberMoney {
   }
 
   @Override
-  public OrderBook orders() {
-    return books.orders(ledger, this);
+  public Ledger ledger() {
+    return ledger;
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.tallystick.fx.load;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.Scales;
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.table.BankRow;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.nostro.table.Instruction;

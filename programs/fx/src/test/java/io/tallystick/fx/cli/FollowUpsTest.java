@@ -9,7 +9,7 @@ import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
 import java.io.IOException;
@@ -60,7 +60,8 @@ class FollowUpsTest extends BankedDesk {
       banks.run("test");
     }
     return open.rules().banks().nostros().stream()
-        .flatMap(nostro -> bank.money(ledger).orders().placed(nostro, 0, Long.MAX_VALUE).stream())
+        .flatMap(
+            nostro -> OrderBook.of(bank.money(ledger)).placed(nostro, 0, Long.MAX_VALUE).stream())
         .map(OrderBook.Placed::order)
         .map(one -> one.reference().replace("-" + today(), "") + ' ' + one.amount() / 100)
         .toList();

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.nostro.desk.ForgottenFiles;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -129,13 +130,13 @@ class FxCommandLineTest {
     ledger.confirmRestore();
     Path fx = folder.resolve("fx");
     MemberMoney money = new DeskBank(new DeskOfFolder(new DeskFolder(fx), () -> now)).money(ledger);
-    new ForgottenFiles(ledger, money.orders(), fx.resolve("bank")).setAside();
+    new ForgottenFiles(money, fx.resolve("bank")).setAside();
 
     assertThat(run("pay-out", "C", "EUR", "60", "--reference", "out-1")).isEqualTo(1);
     assertThat(run("pay-out", "C", "EUR", "41", "--reference", "out-2")).isEqualTo(1);
     assertThat(text.toString()).contains("pay_out_undecided");
-    new ForgottenDecisions(ledger, money, new BankTables(List.of(), List.of(), List.of("C")))
-        .confirm(money.orders().forgotten().payOuts().undecided().get(0));
+    new ForgottenDecisions(money, new BankTables(List.of(), List.of(), List.of("C")))
+        .confirm(OrderBook.of(money).forgotten().payOuts().undecided().get(0));
     ledger.approveAll();
 
     assertThat(run("pay-out", "C", "EUR", "60", "--reference", "out-1")).isZero();

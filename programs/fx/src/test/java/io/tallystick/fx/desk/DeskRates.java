@@ -21,7 +21,7 @@ import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.booking.Capture;
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.remote.RemoteLedger;
 import java.math.BigDecimal;

@@ -18,7 +18,7 @@ import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.ShippedCalendars;
 import java.math.BigDecimal;

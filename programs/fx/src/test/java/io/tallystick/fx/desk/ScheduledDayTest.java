@@ -25,9 +25,10 @@ import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Attempts;
@@ -196,12 +197,12 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     assertThat(at("17:02")).filteredOn(event -> event.contains("waits for a person")).hasSize(2);
     DeskBank program = new DeskBank(new OpenDesk(desk, rules));
     MemberMoney money = program.money(ledger);
-    ForgottenPayOuts forgotten = money.orders().forgotten().payOuts();
+    ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
     assertThat(forgotten.undecided())
         .extracting(one -> one.terms().key() + ' ' + one.terms().amount())
         .containsExactly("A/EUR/day-2026-11-12-A 10000", "B/USD/day-2026-11-12-B 11000");
-    new ForgottenDecisions(ledger, money, banks).confirm(forgotten.undecided().get(0));
+    new ForgottenDecisions(money, banks).confirm(forgotten.undecided().get(0));
     ledger.approveAll();
     program.collectDebts(ledger);
     assertThat(at("17:03")).isEmpty();
@@ -224,10 +225,10 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     ledger.confirmRestore();
     start();
     MemberMoney money = new DeskBank(opened).money(ledger);
-    ForgottenPayOuts forgotten = money.orders().forgotten().payOuts();
+    ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
     // B's stays undecided.
-    new ForgottenDecisions(ledger, money, banks).confirm(forgotten.undecided().get(0));
+    new ForgottenDecisions(money, banks).confirm(forgotten.undecided().get(0));
     ledger.approveAll();
     Trade resent = Samples.later(Samples.trade(TRADE), 1);
     desk.capture(List.of(resent, Samples.mirrored(resent)));

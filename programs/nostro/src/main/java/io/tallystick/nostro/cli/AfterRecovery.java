@@ -2,9 +2,10 @@ package io.tallystick.nostro.cli;
 
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.ForgottenFiles;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.cli.UndecidedView.Line;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
@@ -36,8 +37,8 @@ final class AfterRecovery {
     if (tables.members().isEmpty()) {
       return;
     }
-    new ForgottenFiles(ledger, money.orders(), folder.resolve("bank")).setAside();
-    if (!money.orders().forgotten().payOuts().hasList()
+    new ForgottenFiles(money, folder.resolve("bank")).setAside();
+    if (!OrderBook.of(money).forgotten().payOuts().hasList()
         && ledger.lastRestore().filter(Restore::holdsPayOuts).isPresent()) {
       ledger.warn(UndecidedView.LIST_MISSING);
     }
@@ -46,8 +47,8 @@ final class AfterRecovery {
   /** The pay-outs that wait for a person, with those of the program's queue. */
   static List<Line> undecided(Ledger ledger, BankProgram program, BankTables tables) {
     MemberMoney money = program.money(ledger);
-    ForgottenPayOuts payOuts = money.orders().forgotten().payOuts();
-    ForgottenDecisions decisions = new ForgottenDecisions(ledger, money, tables);
+    ForgottenPayOuts payOuts = OrderBook.of(money).forgotten().payOuts();
+    ForgottenDecisions decisions = new ForgottenDecisions(money, tables);
     List<Line> lines = new ArrayList<>();
     payOuts.undecided().forEach(one -> lines.add(new Line(one, remedy(one, decisions))));
     if (payOuts.wasRestored()) {

@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.AccountClaims;
-import io.tallystick.nostro.ledger.Debts.Debt;
-import io.tallystick.nostro.ledger.ForwardCredits;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.load.LoadedFile;
+import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.Debts.Debt;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramContext;
@@ -59,14 +59,12 @@ public final class BankLoadCommand extends LedgerCommand {
   protected int run(Ledger ledger) throws IOException {
     BankFileLoading loading =
         new BankFileLoading(
-            ledger,
             program.money(ledger),
             program.tables(ledger),
             currency -> program.scale(ledger, currency),
             context.clock());
     // An earlier release may have loaded the tables.
-    new AccountClaims(ledger, program.money(ledger))
-        .update(List.of(), program.tables(ledger).nostros());
+    new AccountClaims(program.money(ledger)).update(List.of(), program.tables(ledger).nostros());
     recovery.takeStock(ledger, program.money(ledger), program.tables(ledger));
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     Optional<TallystickException> refusal = Optional.empty();
@@ -104,8 +102,7 @@ public final class BankLoadCommand extends LedgerCommand {
 
   private void bookDue(Ledger ledger) {
     List<ForwardCredits.Credit> due =
-        new ForwardCredits(ledger, context.clock())
-            .bookDue(program.money(ledger), program.tables(ledger));
+        new ForwardCredits(context.clock()).bookDue(program.money(ledger), program.tables(ledger));
     if (!connection.isJson()) {
       due.forEach(credit -> print(TerminalText.of(text(credit))));
       if (due.isEmpty() && files.isEmpty()) {

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
@@ -58,7 +58,7 @@ final class ItemsCommand extends LedgerCommand {
     for (Nostro nostro : tables.nostros()) {
       if (currency == null || nostro.currency().equals(currency(currency))) {
         LocalDate today = LocalDate.ofInstant(context.clock().instant(), nostro.zone());
-        for (OpenItem item : new OpenItems(ledger, program.money(ledger), tables, nostro).list()) {
+        for (OpenItem item : new OpenItems(program.money(ledger), tables, nostro).list()) {
           long ageDays = Math.max(0, ChronoUnit.DAYS.between(item.day(), today));
           if (connection.isJson()) {
             json.add(json(nostro, item, ageDays));

@@ -1,9 +1,9 @@
 package io.tallystick.nostro.cli;
 
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.ForwardCredits;
-import io.tallystick.nostro.ledger.ItemDecisions;
-import io.tallystick.nostro.ledger.OpenItems;
+import io.tallystick.nostro.item.ItemDecisions;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.program.cli.LedgerCommand;
@@ -44,10 +44,8 @@ final class OpenItemCommands {
 
     @Override
     protected final int run(Ledger ledger) {
-      new ForwardCredits(ledger, context.clock())
-          .bookDue(program.money(ledger), program.tables(ledger));
-      OpenItems items =
-          OpenItems.holding(ledger, program.money(ledger), program.tables(ledger), entry);
+      new ForwardCredits(context.clock()).bookDue(program.money(ledger), program.tables(ledger));
+      OpenItems items = OpenItems.holding(program.money(ledger), program.tables(ledger), entry);
       String currency = items.nostro().currency();
       Optional<OpenItem> item = items.find(entry);
       String what =

@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderDecisions;
-import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderDecisions;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
@@ -53,8 +54,7 @@ final class OrderEndCommands {
     abstract int end(Ledger ledger, MemberMoney money);
 
     final Placed placed(MemberMoney money) {
-      return money
-          .orders()
+      return OrderBook.of(money)
           .called(order)
           .orElseThrow(
               () ->
@@ -75,24 +75,23 @@ final class OrderEndCommands {
         Ending ending,
         BiFunction<ForgottenDecisions, Undecided, PaymentOutcome> decision,
         String done) {
-      ForgottenPayOuts payOuts = money.orders().forgotten().payOuts();
+      ForgottenPayOuts payOuts = OrderBook.of(money).forgotten().payOuts();
       payOuts.update();
       Optional<Undecided> found = payOuts.decisions().called(order);
       if (found.isPresent()) {
-        ForgottenDecisions decisions =
-            new ForgottenDecisions(ledger, money, program.tables(ledger));
+        ForgottenDecisions decisions = new ForgottenDecisions(money, program.tables(ledger));
         return Optional.of(
             report(found.get().terms().key(), decision.apply(decisions, found.get()), done));
       }
       // A reference alone may also be that of another member's order.
       Optional<String> ended =
-          payOuts.decisions().ended(order, ending).filter(key -> !isOnLedger(ledger, money));
+          payOuts.decisions().ended(order, ending).filter(key -> !isOnLedger(money));
       return ended.map(key -> report(key, PaymentOutcome.DONE_BEFORE, done));
     }
 
-    private boolean isOnLedger(Ledger ledger, MemberMoney money) {
-      return money.orders().called(order).isPresent()
-          || new OrderRequests(ledger, money, money.orders())
+    private boolean isOnLedger(MemberMoney money) {
+      return OrderBook.of(money).called(order).isPresent()
+          || new OrderRequests(money)
               .unpaid().stream().anyMatch(one -> one.order().reference().equals(order));
     }
 
@@ -129,11 +128,11 @@ final class OrderEndCommands {
               Ending.WITHDRAWN,
               (ends, payOut) -> ends.withdraw(payOut, who()),
               "is withdrawn")
-          .orElseGet(() -> withdraw(ledger, money));
+          .orElseGet(() -> withdraw(money));
     }
 
-    private int withdraw(Ledger ledger, MemberMoney money) {
-      OrderRequests requests = new OrderRequests(ledger, money, money.orders());
+    private int withdraw(MemberMoney money) {
+      OrderRequests requests = new OrderRequests(money);
       String payOut = requests.called(order);
       return report(payOut, requests.withdraw(payOut, who()), "is withdrawn");
     }
@@ -153,7 +152,7 @@ final class OrderEndCommands {
     @Override
     int end(Ledger ledger, MemberMoney money) {
       Placed placed = placed(money);
-      PaymentOutcome outcome = new OrderDecisions(ledger, money).reject(placed, who());
+      PaymentOutcome outcome = new OrderDecisions(money).reject(placed, who());
       return report(placed.payOut(), outcome, "is rejected and refunded");
     }
   }
@@ -174,12 +173,12 @@ final class OrderEndCommands {
     int end(Ledger ledger, MemberMoney money) {
       return endForgotten(
               ledger, money, Ending.PAID, ForgottenDecisions::confirm, "is booked as paid")
-          .orElseGet(() -> confirm(ledger, money));
+          .orElseGet(() -> confirm(money));
     }
 
-    private int confirm(Ledger ledger, MemberMoney money) {
+    private int confirm(MemberMoney money) {
       Placed placed = placed(money);
-      PaymentOutcome outcome = new OrderDecisions(ledger, money).confirm(placed, who());
+      PaymentOutcome outcome = new OrderDecisions(money).confirm(placed, who());
       return report(placed.payOut(), outcome, "is executed");
     }
   }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.desk.OrderLine;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderLine;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
@@ -31,8 +31,7 @@ final class OrdersCommand extends LedgerCommand {
   protected int run(Ledger ledger) {
     MemberMoney money = program.money(ledger);
     List<OrderLine> lines =
-        OrderLine.all(
-            ledger, money, OrderBook.whole(ledger, money), program.tables(ledger).nostros());
+        OrderLine.all(money, OrderBook.whole(money), program.tables(ledger).nostros());
     if (connection.isJson()) {
       print(json(lines));
     } else {

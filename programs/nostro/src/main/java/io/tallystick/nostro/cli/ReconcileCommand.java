@@ -7,8 +7,8 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankTables;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
@@ -98,8 +98,7 @@ final class ReconcileCommand extends LedgerCommand {
       if (corrects) {
         correct(ledger, nostro.currency());
       }
-      Reconciler reconciler =
-          new Reconciler(new BankLedger(ledger, program.money(ledger), nostro, tables));
+      Reconciler reconciler = new Reconciler(new BankLedger(program.money(ledger), nostro, tables));
       Reconciliation result;
       try {
         result = day == null ? reconciler.latest() : reconciler.on(day);

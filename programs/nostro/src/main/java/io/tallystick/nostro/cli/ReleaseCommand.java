@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.ledger.ForgottenDecisions;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
@@ -59,7 +60,7 @@ final class ReleaseCommand extends LedgerCommand {
       throw usage("name the pay-outs to release, or use --all");
     }
     MemberMoney money = program.money(ledger);
-    ForgottenPayOuts payOuts = money.orders().forgotten().payOuts();
+    ForgottenPayOuts payOuts = OrderBook.of(money).forgotten().payOuts();
     payOuts.update();
     List<Undecided> chosen =
         all
@@ -67,8 +68,7 @@ final class ReleaseCommand extends LedgerCommand {
                 .filter(one -> one.reason() == Undecided.Reason.DUE)
                 .toList()
             : named(payOuts);
-    PaymentOutcome outcome =
-        new ForgottenDecisions(ledger, money, program.tables(ledger)).release(chosen);
+    PaymentOutcome outcome = new ForgottenDecisions(money, program.tables(ledger)).release(chosen);
     report(chosen.stream().map(one -> one.terms().key()).toList(), outcome);
     return waiting.exitCode(outcome.isWaiting());
   }

@@ -1,9 +1,9 @@
 package io.tallystick.nostro.console;
 
-import io.tallystick.nostro.ledger.Backlog;
-import io.tallystick.nostro.ledger.Debts;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.reconcile.Backlog;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;

@@ -1,9 +1,9 @@
 package io.tallystick.nostro.console;
 
-import io.tallystick.nostro.ledger.ManualPayIn;
-import io.tallystick.nostro.ledger.MemberMoney.Typed;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.register.ManualPayIn;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;

@@ -1,19 +1,18 @@
 package io.tallystick.nostro.console;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.desk.OrderLine;
-import io.tallystick.nostro.ledger.Backlog;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.ManualPayIn;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderRequests;
-import io.tallystick.nostro.ledger.Registers;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderLine;
+import io.tallystick.nostro.reconcile.Backlog;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.register.ManualPayIn;
+import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PageClock;
@@ -57,18 +56,14 @@ public final class NostroAccounts {
    * @param orderFolder where the server writes payment orders
    */
   public NostroAccounts(
-      Ledger ledger,
-      MemberMoney money,
-      BankTables tables,
-      ToIntFunction<String> scales,
-      Path orderFolder) {
+      MemberMoney money, BankTables tables, ToIntFunction<String> scales, Path orderFolder) {
     this.orderFolder = orderFolder;
     this.scales = scales;
-    this.ledger = ledger;
+    this.ledger = money.ledger();
     this.money = money;
     this.tables = tables;
-    this.orders = money.orders();
-    this.registers = new Registers(ledger, money);
+    this.orders = OrderBook.of(money);
+    this.registers = new Registers(money);
   }
 
   List<Nostro> all() {
@@ -108,7 +103,7 @@ public final class NostroAccounts {
 
   /** The orders whose money has not moved. */
   List<OrderLine> unpaid() {
-    return OrderLine.unpaid(ledger, new OrderRequests(ledger, money, orders));
+    return OrderLine.unpaid(money);
   }
 
   /** The order of a pay-out whose money has moved. */
@@ -123,7 +118,7 @@ public final class NostroAccounts {
 
   /** The debts of some members, in all their currencies. */
   public List<Debts.Debt> debts(List<String> members) {
-    return new Debts(ledger, money).of(members);
+    return new Debts(money).of(members);
   }
 
   Cell money(long minorUnits, String currency) {
@@ -131,15 +126,13 @@ public final class NostroAccounts {
   }
 
   Backlog backlog(Nostro nostro) {
-    Backlog backlog =
-        backlogs.computeIfAbsent(nostro, one -> new Backlog(ledger, money, one, registers));
+    Backlog backlog = backlogs.computeIfAbsent(nostro, one -> new Backlog(money, one, registers));
     backlog.catchUp();
     return backlog;
   }
 
   private OpenItems openItems(Nostro nostro) {
-    return items.computeIfAbsent(
-        nostro, one -> new OpenItems(ledger, money, tables, one, registers));
+    return items.computeIfAbsent(nostro, one -> new OpenItems(money, tables, one, registers));
   }
 
   /** The manual pay-ins that a credit of this amount may repeat. */
@@ -166,7 +159,7 @@ public final class NostroAccounts {
   /** Both books on the day of the latest statement; empty before the first one. */
   Optional<Reconciliation> reconciliation(Nostro nostro) {
     try {
-      return Optional.of(new Reconciler(openItems(nostro)).latest());
+      return Optional.of(new Reconciler(openItems(nostro).bank()).latest());
     } catch (TallystickException e) {
       if (!e.code().equals(Reconciler.STATEMENT_MISSING)) {
         throw e;
@@ -176,12 +169,12 @@ public final class NostroAccounts {
   }
 
   long typedSince(Nostro nostro) {
-    return new Reconciler(openItems(nostro)).typedSince();
+    return new Reconciler(openItems(nostro).bank()).typedSince();
   }
 
   /** The open orders, then the recent ones, each newest first. */
   List<OrderLine> orders() {
-    return OrderLine.all(ledger, money, orders, all()).stream()
+    return OrderLine.all(money, orders, all()).stream()
         .sorted(Comparator.comparing(OrderLine::isOpen).thenComparing(OrderLine::timeNs).reversed())
         .toList();
   }

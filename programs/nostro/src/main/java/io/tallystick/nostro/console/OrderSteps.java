@@ -1,9 +1,9 @@
 package io.tallystick.nostro.console;
 
-import io.tallystick.nostro.desk.OrderLine;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderLine;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Task;

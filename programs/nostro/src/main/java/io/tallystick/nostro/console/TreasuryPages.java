@@ -1,8 +1,8 @@
 package io.tallystick.nostro.console;
 
-import io.tallystick.nostro.desk.OrderLine;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderLine;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Address;

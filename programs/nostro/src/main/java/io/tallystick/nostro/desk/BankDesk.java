@@ -3,16 +3,16 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.ledger.AccountClaims;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForwardCredits;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderRequests;
-import io.tallystick.nostro.ledger.OrderRequests.Unpaid;
+import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
@@ -75,11 +75,9 @@ public final class BankDesk {
     this.folder = folder;
     this.clock = clock;
     this.results = results;
-    this.requests =
-        new Lazy<>(
-            () -> new OrderRequests(ledger, program.money(ledger), program.money(ledger).orders()));
+    this.requests = new Lazy<>(() -> new OrderRequests(program.money(ledger)));
     this.quiet = new QuietFiles(clock);
-    this.valueDates = new ForwardCredits(ledger, clock);
+    this.valueDates = new ForwardCredits(clock);
   }
 
   /** Runs one round. A refused pay-out is retried in later rounds. */
@@ -89,12 +87,12 @@ public final class BankDesk {
       return;
     }
     MemberMoney money = program.money(ledger);
-    OrderBook orders = money.orders();
+    OrderBook orders = OrderBook.of(money);
     if (!hasStarted) {
-      new ForgottenFiles(ledger, orders, folder).setAside();
+      new ForgottenFiles(money, folder).setAside();
       hasStarted = true;
       // An earlier release may have loaded the tables.
-      new AccountClaims(ledger, money).update(List.of(), tables.nostros());
+      new AccountClaims(money).update(List.of(), tables.nostros());
     }
     OrderFolder out = OrderFolder.ofServer(BankFolder.orders(folder), program.calendars(ledger));
     ForgottenPayOuts forgotten = orders.forgotten().payOuts();
@@ -104,8 +102,7 @@ public final class BankDesk {
     }
     if (!tables.nostros().isEmpty()) {
       BankFileLoading loading =
-          new BankFileLoading(
-              ledger, money, tables, currency -> program.scale(ledger, currency), clock);
+          new BankFileLoading(money, tables, currency -> program.scale(ledger, currency), clock);
       new BankFolder(folder, loading, quiet, results).run();
       valueDates.bookDue(money, tables).forEach(results::available);
     }
@@ -141,7 +138,7 @@ public final class BankDesk {
                 .payingFrom(payOut.currency(), order.nostro().use())
                 .orElseThrow(() -> nostroMissing(order));
         PayOuts payOuts = new PayOuts(ledger, program, tables, out);
-        Supplier<Due> requested = () -> program.money(ledger).orders().due(order.payOut());
+        Supplier<Due> requested = () -> OrderBook.of(program.money(ledger)).due(order.payOut());
         if (!payOuts.isPaidByBank(payOut, nostro.use(), requested)) {
           report(order, payOuts.pay(payOut, nostro, who));
         }

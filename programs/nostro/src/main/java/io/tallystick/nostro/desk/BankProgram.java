@@ -1,10 +1,10 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.UndecidedView;
@@ -55,14 +55,14 @@ public interface BankProgram {
     BankTables tables = tables(ledger);
     return tables.nostros().stream()
         .filter(one -> booked.isEmpty() && one.currency().equals(currency) && mayReceive.test(one))
-        .map(one -> new BankLedger(ledger, money, one, tables))
+        .map(one -> new BankLedger(money, one, tables))
         .flatMap(bank -> bank.announcePayIn(member, amount, reference).stream())
         .toList();
   }
 
   /** Repays members' debts from what a settlement has just credited them. */
   default void collectDebts(Ledger ledger) {
-    new Debts(ledger, money(ledger)).collect(tables(ledger).members());
+    new Debts(money(ledger)).collect(tables(ledger).members());
   }
 
   /**
@@ -72,7 +72,7 @@ public interface BankProgram {
    * @throws TallystickException of the kind {@code UNPROCESSABLE}, if the member is paid nothing
    */
   default void requirePayable(Ledger ledger, String member) {
-    new Debts(ledger, money(ledger)).requireNone(member);
+    new Debts(money(ledger)).requireNone(member);
   }
 
   /**

@@ -1,8 +1,9 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.base.WholeFile;
-import io.tallystick.nostro.ledger.OrderBook;
 import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ledger;
@@ -33,9 +34,9 @@ public final class ForgottenFiles {
    *
    * @param bank has {@code out}; {@code payments} is beside it
    */
-  public ForgottenFiles(Ledger ledger, OrderBook orders, Path bank) {
-    this.ledger = ledger;
-    this.orders = orders;
+  public ForgottenFiles(MemberMoney money, Path bank) {
+    this.ledger = money.ledger();
+    this.orders = OrderBook.of(money);
     this.bank = bank;
   }
 

@@ -1,8 +1,8 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.base.WholeFile;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
 import io.tallystick.nostro.order.OrderFile;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.file.Announcements;
 import io.tallystick.program.file.OrderNotWritten;

@@ -2,15 +2,15 @@ package io.tallystick.nostro.desk;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.NostroFunds;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.forgotten.Due;
@@ -110,8 +110,8 @@ public final class PayOuts {
     this.tables = tables;
     this.folder = folder;
     this.money = program.money(ledger);
-    this.orders = money.orders();
-    this.requests = new OrderRequests(ledger, money, orders);
+    this.orders = OrderBook.of(money);
+    this.requests = new OrderRequests(money);
     this.guard = new RecoveryGuard(ledger, program, tables, orders);
   }
 
@@ -211,7 +211,7 @@ public final class PayOuts {
           program.requirePayable(ledger, payOut.member());
         }
         payment.refuseUnfunded();
-        new NostroFunds(ledger, money).require(order, tables);
+        new NostroFunds(money).require(order, tables);
         if (!requests.isApproved(order, payment.evidence())) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }

@@ -2,10 +2,10 @@ package io.tallystick.nostro.desk;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.ForgottenOrders;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.ForgottenOrders;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
@@ -48,7 +48,7 @@ final class RecoveryGuard {
    * may have paid under another reference.
    */
   boolean isPaidElseFree(PayOut payOut, Nostro.Use use, String who) {
-    String key = OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference());
+    String key = PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
     if (isPaid(payOut, use, () -> orders.due(key))) {
       return true;
     }

@@ -4,16 +4,16 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.desk.PayOuts.Paid;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -52,8 +52,8 @@ public final class Returns {
    */
   public Paid giveBack(String item, Counterparty typed, String who) throws IOException {
     String name = item.toLowerCase(Locale.ROOT);
-    OrderBook orders = money.orders();
-    OrderRequests requests = new OrderRequests(ledger, money, orders);
+    OrderBook orders = OrderBook.of(money);
+    OrderRequests requests = new OrderRequests(money);
     int number = 1;
     while (isWithdrawn(requests, name + '-' + number)) {
       number++;
@@ -65,7 +65,7 @@ public final class Returns {
       repeated.refuseFailed("The money becomes a new open item: return that one");
       return repeated;
     }
-    OpenItems items = OpenItems.holding(ledger, money, tables, name);
+    OpenItems items = OpenItems.holding(money, tables, name);
     OpenItem credit = credit(items, name);
     String currency = items.nostro().currency();
     ReturnPayee payee = ReturnPayee.of(credit.party(), typed, currency);
@@ -81,14 +81,14 @@ public final class Returns {
 
   private boolean isWithdrawn(OrderRequests requests, String reference) {
     return tables.nostros().stream()
-        .map(nostro -> OrderBook.payOut(PaymentOrder.PAYER, nostro.currency(), reference))
+        .map(nostro -> PaymentOrder.payOut(PaymentOrder.PAYER, nostro.currency(), reference))
         .anyMatch(requests::isWithdrawn);
   }
 
   /** Places an order that {@link #giveBack} has requested, once it is approved. */
   Paid pay(PaymentOrder requested, String who) throws IOException {
     String name = requested.reference().substring(0, requested.reference().lastIndexOf('-'));
-    OpenItems items = OpenItems.holding(ledger, money, tables, name);
+    OpenItems items = OpenItems.holding(money, tables, name);
     PaymentOrder order = requested.to(requested.creditor(), items.nostro());
     ReturnPayee.requireName(order);
     return payOuts.placeReturn(order, new Suspense(items, name, order, who));

@@ -1,15 +1,14 @@
 package io.tallystick.nostro.load;
 
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.EntryNote.Purpose;
-import io.tallystick.nostro.ledger.FormerNames;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.NostroLoad;
-import io.tallystick.nostro.ledger.OrderBook;
+import io.tallystick.nostro.booking.FormerNames;
+import io.tallystick.nostro.booking.NostroLoad;
 import io.tallystick.nostro.message.BankFile;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.register.EntryNote.Purpose;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -30,7 +29,6 @@ import java.util.function.ToIntFunction;
  * load.
  */
 public final class BankFileLoading {
-  private final Ledger ledger;
   private final MemberMoney money;
   private final BankTables tables;
   private final ToIntFunction<String> scales;
@@ -41,13 +39,9 @@ public final class BankFileLoading {
    * @param scales decimal places of a currency
    */
   public BankFileLoading(
-      Ledger ledger,
-      MemberMoney money,
-      BankTables tables,
-      ToIntFunction<String> scales,
-      InstantSource clock) {
-    this.orders = money.orders();
-    this.ledger = ledger;
+      MemberMoney money, BankTables tables, ToIntFunction<String> scales, InstantSource clock) {
+    this.orders = OrderBook.of(money);
+
     this.money = money;
     this.tables = tables;
     this.scales = scales;
@@ -69,13 +63,13 @@ public final class BankFileLoading {
     Set<Nostro> nostros = new LinkedHashSet<>(content.statements().keySet());
     nostros.addAll(content.notices().keySet());
     orders.beginFile();
-    FormerNames names = new FormerNames(ledger, money, tables);
+    FormerNames names = new FormerNames(money, tables);
     Map<AccountLoading, Pagination> checked = new LinkedHashMap<>();
     for (Nostro nostro : nostros) {
       LocalDate today = LocalDate.ofInstant(clock.instant(), nostro.zone());
       AccountLoading account =
           new AccountLoading(
-              new NostroLoad(ledger, money, tables, nostro, orders, today, result::booked),
+              new NostroLoad(money, tables, nostro, orders, today, result::booked),
               nostro,
               tables.payers(nostro.currency()),
               orders,
@@ -90,7 +84,7 @@ public final class BankFileLoading {
             account.book(content.notices().getOrDefault(account.nostro(), List.of()), pages));
     content.answers().forEach(answer -> result.addAnswer(answer.apply(orders)));
     if (result.entries().containsKey(Purpose.PAY_IN_TAKEN_BACK)) {
-      result.owe(new Debts(ledger, money).of(tables));
+      result.owe(new Debts(money).of(tables));
     }
     return result;
   }

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.order;
 
 import io.tallystick.nostro.message.PostalAddress;
+import io.tallystick.nostro.table.Iban;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.file.CreditTransfer.Kind;
 import io.tallystick.program.file.CreditTransfer.PaymentId;

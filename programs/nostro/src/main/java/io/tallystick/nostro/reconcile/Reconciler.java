@@ -2,17 +2,14 @@ package io.tallystick.nostro.reconcile;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.MemberMoney.Typed;
-import io.tallystick.nostro.ledger.OpenItems;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.Standing;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementChain;
+import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -35,10 +32,6 @@ public final class Reconciler {
 
   public Reconciler(BankLedger bank) {
     this.bank = bank;
-  }
-
-  public Reconciler(OpenItems items) {
-    this(items.bank());
   }
 
   /** Compares both books on a day for which the bank has sent a statement. */

@@ -4,17 +4,18 @@ import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
-import io.tallystick.nostro.ledger.BankLedger;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderBook.Placed;
-import io.tallystick.nostro.ledger.Standing;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
+import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.cli.Money;
@@ -62,11 +63,7 @@ public final class BankDay {
     this.clock = clock;
     this.loading =
         new BankFileLoading(
-            ledger,
-            program.money(ledger),
-            tables,
-            currency -> program.scale(ledger, currency),
-            clock);
+            program.money(ledger), tables, currency -> program.scale(ledger, currency), clock);
     this.payOuts =
         new PayOuts(
             ledger,
@@ -80,7 +77,7 @@ public final class BankDay {
   }
 
   private Standing standing(Nostro nostro) {
-    return new BankLedger(ledger, program.money(ledger), nostro, tables).standing();
+    return new BankLedger(program.money(ledger), nostro, tables).standing();
   }
 
   private long balance(Nostro nostro) {
@@ -155,10 +152,8 @@ public final class BankDay {
   public void execute(PayOut payOut) {
     Nostro nostro = nostro(payOut.currency());
     Placed placed =
-        program
-            .money(ledger)
-            .orders()
-            .find(OrderBook.payOut(payOut.member(), payOut.currency(), payOut.reference()))
+        OrderBook.of(program.money(ledger))
+            .find(PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference()))
             .orElseThrow();
     banks.get(nostro).execute(day, placed.order(), placed.name());
   }
@@ -173,7 +168,7 @@ public final class BankDay {
       int number = standing(nostro).books().nextStatement();
       CamtFile.statement(file, one.getValue(), number, day, scale(nostro));
       loading.load(file);
-      results.add(new Reconciler(new BankLedger(ledger, money, nostro, tables)).on(day));
+      results.add(new Reconciler(new BankLedger(money, nostro, tables)).on(day));
     }
     return results;
   }

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.table;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.order.Iban;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.currency.SettlementZones;

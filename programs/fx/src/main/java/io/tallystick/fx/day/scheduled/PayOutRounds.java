@@ -6,10 +6,10 @@ import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.position.AmountBound;
 import io.tallystick.fx.report.LongBalance;
-import io.tallystick.nostro.ledger.MemberMoney;
-import io.tallystick.nostro.ledger.OrderBook;
-import io.tallystick.nostro.ledger.OrderRequests;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.PayOutTerms;
 import java.time.LocalDate;
@@ -121,10 +121,8 @@ final class PayOutRounds {
 
   private boolean isMade(Payment payment) {
     return desk.isPaidOut(payment)
-        && day.program()
-            .money(day.ledger())
-            .orders()
-            .find(OrderBook.payOut(payment.bank(), payment.currency(), payment.reference()))
+        && OrderBook.of(day.program().money(day.ledger()))
+            .find(PaymentOrder.payOut(payment.bank(), payment.currency(), payment.reference()))
             .filter(order -> order.state().isMoneyBack())
             .isEmpty();
   }
@@ -143,13 +141,13 @@ final class PayOutRounds {
   private ToLongFunction<Payable> promised(Round round) {
     MemberMoney money = day.program().money(day.ledger());
     List<PaymentOrder> ordered =
-        new OrderRequests(day.ledger(), money, money.orders())
+        new OrderRequests(money)
             .unpaid().stream()
                 .filter(one -> one.isDue() || one.stage() == OrderRequests.Stage.AWAITING_APPROVAL)
                 .map(OrderRequests.Unpaid::order)
                 .filter(order -> !order.isToPayer())
                 .toList();
-    ForgottenPayOuts forgotten = money.orders().forgotten().payOuts();
+    ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
     return one ->
         ordered.stream()

@@ -8,10 +8,10 @@ import io.tallystick.fx.funding.RecordedFunds;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.ledger.BankBooks;
-import io.tallystick.nostro.ledger.BankTables;
-import io.tallystick.nostro.ledger.Debts;
-import io.tallystick.nostro.ledger.MemberMoney;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.ledger.Ledger;
@@ -111,7 +111,7 @@ public final class DeskBank implements BankProgram {
     MemberMoney money = money(ledger);
     String account = money.account(payment.bank(), payment.currency());
     return money.has(payment.bank(), payment.currency())
-        ? new Debts(ledger, money)
+        ? new Debts(money)
             .repaymentOfTyped(
                 payment.bank(), payment.currency(), account, payment.amount(), payment.reference())
         : List.of();

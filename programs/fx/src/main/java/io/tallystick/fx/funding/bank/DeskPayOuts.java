@@ -11,6 +11,7 @@ import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.file.Announcements;
@@ -101,7 +102,7 @@ public final class DeskPayOuts {
           Posting wanted = new PaymentRows().reservation(payment);
           Settled booked = ledger.find(wanted.id()).orElseThrow();
           if (booked.data().equals(wanted.data())
-              && bank.money(ledger).orders().find(key).isEmpty()) {
+              && OrderBook.of(bank.money(ledger)).find(key).isEmpty()) {
             written.accept(payment, files.write(payment, booked));
             announced.end(text);
           }

@@ -1,0 +1,341 @@
+package io.tallystick.nostro.booking;
+
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.LineRule;
+import io.tallystick.nostro.match.Payer;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.ReversalRule;
+import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.match.Verdict;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.register.CreditRequest;
+import io.tallystick.nostro.register.DuplicateCredits;
+import io.tallystick.nostro.register.EntryNote;
+import io.tallystick.nostro.register.EntryNote.Purpose;
+import io.tallystick.nostro.register.EntryRows;
+import io.tallystick.nostro.register.MoneyRows;
+import io.tallystick.nostro.register.Register;
+import io.tallystick.nostro.table.Nostro;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+
+/** Books the entries of one nostro account according to the verdicts on them. */
+final class EntryBook {
+  private static final int TEXT_MAX = 140;
+
+  private final Register register;
+  private final EntryBatch batch;
+  private final EntryRows records;
+  private final MoneyRows moneyRows;
+  private final ReversalRule reversals;
+  private final EntryClassifier classifier;
+  private final ForgottenEntries forgotten;
+  private final Map<Long, String> suspended;
+  private final LocalDate today;
+  private final FormerPayments former;
+  private final PaymentMoves moves;
+  private final ValueDates valueDates;
+
+  /** Receives each payment with its newest report. */
+  private BiConsumer<BankPayment, Report> listener = (payment, report) -> {};
+
+  /** Why new pay-ins go into suspense; empty if they go to their members. */
+  private Optional<String> caution = Optional.empty();
+
+  /**
+   * Where a report belongs.
+   *
+   * @param statement the number of the statement that has it as a line; 0 for none
+   * @param batch the key of the batch that has it as a detail; empty for none
+   */
+  record Position(int statement, String batch) {
+    static final Position NONE = new Position(0, "");
+  }
+
+  /**
+   * A book that puts the entries in {@code suspended} into suspense, with the reasons given.
+   *
+   * @param today in the account's time zone
+   */
+  EntryBook(
+      MemberMoney money,
+      BankTables tables,
+      Nostro nostro,
+      Register register,
+      OrderBook orders,
+      EntryBatch batch,
+      Map<Long, String> suspended,
+      LocalDate today) {
+    this.today = today;
+    this.former =
+        new FormerPayments(
+            money.ledger(), money.program(), tables.nostros(), nostro, register.firstNs());
+    this.register = register;
+    this.batch = batch;
+    this.suspended = suspended;
+    this.records = new EntryRows(money.program(), nostro);
+    Debts debts = new Debts(money);
+    DuplicateCredits duplicates =
+        new DuplicateCredits(money, nostro, one -> !register.isMatched(one));
+    this.moneyRows =
+        new MoneyRows(
+            money,
+            debts,
+            nostro,
+            (member, amount, row) ->
+                duplicates.supersede(member, amount, CreditRequest::isPayIn, row));
+    this.reversals = new ReversalRule(register.books());
+    this.classifier = new EntryClassifier(money, nostro, orders, duplicates, reversals);
+    this.forgotten = new ForgottenEntries(money, tables, nostro, orders);
+    this.moves = new PaymentMoves(register, batch, records, moneyRows);
+    this.valueDates = new ValueDates(register.books(), batch, moves, classifier, suspended, today);
+    batch.afterFlush(forgotten::readAgain);
+    batch.afterFlush(debts::readAgain);
+    batch.afterFlush(duplicates::readAgain);
+  }
+
+  ValueDates valueDates() {
+    return valueDates;
+  }
+
+  void listen(BiConsumer<BankPayment, Report> to) {
+    listener = to;
+  }
+
+  void caution(Optional<String> why) {
+    caution = why;
+  }
+
+  /** Books an entry and, if it is a batch, its details according to the verdicts on them. */
+  void book(ReportedEntry entry, Verdict verdict, Position position, IntFunction<Verdict> details) {
+    BankPayment payment =
+        verdict.payment().isPresent()
+            ? repeat(verdict.payment().get(), entry, position)
+            : add(entry, verdict.kind(), position);
+    split(payment, entry, details);
+  }
+
+  /** Books the details that a batch still lacks. */
+  void split(BankPayment payment, ReportedEntry entry, IntFunction<Verdict> verdicts) {
+    if (payment.unsplit() == 0) {
+      return;
+    }
+    Position position = new Position(0, payment.key());
+    int done = payment.parts().size();
+    long rest = entry.details().stream().skip(done).mapToLong(Report::amount).sum();
+    if (rest == payment.unsplit()) {
+      for (int at = done; at < entry.details().size(); at++) {
+        batch.flushIfFull();
+        book(entry.detail(at), verdicts.apply(at), position, detail -> Verdict.NEW);
+      }
+    } else if (entry.report().source() == Source.STATEMENT) {
+      Report report =
+          Report.of(Source.STATEMENT, payment.unsplit(), entry.reported(), Payer.SEVERAL);
+      Placement open =
+          new Placement(Place.SUSPENSE, "", "rest of a batch whose load was interrupted", true);
+      String key = batch.nextKey();
+      batch.record(
+          records.entry(
+              new EntryNote(
+                  key, open, report, entry.reported(), 0, payment.key(), EntryNote.Wording.NONE)),
+          entry.number());
+      batch.add(moneyRows.place(report.amount(), open, key, ""), entry.number());
+      batch.count(Purpose.OPEN);
+    }
+  }
+
+  private BankPayment add(ReportedEntry entry, Verdict.Kind kind, Position position) {
+    Optional<String> alarm = alarm(entry.report(), kind);
+    boolean isNew = kind == Verdict.Kind.NEW && alarm.isEmpty();
+    boolean isAlone = isNew && readsLedger(entry);
+    if (isAlone) {
+      batch.flush();
+    }
+    String key = batch.nextKey();
+    EntryClassifier.Decision decision =
+        isNew ? decide(entry, key).from(entry.report().forwardTo(today)) : hold(entry, alarm);
+    batch.record(records.entry(note(key, decision.placement(), entry, position)), entry.number());
+    BankPayment payment = register.books().payment(key).orElseThrow();
+    batch.add(
+        moneyRows.place(payment.amount(), decision.placement(), key, text(entry)), entry.number());
+    finish(payment, decision, entry);
+    trace(payment, entry);
+    listener.accept(payment, entry.report());
+    if (isAlone) {
+      batch.flush();
+    }
+    return payment;
+  }
+
+  private boolean readsLedger(ReportedEntry entry) {
+    return classifier.readsLedger(entry.entry()) || forgotten.concerns(entry);
+  }
+
+  private void trace(BankPayment payment, ReportedEntry entry) {
+    forgotten
+        .row(entry, payment, batch::nextKey)
+        .ifPresent(row -> batch.add(List.of(row), entry.number()));
+  }
+
+  private EntryClassifier.Decision decide(ReportedEntry entry, String key) {
+    if (suspended.containsKey(entry.number())) {
+      return EntryClassifier.Decision.refused(suspended.get(entry.number()));
+    }
+    if (!entry.details().isEmpty()) {
+      return EntryClassifier.Decision.BATCH;
+    }
+    EntryClassifier.Decision decision =
+        forgotten
+            .decide(entry, key)
+            .orElseGet(() -> classifier.decide(entry.entry(), entry.report(), key));
+    return decision.purpose() == Purpose.PAY_IN && caution.isPresent()
+        ? EntryClassifier.Decision.of(
+            Purpose.OPEN,
+            new Placement(Place.SUSPENSE, decision.placement().subject(), caution.get(), true))
+        : decision;
+  }
+
+  /** Why only operators may book a report; empty if statements may decide that. */
+  private Optional<String> alarm(Report report, Verdict.Kind kind) {
+    return kind == Verdict.Kind.MISSED
+        ? Optional.of("left out when its statement was first loaded; check for a manual correction")
+        : former
+            .nameOf(report)
+            .map(name -> "possibly booked under the account's former name " + name);
+  }
+
+  private EntryClassifier.Decision hold(ReportedEntry entry, Optional<String> alarm) {
+    String member = classifier.payer(entry.entry(), entry.report()).orElse("");
+    return EntryClassifier.Decision.of(
+        Purpose.HELD, new Placement(Place.HELD, member, alarm.orElse(""), alarm.isPresent()));
+  }
+
+  /** Applies a placed payment to its order, or to the payment that it cancels. */
+  private void finish(BankPayment payment, EntryClassifier.Decision decision, ReportedEntry entry) {
+    long number = entry.number();
+    decision.opposite().stream()
+        .flatMap(opposite -> ReversalRule.holders(opposite).stream())
+        .forEach(opposite -> cancel(opposite, decision.placement().subject(), entry));
+    decision
+        .order()
+        .ifPresent(
+            order ->
+                moves.step(
+                    payment, order, entry.reported(), EntryNote.Wording.of(entry.entry()), number));
+    batch.count(decision.purpose());
+    reversals.add(payment);
+  }
+
+  private void cancel(BankPayment opposite, String group, ReportedEntry entry) {
+    String member = EntryClassifier.member(opposite).orElse("");
+    if (opposite.place() == Place.TYPED && opposite.placement().isForward()) {
+      moves.move(opposite, opposite.placement(), opposite.placement().atOnce(), "", entry.number());
+    }
+    Placement from =
+        opposite.place() == Place.TYPED
+            ? Placement.of(Place.PAID_IN, member)
+            : opposite.placement();
+    String what =
+        opposite.place() == Place.PAID_IN
+            ? "pay-in of " + member + ", reversed"
+            : "reversed by the bank";
+    Placement to =
+        new Placement(
+            Place.OFFSET, group, opposite.first().isReversal() ? "reversal" : what, false);
+    moves.move(opposite, from, to, text(entry), entry.number());
+  }
+
+  private BankPayment repeat(BankPayment payment, ReportedEntry entry, Position position) {
+    boolean isToPlace = isToPlace(payment, entry);
+    boolean isAlone = isToPlace && readsLedger(entry);
+    List<BankPayment> redated = valueDates.redated(payment, entry.report());
+    isAlone |= !redated.isEmpty();
+    if (isAlone) {
+      batch.flush();
+    }
+    EntryNote note = note(payment.key(), payment.placement(), entry, position);
+    batch.record(records.repeat(payment, note, batch.nextKey()), entry.number());
+    listener.accept(payment, entry.report());
+    redated.forEach(one -> valueDates.redate(one, entry.report().forwardTo(today), entry.number()));
+    if (isToPlace) {
+      place(payment, entry);
+    }
+    trace(payment, entry);
+    reversals.add(payment);
+    if (isAlone) {
+      batch.flush();
+    }
+    return payment;
+  }
+
+  /**
+   * Whether a further report decides where the money goes: a line confirms a held notice, or a
+   * report names the payer or order of money that is in suspense for lack of one.
+   */
+  private boolean isToPlace(BankPayment payment, ReportedEntry entry) {
+    boolean confirms = entry.report().source() == Source.STATEMENT && payment.awaitsStatement();
+    if (payment.place() == Place.HELD) {
+      return confirms && !payment.placement().isAlarm();
+    }
+    return payment.placement().atOnce().equals(Placement.SUSPENSE)
+        && !payment.isMoved()
+        && !register.isFormer(payment)
+        && entry.details().isEmpty()
+        && (confirms || payment.sharesReference(entry.report()));
+  }
+
+  private void place(BankPayment payment, ReportedEntry entry) {
+    EntryClassifier.Decision decision = decide(entry, payment.key()).from(payment.forwardTo(today));
+    if (!decision.placement().equals(payment.placement())) {
+      moves.move(payment, payment.placement(), decision.placement(), text(entry), entry.number());
+      finish(payment, decision, entry);
+    }
+  }
+
+  /** Books held lines once no unconfirmed notice is left that they may repeat. */
+  void releaseLines() {
+    List<BankPayment> notices =
+        register.books().awaitingStatement().stream()
+            .filter(one -> one.place() != Place.HELD)
+            .toList();
+    for (BankPayment line : register.books().heldLines()) {
+      if (!line.placement().isAlarm()
+          && notices.stream().noneMatch(one -> LineRule.mayConfirm(one, line.first()))) {
+        batch.flushIfFull();
+        long number = PaymentMoves.number(line);
+        EntryClassifier.Decision decision =
+            classifier
+                .payIn(
+                    suspended.containsKey(number) ? "" : line.placement().subject(), line.first())
+                .from(line.forwardTo(today));
+        moves.move(line, line.placement(), decision.placement(), "", number);
+        batch.count(decision.purpose());
+      }
+    }
+  }
+
+  private static EntryNote note(
+      String key, Placement placement, ReportedEntry entry, Position position) {
+    return new EntryNote(
+        key,
+        placement,
+        entry.report(),
+        entry.reported(),
+        position.statement(),
+        position.batch(),
+        EntryNote.Wording.of(entry.entry()));
+  }
+
+  private static String text(ReportedEntry entry) {
+    return EntryNote.line(entry.entry().text(), TEXT_MAX);
+  }
+}

@@ -1,0 +1,321 @@
+package io.tallystick.nostro.booking;
+
+import io.tallystick.base.Checks;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.Findings;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.NoticeRule;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.Statement;
+import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.match.StatementLine;
+import io.tallystick.nostro.match.StatementPlan;
+import io.tallystick.nostro.match.Verdict;
+import io.tallystick.nostro.money.BankAccounts;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.register.EntryNote.Purpose;
+import io.tallystick.nostro.register.EntryRows;
+import io.tallystick.nostro.register.Register;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.NoteText;
+import io.tallystick.program.ledger.Posting;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Books the reports of one file for one nostro account. Each step reads the books, decides and
+ * writes under the account's next turn. If another program was faster, or an operator's decision
+ * intervened, it reads and decides again. Not thread-safe.
+ */
+public final class NostroLoad {
+  /** A program that reads while another books a long statement loses many turns in a row. */
+  private static final int ATTEMPTS_MAX = 200;
+
+  /** The first refusal of an entry may come from a balance that changed after it was read. */
+  private static final int REFUSALS_MAX = 3;
+
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final BankTables tables;
+  private final Nostro nostro;
+  private final OrderBook orders;
+  private final LocalDate today;
+  private final Consumer<Purpose> results;
+  private final EntryRows records;
+  private final Map<Long, Integer> refusals = new HashMap<>();
+  private final Map<Long, String> suspended = new HashMap<>();
+
+  /** Empty only while it is being replaced. */
+  private Optional<Pass> pass = Optional.empty();
+
+  private boolean isOpened;
+  private boolean isRecalled;
+
+  /**
+   * One reading of the books with the rows that follow from it. A refusal invalidates all of it.
+   */
+  private record Pass(
+      Register register, EntryBatch batch, EntryBook entries, StatementBook statements) {}
+
+  /**
+   * A load that passes the purpose of each new entry to {@code results}.
+   *
+   * @param today in the account's time zone
+   */
+  public NostroLoad(
+      MemberMoney money,
+      BankTables tables,
+      Nostro nostro,
+      OrderBook orders,
+      LocalDate today,
+      Consumer<Purpose> results) {
+    this.ledger = money.ledger();
+    this.money = money;
+    this.tables = tables;
+    this.nostro = nostro;
+    this.orders = orders;
+    this.today = today;
+    this.results = results;
+    this.records = new EntryRows(money.program(), nostro);
+    read();
+  }
+
+  private void read() {
+    // Released first, since two copies of long books may not fit the heap.
+    pass = Optional.empty();
+    Register register = new Register(ledger, money.program(), nostro);
+    (isRecalled ? register.recall() : register).catchUp();
+    orders.beginFile();
+    EntryBatch batch = new EntryBatch(ledger, register, records, nostro.name(), results);
+    EntryBook entries =
+        new EntryBook(money, tables, nostro, register, orders, batch, suspended, today);
+    pass =
+        Optional.of(
+            new Pass(
+                register,
+                batch,
+                entries,
+                new StatementBook(register.books(), batch, entries, records)));
+  }
+
+  private Pass pass() {
+    return pass.orElseThrow();
+  }
+
+  /** Reads the whole books if the recent ones do not suffice. */
+  private void recallIf(Predicate<NostroBooks> mayLack) {
+    if (pass().register().books().isShortened() && mayLack.test(pass().register().books())) {
+      isRecalled = true;
+      read();
+    }
+  }
+
+  /** Books what is new in a statement; {@code source} reads the entry of a line. */
+  public StatementPlan.Kind statement(
+      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
+    return attempt(
+        () -> {
+          recallIf(
+              books ->
+                  books.mayLack(head.opened())
+                      || lines.stream()
+                          .anyMatch(line -> mayLack(books, line.report(), line.details())));
+          return pass().statements().book(head, lines, source);
+        });
+  }
+
+  private static boolean mayLack(NostroBooks books, Report report, List<Report> details) {
+    return books.mayLack(report) || details.stream().anyMatch(books::mayLack);
+  }
+
+  /**
+   * Books notices.
+   *
+   * @param amounts of all their entries and details
+   * @param messages each gives the entries of one notice
+   */
+  public void notices(Set<Long> amounts, List<Supplier<Stream<ReportedEntry>>> messages) {
+    attempt(
+        () -> {
+          recallIf(
+              books ->
+                  messages.stream()
+                      .flatMap(Supplier::get)
+                      .anyMatch(entry -> mayLack(books, entry.report(), entry.details())));
+          NoticeRule rule = new NoticeRule(pass().register().books(), amounts);
+          pass().entries().listen(rule::add);
+          for (Supplier<Stream<ReportedEntry>> message : messages) {
+            rule.beginMessage();
+            message.get().forEach(entry -> notice(rule, entry));
+          }
+          pass().entries().listen((payment, report) -> {});
+          pass().batch().flush();
+          return rule;
+        });
+  }
+
+  private void notice(NoticeRule rule, ReportedEntry entry) {
+    Verdict verdict = rule.decide(entry.report());
+    IntFunction<Verdict> details = at -> rule.decide(entry.details().get(at));
+    Optional<BankPayment> same =
+        verdict.payment().filter(one -> NoticeRule.isRecorded(one, entry.report()));
+    if (same.isPresent()) {
+      rule.add(same.get(), entry.report());
+      same.get().parts().forEach(rule::exclude);
+      pass().entries().split(same.get(), entry, details);
+    } else {
+      pass().entries().book(entry, verdict, EntryBook.Position.NONE, details);
+    }
+    pass().batch().flushIfFull();
+  }
+
+  /** Books the forward-dated credits whose value date has begun, and returns them. */
+  List<BankPayment> releaseDue() {
+    return attempt(() -> pass().entries().valueDates().releaseDue());
+  }
+
+  /** The texts of the pages that wait for the rest of their statement, by key. */
+  public Map<String, String> waitingPages() {
+    BankIds ids = new BankIds(money.program());
+    Map<String, String> pages = new LinkedHashMap<>();
+    for (Dispute page : pass().register().books().openDisputes()) {
+      if (page.kind() == ItemKind.INCOMPLETE) {
+        List<String> parts =
+            IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> ledger.find(ids.pagePart(page.key(), number)))
+                .takeWhile(Optional::isPresent)
+                .map(part -> part.orElseThrow().note())
+                .toList();
+        pages.put(page.key(), NoteText.join(parts));
+      }
+    }
+    return pages;
+  }
+
+  /** Whether a loaded statement closes on a day, or goes on after it. */
+  public boolean hasStatementOf(LocalDate day) {
+    recallIf(books -> books.mayLack(day));
+    return pass().register().books().statements().stream()
+        .map(Statement::head)
+        .anyMatch(
+            one ->
+                one.closed().equals(day)
+                    || (one.opened().isBefore(day) && one.closed().isAfter(day)));
+  }
+
+  /** Whether a page is part of a statement that was loaded. */
+  public boolean hasUsed(String page) {
+    return pass().register().books().endOf(page).equals(Optional.of(Dispute.End.BOOKED));
+  }
+
+  /** Keeps the text of a page, as an open item, until the rest of its statement arrives. */
+  public void keep(Dispute page, String text) {
+    ledger.open(new BankAccounts(money.program()).of(nostro));
+    List<String> parts = NoteText.split(text);
+    for (int from = 0; from < parts.size(); from += EntryBatch.ROWS_MAX) {
+      List<Posting> rows =
+          IntStream.range(from, Math.min(parts.size(), from + EntryBatch.ROWS_MAX))
+              .mapToObj(number -> records.pagePart(page.key(), number, parts.get(number)))
+              .toList();
+      Checks.that(
+          ledger.submit(rows).join().stream().allMatch(RowResult::isSettled), "a page is stored");
+    }
+    attempt(
+        () -> {
+          pass().statements().dispute(page);
+          pass().batch().flush();
+          return page;
+        });
+  }
+
+  /** Records that pages are part of a statement that is loaded. */
+  public void used(List<String> pages) {
+    attempt(
+        () -> {
+          for (String page : pages) {
+            if (!hasUsed(page)) {
+              pass()
+                  .batch()
+                  .record(
+                      records.end(
+                          page,
+                          Dispute.End.BOOKED,
+                          pass().batch().nextKey(),
+                          "all pages have arrived"),
+                      EntryBatch.NO_ENTRY);
+              pass().batch().flushIfFull();
+            }
+          }
+          pass().batch().flush();
+          return pages;
+        });
+  }
+
+  /** The open items that are alarms, without their payers and texts. */
+  public List<OpenItem> alarms() {
+    NostroBooks books = pass().register().books();
+    return new Findings(books, nostro.name(), pass().register()::name)
+        .all(books.chain()).stream().map(Finding::item).filter(OpenItem::isAlarm).toList();
+  }
+
+  /** Sends an entry into suspense from now on, or gives up if the ledger refuses that too. */
+  private void suspend(EntryBatch.Refused refused) {
+    suspended.put(refused.entry, refused.result);
+    if (refusals.get(refused.entry) >= 2 * REFUSALS_MAX) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "entry_refused",
+          "the ledger refuses an entry of "
+              + nostro.name()
+              + " even for suspense ("
+              + refused.result
+              + "): check the program's accounts, then load the file again");
+    }
+  }
+
+  private <T> T attempt(Supplier<T> step) {
+    if (!isOpened) {
+      ledger.open(new BankAccounts(money.program()).of(nostro));
+      isOpened = true;
+    }
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      try {
+        return step.get();
+      } catch (EntryBatch.Refused refused) {
+        if (refused.entry != EntryBatch.NO_ENTRY
+            && refusals.merge(refused.entry, 1, Integer::sum) >= REFUSALS_MAX) {
+          suspend(refused);
+        }
+        read();
+      }
+    }
+    throw TallystickException.of(
+        ErrorKind.UNAVAILABLE,
+        "entry_not_booked",
+        "the books of "
+            + nostro.name()
+            + " kept changing while the file was booked: load it again");
+  }
+}

@@ -1,0 +1,117 @@
+package io.tallystick.nostro.booking;
+
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.LineRule;
+import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.Statement;
+import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.match.StatementLine;
+import io.tallystick.nostro.match.StatementPlan;
+import io.tallystick.nostro.match.StatementRule;
+import io.tallystick.nostro.match.Verdict;
+import io.tallystick.nostro.register.EntryRows;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/** Books statements of one nostro account, or records why one is not booked. */
+final class StatementBook {
+  private final NostroBooks books;
+  private final EntryBatch batch;
+  private final EntryBook entries;
+  private final EntryRows records;
+
+  StatementBook(NostroBooks books, EntryBatch batch, EntryBook entries, EntryRows records) {
+    this.books = books;
+    this.batch = batch;
+    this.entries = entries;
+    this.records = records;
+  }
+
+  /**
+   * Books what is new in a statement.
+   *
+   * @param source reads the entry of a line
+   */
+  StatementPlan.Kind book(
+      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
+    StatementPlan plan = new StatementRule(books, head, lines).decide();
+    if (plan.kind() == StatementPlan.Kind.CONFLICT) {
+      dispute(conflict(head, plan.others()));
+    } else if (plan.kind() == StatementPlan.Kind.BOOK) {
+      book(head, plan, new LineRule(books, lines, plan), source);
+      entries.releaseLines();
+    }
+    batch.flush();
+    return plan.kind();
+  }
+
+  private void book(
+      StatementHead head,
+      StatementPlan plan,
+      LineRule verdicts,
+      IntFunction<ReportedEntry> source) {
+    entries.caution(
+        fillsBookedGap(head)
+            ? Optional.of("operators have booked the gap that its statement fills")
+            : Optional.empty());
+    int number = plan.resumed().map(Statement::number).orElse(books.nextStatement());
+    Set<BankPayment> done = new HashSet<>(plan.resumed().map(Statement::lines).orElse(List.of()));
+    if (plan.resumed().isEmpty()) {
+      batch.record(records.statement(head, plan.others(), batch.nextKey()), EntryBatch.NO_ENTRY);
+    }
+    for (int at = 0; at < head.count(); at++) {
+      int line = at;
+      Verdict verdict = verdicts.line(line);
+      IntFunction<Verdict> details = detail -> verdicts.detail(line, detail);
+      Optional<BankPayment> booked = verdict.payment().filter(done::contains);
+      if (booked.isEmpty()) {
+        entries.book(source.apply(line), verdict, new EntryBook.Position(number, ""), details);
+      } else if (booked.get().unsplit() != 0) {
+        entries.split(booked.get(), source.apply(line), details);
+      }
+      batch.flushIfFull();
+    }
+    entries.caution(Optional.empty());
+  }
+
+  /** Members may have the money of such a statement already. */
+  private boolean fillsBookedGap(StatementHead head) {
+    return books.statements().stream().anyMatch(one -> !one.gapBookings().isEmpty())
+        && books.chain().isInBookedGap(head);
+  }
+
+  private Dispute conflict(StatementHead head, List<Statement> rivals) {
+    Optional<Statement> last =
+        rivals.stream().max(Comparator.comparing(one -> one.head().closed()));
+    return new Dispute(
+        books.disputeKey(head),
+        ItemKind.CONFLICT,
+        head.closed(),
+        head.closing() - last.map(Statement::closing).orElse(head.opening()),
+        head.name()
+            + (head.page() == 0 ? "" : ", page " + head.page() + ',')
+            + " is not booked: it "
+            + last.map(one -> "contradicts " + one.head().name() + " of " + one.head().closed())
+                .orElse("may repeat earlier entries of its day"),
+        rivals.stream().map(Statement::number).sorted().toList());
+  }
+
+  /** Opens a dispute, unless it is open with the same rivals. */
+  void dispute(Dispute dispute) {
+    boolean isOpen =
+        books.endOf(dispute.key()).isEmpty()
+            && books
+                .dispute(dispute.key())
+                .filter(one -> one.rivals().equals(dispute.rivals()))
+                .isPresent();
+    if (!isOpen) {
+      batch.record(records.dispute(dispute, batch.nextKey()), EntryBatch.NO_ENTRY);
+    }
+  }
+}

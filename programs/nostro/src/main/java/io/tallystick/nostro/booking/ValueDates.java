@@ -1,0 +1,88 @@
+package io.tallystick.nostro.booking;
+
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.ReversalRule;
+import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.register.EntryNote;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Moves credits into and out of the forward account as their value dates change or begin.
+ *
+ * @param suspended by entry number, the ledger's refusals that send an entry into suspense
+ * @param today in the account's time zone
+ */
+record ValueDates(
+    NostroBooks books,
+    EntryBatch batch,
+    PaymentMoves moves,
+    EntryClassifier classifier,
+    Map<Long, String> suspended,
+    LocalDate today) {
+  /**
+   * The payments whose value date a statement's line corrects. Money that has reached its place is
+   * taken back only for a later value date than its first notice had.
+   */
+  List<BankPayment> redated(BankPayment notice, Report line) {
+    if (line.source() != Source.STATEMENT
+        || line.valueDay() == Report.UNDATED
+        || !notice.awaitsStatement()) {
+      return List.of();
+    }
+    Optional<LocalDate> valueDate = line.forwardTo(today);
+    return ReversalRule.holders(notice).stream()
+        .filter(
+            one ->
+                one.placement().isForward()
+                    || (one.place() != Place.ORDER && one.isPostponedBy(line)))
+        .filter(one -> !one.placement().from(valueDate).equals(one.placement()))
+        .toList();
+  }
+
+  /** Settles by itself, since debts and orders are read from the ledger. */
+  void redate(BankPayment credit, Optional<LocalDate> valueDate, long number) {
+    if (valueDate.isPresent()) {
+      moves.move(credit, credit.placement(), credit.placement().from(valueDate), "", number);
+    } else {
+      release(credit, number);
+    }
+    batch.flush();
+  }
+
+  /** Books the forward-dated credits whose value date has begun, and returns them. */
+  List<BankPayment> releaseDue() {
+    List<BankPayment> due =
+        books.payments().stream()
+            .filter(
+                one -> one.placement().valueDate().filter(date -> !date.isAfter(today)).isPresent())
+            .toList();
+    for (BankPayment credit : due) {
+      release(credit, PaymentMoves.number(credit));
+      if (credit.place() == Place.ORDER) {
+        // The next credit may be for the same order.
+        batch.flush();
+      }
+      batch.flushIfFull();
+    }
+    batch.flush();
+    return due;
+  }
+
+  private void release(BankPayment credit, long number) {
+    EntryClassifier.Decision decision =
+        suspended.containsKey(number)
+            ? EntryClassifier.Decision.refused(suspended.get(number))
+            : classifier.available(credit);
+    String text = "value date " + credit.placement().valueDate().orElseThrow();
+    moves.move(credit, credit.placement(), decision.placement(), text, number);
+    decision
+        .order()
+        .ifPresent(order -> moves.step(credit, order, today, EntryNote.Wording.NONE, number));
+  }
+}

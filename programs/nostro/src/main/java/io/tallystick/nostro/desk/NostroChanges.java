@@ -1,0 +1,197 @@
+package io.tallystick.nostro.desk;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
+import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.Approvals;
+import io.tallystick.nostro.money.BankAccounts;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.file.IsoText;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Guards changes of the tables {@code nostros} and {@code settlement-instructions}. The first
+ * decides whether pay-outs need a second person, and an account's name identifies what was booked
+ * on it. The second decides where a member's money goes.
+ */
+public final class NostroChanges {
+  /** A chain that waits for approval has at most 256 rows. */
+  private static final int NOTES_MAX = 250;
+
+  private static final int NOTE_CHARS_MAX = 250;
+
+  /** Their evidence must fit into the same chain. */
+  private static final int PAYEES_SHOWN_MAX = 100;
+
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final ToIntFunction<String> scales;
+
+  /**
+   * Creates the guard of one program.
+   *
+   * @param scales decimal places of a currency
+   */
+  public NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
+    this.ledger = money.ledger();
+    this.money = money;
+    this.scales = scales;
+  }
+
+  /**
+   * Checks a change, and requests its approval if {@code control} has approvers.
+   *
+   * @param version differs for each time that either table came into force, so that an approval
+   *     cannot be used again after the table has changed back
+   * @return whether the new rows may come into force
+   * @throws TallystickException {@code nostro_lost}, {@code nostro_shared}
+   */
+  public boolean isApproved(BankTables inForce, BankTables next, String version) {
+    List<Nostro> before = inForce.nostros();
+    List<Nostro> after = next.nostros();
+    Map<String, String> former = accounts(inForce);
+    Map<String, String> payees = accounts(next);
+    // A dropped instruction sends no money anywhere.
+    payees.entrySet().removeAll(former.entrySet());
+    if (before.equals(after) && payees.isEmpty()) {
+      return true;
+    }
+    for (Nostro nostro : before) {
+      if (named(after, nostro).filter(nostro::isContinuedBy).isEmpty() && isInUse(nostro)) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            "nostro_lost",
+            "nostros: "
+                + nostro.name()
+                + " has entries or orders, so its row must stay, with the same name, currency, use"
+                + " and account. Add a row above it for a new account");
+      }
+    }
+    new AccountClaims(money).refuseShared(before, after);
+    Evidence evidence = Evidence.NONE;
+    for (Nostro old : before) {
+      String typed = named(after, old).map(this::text).orElse("");
+      evidence = evidence.typed(old.name(), typed, "the table in force", text(old));
+    }
+    List<String> notes = before.equals(after) ? new ArrayList<>() : notes(before, after);
+    if (!payees.isEmpty()) {
+      notes.add("settlement-instructions: new or changed rows: " + payees.size());
+    }
+    String table = after.stream().map(this::text).collect(Collectors.joining("\n"));
+    return Approvals.request(
+        money, rows(notes, version, table + payees), shown(evidence, former, payees));
+  }
+
+  /** BIC, agent and account by member and currency. Without a nostro account none is in use. */
+  private static Map<String, String> accounts(BankTables tables) {
+    Map<String, String> accounts = new TreeMap<>();
+    for (Instruction one :
+        tables.nostros().isEmpty() ? List.<Instruction>of() : tables.instructions()) {
+      accounts.put(
+          one.member() + " in " + one.currency(),
+          String.join(",", one.bic(), one.agent(), one.account()));
+    }
+    return accounts;
+  }
+
+  /** Each new account beside the one that it replaces, replacements first. */
+  private static Evidence shown(
+      Evidence evidence, Map<String, String> former, Map<String, String> payees) {
+    Evidence all = evidence;
+    for (String payee :
+        payees.keySet().stream()
+            .sorted(Comparator.comparing(one -> !former.containsKey(one)))
+            .limit(PAYEES_SHOWN_MAX)
+            .toList()) {
+      all =
+          all.typed(
+              "Account of " + payee,
+              payees.get(payee),
+              "the table in force",
+              former.getOrDefault(payee, ""));
+    }
+    return payees.size() <= PAYEES_SHOWN_MAX
+        ? all
+        : all.and(
+            "Warning: %d further accounts are not shown. To see them all, decline this and have them imported in parts."
+                .formatted(payees.size() - PAYEES_SHOWN_MAX));
+  }
+
+  private static Optional<Nostro> named(List<Nostro> table, Nostro nostro) {
+    return table.stream().filter(one -> one.name().equals(nostro.name())).findFirst();
+  }
+
+  private boolean isInUse(Nostro nostro) {
+    String bank = new BankAccounts(money.program()).bank(nostro);
+    Balances balance = ledger.balances(List.of(bank), Ledger.NOW).get(bank);
+    return balance.debitsPosted() != 0
+        || balance.creditsPosted() != 0
+        || OrderBook.of(money).hasOrders(nostro);
+  }
+
+  /**
+   * The change as approvers see it. The order of rows counts, since a currency's first account
+   * pays.
+   */
+  private List<String> notes(List<Nostro> before, List<Nostro> after) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        after.isEmpty()
+            ? "nostros becomes empty: pay-outs then need no second person"
+            : after.stream().map(Nostro::name).collect(Collectors.joining(" ", "nostros: ", "")));
+    for (Nostro nostro : before) {
+      if (named(after, nostro).isEmpty()) {
+        notes.add("drop " + nostro.name() + ' ' + nostro.currency() + ' ' + nostro.account());
+      }
+    }
+    for (Nostro nostro : after) {
+      if (!before.contains(nostro)) {
+        notes.add((named(before, nostro).isEmpty() ? "add " : "change to ") + text(nostro));
+      }
+    }
+    if (notes.size() > NOTES_MAX) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "nostros_too_many",
+          "nostros: change fewer than " + NOTES_MAX + " rows with one load");
+    }
+    return notes;
+  }
+
+  private String text(Nostro nostro) {
+    return String.join(",", nostro.texts(scales.applyAsInt(nostro.currency())));
+  }
+
+  private List<Posting> rows(List<String> notes, String version, String content) {
+    BankIds ids = new BankIds(money.program());
+    String key = "nostros/" + version + '/' + KeyedIds.hex(ids.digest(content)) + '/';
+    Movement none = Ops.none(money.approval().credit(), Ops.CONTROL);
+    List<Posting> rows = new ArrayList<>();
+    for (String note : notes) {
+      rows.add(
+          Posting.of(ids.of(key + rows.size()), Codes.BANK_NOSTROS, none)
+              .with(IsoText.of(note.replaceAll("\\p{Cc}", " "), NOTE_CHARS_MAX)));
+    }
+    return rows;
+  }
+}

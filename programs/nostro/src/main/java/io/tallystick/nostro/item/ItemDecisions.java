@@ -1,0 +1,378 @@
+package io.tallystick.nostro.item;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.Findings;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.BankAccounts;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.reconcile.Standing;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Ends open items, each time with the approval of a second person. */
+public final class ItemDecisions {
+  /** Where the originals of a decision's evidence come from. */
+  static final String ENTRY = "the bank's entry";
+
+  private static final String NETWORK = "NETWORK";
+
+  private final OpenItems items;
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final Nostro nostro;
+  private final ItemRequests requests;
+  private final boolean isFurther;
+
+  /** Decisions of the operator {@code who}. */
+  public ItemDecisions(OpenItems items, String who) {
+    this(items, new ItemRequests(items, who), /* isFurther= */ false);
+  }
+
+  private ItemDecisions(OpenItems items, ItemRequests requests, boolean isFurther) {
+    this.items = items;
+    this.ledger = items.ledger();
+    this.money = items.money();
+    this.nostro = items.nostro();
+    this.requests = requests;
+    this.isFurther = isFurther;
+  }
+
+  /** Returns a copy that assigns a credit in addition to the member's equal manual pay-ins. */
+  public ItemDecisions further() {
+    return new ItemDecisions(items, requests, /* isFurther= */ true);
+  }
+
+  /** Books a credit or a debit to a member, or to {@code NETWORK}. */
+  public PaymentOutcome assign(String name, String member) {
+    Finding finding =
+        item(
+            items.bank().standing(),
+            name,
+            ItemKind.UNIDENTIFIED,
+            ItemKind.HELD_LINE,
+            ItemKind.HELD_NOTICE,
+            ItemKind.GAP,
+            ItemKind.DIFFERENCE);
+    Placement to = owner(member.toUpperCase(Locale.ROOT));
+    return requests.submit(
+        finding.item().name() + " assigned to " + member.toUpperCase(Locale.ROOT),
+        assignment(finding, member, finding.item().amount()),
+        rows -> {
+          rows.sameAs(payIn -> !isFurther);
+          if (finding.item().kind() == ItemKind.DIFFERENCE) {
+            rows.useDifference();
+            rows.money(finding.item().amount(), Placement.of(Place.HELD, ""), to);
+          } else {
+            rows.move(rows.payment(finding), to);
+          }
+        });
+  }
+
+  /**
+   * Books a part of a statement's line or of a gap, such as one member's share of a total. The rest
+   * becomes a new item.
+   *
+   * @param part minor units, above 0
+   */
+  public PaymentOutcome assign(String name, String member, long part) {
+    Finding finding =
+        item(
+            items.bank().standing(), name, ItemKind.UNIDENTIFIED, ItemKind.HELD_LINE, ItemKind.GAP);
+    OpenItem item = finding.item();
+    if (part == Math.abs(item.amount())) {
+      return assign(name, member);
+    }
+    if (part > Math.abs(item.amount())) {
+      throw refused("amount_above_item", "the amount is more than that of " + name);
+    }
+    if (finding.payment().filter(payment -> !payment.isStated()).isPresent()) {
+      throw refused("item_not_on_statement", name + " can be split once a statement has it");
+    }
+    Placement to = owner(member.toUpperCase(Locale.ROOT));
+    long signed = item.amount() < 0 ? -part : part;
+    return requests.submit(
+        "part of " + item.name() + " assigned to " + member.toUpperCase(Locale.ROOT),
+        assignment(finding, member, signed).typed("Amount", text(part), ENTRY, text(item.amount())),
+        rows -> {
+          rows.sameAs(payIn -> !isFurther);
+          rows.move(rows.payment(finding), new Placement(Place.CLOSED, "", "split", false));
+          Placement rest = new Placement(Place.SUSPENSE, "", "rest of " + item.name(), false);
+          String key = items.nostro().name() + "/split/" + item.name();
+          Optional<LocalDate> valueDate = finding.payment().flatMap(rows::forwardTo);
+          rows.internal(key + "/part", signed, to.from(valueDate), item.day());
+          rows.internal(key + "/rest", item.amount() - signed, rest.from(valueDate), item.day());
+        });
+  }
+
+  private Evidence assignment(Finding finding, String member, long amount) {
+    OpenItem item = items.worded(finding);
+    String owner = member.toUpperCase(Locale.ROOT);
+    return items
+        .bank()
+        .warnIfBooked(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
+  }
+
+  /** What the bank has reported, since the rows of a decision name an item only by its key. */
+  private Evidence original(OpenItem item) {
+    Counterparty party = item.party();
+    String details =
+        Stream.of(party.name(), party.bic(), party.account(), item.text())
+            .filter(one -> !one.isEmpty())
+            .map(one -> ", \"" + one + '"')
+            .collect(Collectors.joining());
+    return Evidence.NONE.and(
+        "Item %s: a %s of %s on %s%s."
+            .formatted(
+                item.name(),
+                item.amount() < 0 ? "debit" : "credit",
+                text(item.amount()),
+                item.day(),
+                details));
+  }
+
+  private String text(long amount) {
+    int scale = ledger.scales(Set.of(nostro.currency())).get(nostro.currency());
+    return MinorUnits.format(Math.abs(amount), scale) + ' ' + nostro.currency();
+  }
+
+  private Placement owner(String member) {
+    boolean hasAccount =
+        items.tables().members().contains(member) && money.has(member, nostro.currency());
+    // The network has no collateral, and the currency desk need not list it as a member.
+    if (member.equals(NETWORK) && (!hasAccount || nostro.use() == Use.COLLATERAL)) {
+      ledger.open(List.of(new BankAccounts(money.program()).network(nostro)));
+      return Placement.of(Place.NETWORK, "");
+    }
+    if (!items.tables().members().contains(member)) {
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND, "member_unknown", member + " is not in the table members");
+    }
+    if (!hasAccount) {
+      throw refused(
+          "currency_unknown",
+          member
+              + " has no account in "
+              + nostro.currency()
+              + ": add the currency in the table members, or return the money");
+    }
+    return Placement.of(Place.ASSIGNED, member);
+  }
+
+  /** States that an item is the same money as other items, a manual pay-in, a draw or an order. */
+  public PaymentOutcome match(String name, List<String> others) {
+    Standing standing = items.standingWith(others);
+    Finding item =
+        item(
+            standing,
+            name,
+            ItemKind.UNIDENTIFIED,
+            ItemKind.HELD_LINE,
+            ItemKind.HELD_NOTICE,
+            ItemKind.UNCONFIRMED,
+            ItemKind.GAP);
+    Consumer<ItemRows> decision =
+        new ItemMatch(items, standing, item, () -> owner(NETWORK)).with(others);
+    return requests.submit(
+        item.item().name() + " matched with " + String.join(" ", others),
+        original(items.worded(item)),
+        decision);
+  }
+
+  /**
+   * States that the bank did not book what an item says, or that it is booked already.
+   *
+   * @param isCorrected whether operators have corrected the member's account manually, so that no
+   *     money is taken back
+   */
+  public PaymentOutcome dismiss(String name, boolean isCorrected) {
+    Standing standing = items.bank().standing();
+    Finding finding =
+        item(
+            standing,
+            name,
+            ItemKind.UNCONFIRMED,
+            ItemKind.HELD_NOTICE,
+            ItemKind.HELD_LINE,
+            ItemKind.CONFLICT,
+            ItemKind.INCOMPLETE);
+    String why = finding.item().name() + " dismissed" + (isCorrected ? " as corrected" : "");
+    if (finding.payment().isEmpty()) {
+      return requests.submit(
+          why, Evidence.NONE, rows -> rows.end(finding.key(), Dispute.End.DISMISSED));
+    }
+    Evidence shown = original(items.worded(finding));
+    Evidence evidence =
+        isCorrected
+            ? shown.and(
+                "The requester states that the member's account was corrected manually, so it stays as it is.")
+            : shown;
+    BankPayment payment = finding.payment().get();
+    if (finding.item().kind() == ItemKind.HELD_LINE) {
+      if (!isCorrected) {
+        throw refused(
+            "item_on_statement",
+            "a statement has "
+                + name
+                + ", so the bank has booked it: match, accept or assign it. If the member was credited manually, add --corrected");
+      }
+      return requests.submit(
+          why,
+          evidence,
+          rows -> rows.move(payment, new Placement(Place.CLOSED, "", "corrected manually", false)));
+    }
+    return requests.submit(
+        why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
+  }
+
+  private static void dismiss(
+      ItemRows rows, BankPayment payment, boolean isCorrected, LocalDate today) {
+    Placement nowhere = Placement.of(Place.VOID, "");
+    rows.unconfirmed(payment, "");
+    rows.release(payment, today);
+    if (isCorrected && payment.place().isOfMember() && !payment.placement().isForward()) {
+      rows.record(payment, nowhere);
+    } else {
+      rows.move(payment, nowhere);
+    }
+  }
+
+  /**
+   * States that a held report is a payment of its own, that a conflicting statement is right, or
+   * that a forward-dated credit is available already.
+   */
+  public PaymentOutcome accept(String name) {
+    Standing standing = items.bank().standing();
+    Optional<BankPayment> forward =
+        items.payment(standing, name).filter(one -> one.placement().isForward());
+    if (forward.isPresent()) {
+      return advance(forward.get());
+    }
+    Finding finding =
+        item(standing, name, ItemKind.HELD_LINE, ItemKind.HELD_NOTICE, ItemKind.CONFLICT);
+    String why = finding.item().name() + " accepted";
+    if (finding.payment().isEmpty()) {
+      return requests.submit(
+          why, Evidence.NONE, rows -> rows.end(finding.key(), Dispute.End.ACCEPTED));
+    }
+    Placement to = accepted(finding.item());
+    return requests.submit(
+        why, original(items.worded(finding)), rows -> rows.move(finding.payment().get(), to));
+  }
+
+  /** Being no repeat of another report, it may still be a manual pay-in. */
+  private Placement accepted(OpenItem item) {
+    String member = item.member();
+    if (member.isEmpty() || !money.has(member, nostro.currency())) {
+      return Placement.SUSPENSE;
+    }
+    boolean isTyped =
+        items.bank().manualPayIns(item.amount()).stream()
+            .anyMatch(one -> one.member().equals(member));
+    return Placement.of(isTyped ? Place.SUSPENSE : Place.PAID_IN, member);
+  }
+
+  private PaymentOutcome advance(BankPayment credit) {
+    String name = items.bank().name(credit);
+    if (credit.place() == Place.ORDER) {
+      throw refused(
+          "entry_of_order",
+          name + " returns an order: take it back, accept it, then match it with the order");
+    }
+    LocalDate valueDate = credit.placement().valueDate().orElseThrow();
+    return requests.submit(
+        name + " made available before its value date " + valueDate,
+        Evidence.NONE.typed("Value date", "at once", ENTRY, valueDate.toString()),
+        rows -> rows.advance(credit));
+  }
+
+  /**
+   * Puts a pay-in, an assigned or a matched entry back into suspense, or cancels a manual pay-in.
+   */
+  public PaymentOutcome takeBack(String name) {
+    Standing standing = items.standingWith(List.of(name));
+    Optional<BankPayment> named = items.payment(standing, name);
+    if (named.isEmpty()) {
+      return takeBack(typedPayIn(standing, name));
+    }
+    BankPayment payment = named.get();
+    if (!payment.place().isAttributed() || payment.place() == Place.CLOSED) {
+      throw refused(
+          "entry_not_attributed", name + " cannot be taken back: " + Findings.describe(payment));
+    }
+    return requests.submit(
+        items.bank().name(payment) + " taken back",
+        Evidence.NONE,
+        rows -> {
+          rows.move(
+              payment,
+              new Placement(
+                  Place.SUSPENSE,
+                  "",
+                  "taken back: " + Findings.describe(payment.placement(), payment.amount() > 0),
+                  false));
+          rows.release(payment, standing.today());
+        });
+  }
+
+  private static Typed typedPayIn(Standing standing, String name) {
+    List<Typed> all =
+        standing.typed().stream()
+            .filter(one -> one.kind().equals(Typed.PAY_IN) && OpenItems.isCalled(one, name))
+            .toList();
+    if (all.size() > 1) {
+      throw refused(
+          "pay_in_ambiguous",
+          "several pay-ins have the reference " + name + ": write MEMBER/" + name);
+    }
+    return all.stream().findFirst().orElseThrow(() -> OpenItems.notFound(name));
+  }
+
+  private PaymentOutcome takeBack(Typed typed) {
+    return requests.submit(
+        "pay-in " + typed.member() + '/' + typed.reference() + " taken back",
+        Evidence.NONE,
+        rows -> {
+          rows.use(typed);
+          rows.money(
+              typed.amount(),
+              Placement.of(Place.PAID_IN, typed.member()),
+              Placement.of(Place.VOID, ""));
+        });
+  }
+
+  private static Finding item(Standing standing, String name, ItemKind... kinds) {
+    Finding finding = OpenItems.finding(standing, name).orElseThrow(() -> OpenItems.notFound(name));
+    OpenItem item = finding.item();
+    if (!List.of(kinds).contains(item.kind())) {
+      throw refused(
+          "item_ends_otherwise",
+          name + " (" + item.what() + ") ends with the command " + item.commands());
+    }
+    return finding;
+  }
+
+  static TallystickException refused(String code, String message) {
+    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
+  }
+}

@@ -1,0 +1,236 @@
+package io.tallystick.nostro.item;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Payer;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.message.Counterparty;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.register.CreditRequest;
+import io.tallystick.nostro.register.EntryNote;
+import io.tallystick.nostro.register.EntryRows;
+import io.tallystick.nostro.register.ManualPayIn;
+import io.tallystick.nostro.register.MoneyRows;
+import io.tallystick.nostro.register.Register;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Collects the rows of one decision of operators. They fail if what they concern has changed. */
+final class ItemRows {
+  private final OpenItems items;
+  private final Register register;
+  private final EntryRows records;
+  private final MoneyRows moneyRows;
+  private final String key;
+  private final String why;
+  private final List<Posting> rows = new ArrayList<>();
+  private final List<CreditRequest> credits = new ArrayList<>();
+  private Predicate<ManualPayIn> isSame = any -> true;
+  private Evidence evidence = Evidence.NONE;
+
+  /**
+   * An empty decision.
+   *
+   * @param key from which the ids of its money derive
+   * @param why the decision and who made it, for the notes
+   */
+  ItemRows(OpenItems items, String key, String why) {
+    this.items = items;
+    this.register = items.bank().register();
+    this.records = new EntryRows(items.money().program(), items.nostro());
+    this.moneyRows =
+        new MoneyRows(items.money(), new Debts(items.money()), items.nostro(), this::credit);
+    this.key = key;
+    this.why = EntryNote.line(why, 140);
+  }
+
+  List<Posting> all() {
+    return rows;
+  }
+
+  private List<Posting> credit(String member, long amount, Id row) {
+    credits.add(CreditRequest.ofDecision(member, amount, row));
+    return List.of();
+  }
+
+  /** The payments that it credits to members. */
+  List<CreditRequest> credits() {
+    return credits;
+  }
+
+  /** Narrows the equal manual pay-ins that are the same money as its credit; by default all are. */
+  void sameAs(Predicate<ManualPayIn> payIns) {
+    isSame = payIns;
+  }
+
+  boolean isSameAs(ManualPayIn payIn) {
+    return isSame.test(payIn);
+  }
+
+  /** Adds to what the approver reads. */
+  void show(UnaryOperator<Evidence> more) {
+    evidence = more.apply(evidence);
+  }
+
+  Evidence evidence() {
+    return evidence;
+  }
+
+  /** The payment of an item. For a gap it is recorded first, as held. */
+  BankPayment payment(Finding finding) {
+    if (finding.payment().isPresent()) {
+      return finding.payment().get();
+    }
+    OpenItem gap = finding.item();
+    Report report =
+        Report.of(
+            Source.GAP, gap.amount(), gap.day(), new Payer(0, 0, "gap between statements", ""));
+    Placement held = Placement.of(Place.HELD, "");
+    EntryNote.Wording wording =
+        new EntryNote.Wording("", new Counterparty("", "", report.payer().name()), gap.what());
+    rows.add(
+        records.entry(
+            new EntryNote(
+                finding.key(),
+                held,
+                report,
+                gap.day(),
+                finding.statement().orElseThrow(),
+                "",
+                wording)));
+    return new BankPayment(finding.key(), report, held, gap.day(), 0);
+  }
+
+  /** Moves a payment with its money. Returns the number of the move. */
+  int move(BankPayment payment, Placement to) {
+    Placement dated = to.from(forwardTo(payment));
+    int number = record(payment, dated);
+    money(payment.amount(), payment.placement(), dated);
+    return number;
+  }
+
+  /** The value date that a payment's money has to wait for, wherever it goes. */
+  Optional<LocalDate> forwardTo(BankPayment payment) {
+    return payment.forwardTo(items.bank().day(register.readToNs()));
+  }
+
+  /** Makes a forward-dated credit available before its value date. */
+  void advance(BankPayment payment) {
+    Placement to = payment.placement().atOnce();
+    record(payment, to);
+    money(payment.amount(), payment.placement(), to);
+  }
+
+  /**
+   * Refuses what cannot wait for a value date.
+   *
+   * @throws TallystickException {@code credit_not_available}
+   */
+  void requireAvailable(BankPayment payment) {
+    Optional<LocalDate> valueDate = forwardTo(payment);
+    if (valueDate.isPresent()) {
+      throw ItemDecisions.refused(
+          "credit_not_available",
+          "%s has the value date %s: repeat the command on that day"
+              .formatted(register.name(payment.key()), valueDate.get()));
+    }
+  }
+
+  /** Gives a payment another place without moving its money. */
+  int record(BankPayment payment, Placement to) {
+    int number = register.nextMove(payment);
+    rows.add(records.move(payment, number, to, why));
+    return number;
+  }
+
+  void money(long amount, Placement from, Placement to) {
+    rows.addAll(moneyRows.move(amount, from, to, key + '/' + rows.size(), why));
+  }
+
+  /** Books an amount that is no entry of the bank. */
+  void internal(String entry, long amount, Placement to, LocalDate day) {
+    rows.add(
+        records.internal(
+            entry, amount, to, day, new EntryNote.Wording("", Counterparty.UNKNOWN, why)));
+    money(amount, Placement.of(Place.HELD, ""), to);
+  }
+
+  /**
+   * Requires that no statement has a notice, and states that it is a part of a line unless that is
+   * empty.
+   */
+  void unconfirmed(BankPayment notice, String line) {
+    rows.add(records.unconfirmed(notice, line));
+  }
+
+  void end(String dispute, Dispute.End end) {
+    rows.add(records.end(dispute, end, dispute + '/' + register.uses(dispute), why));
+  }
+
+  /** Ends a manual pay-in or draw. */
+  void use(Typed typed) {
+    String id = typed.id().toString();
+    rows.add(records.use(id, items.bank().uses(id), id, why));
+  }
+
+  /** Ends the unexplained difference. */
+  void useDifference() {
+    rows.add(records.use("difference", items.bank().uses("difference"), "", why));
+  }
+
+  void add(List<Posting> orderRows) {
+    rows.addAll(orderRows);
+  }
+
+  /**
+   * Frees whatever a payment was matched with: other payments go back into suspense, an order back
+   * in flight.
+   */
+  void release(BankPayment payment, LocalDate today) {
+    Placement from = payment.placement();
+    if (from.place() == Place.OFFSET) {
+      register.books().payments().stream()
+          .filter(other -> other != payment && other.place() == Place.OFFSET)
+          .filter(other -> other.placement().subject().equals(from.subject()))
+          .forEach(other -> move(other, Placement.SUSPENSE));
+    } else if (from.place() == Place.ORDER && !from.isForward()) {
+      add(items.bank().orders().undo(from.subject(), payment.amount(), payment.key()).rows());
+      String rest = BankPayment.restKey(payment.key(), payment.moves());
+      register.books().payment(rest).ifPresent(difference -> cancelRest(difference, today));
+    }
+  }
+
+  private void cancelRest(BankPayment rest, LocalDate today) {
+    if (rest.place() == Place.SUSPENSE
+        || rest.place() == Place.NETWORK
+        || rest.place() == Place.ASSIGNED) {
+      move(rest, new Placement(Place.CLOSED, "", "charges taken back", false));
+      rows.add(
+          records.internal(
+              rest.key() + "/undone",
+              -rest.amount(),
+              new Placement(Place.CLOSED, "", "charges taken back", false),
+              today,
+              EntryNote.Wording.NONE));
+    } else {
+      Placement open =
+          new Placement(
+              Place.SUSPENSE, "", "difference to an order whose entry was taken back", false);
+      internal(rest.key() + "/undone", -rest.amount(), open, today);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.tallystick.nostro.money;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.match.PayerRule;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.table.Nostro.Use;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The current tables that concern settlement banks.
+ *
+ * @param nostros empty if the program works without bank files
+ * @param members short names of all members
+ */
+public record BankTables(
+    List<Nostro> nostros, List<Instruction> instructions, Collection<String> members) {
+  /** The nostro account of a statement or notice. */
+  public Nostro ofAccount(String account, String currency) {
+    return nostros.stream()
+        .filter(nostro -> nostro.isAccount(account))
+        .filter(nostro -> currency.isEmpty() || nostro.currency().equals(currency))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.UNPROCESSABLE,
+                    "nostro_unknown",
+                    "no row of nostros has the account "
+                        + account
+                        + (currency.isEmpty() ? "" : " in " + currency)
+                        + ": state it there as the bank does, or load the file with the program"
+                        + " that uses the account"));
+  }
+
+  /** The account from which members are paid in a currency; empty without bank files. */
+  public Optional<Nostro> payingFrom(String currency, Use use) {
+    return nostros.stream()
+        .filter(nostro -> nostro.currency().equals(currency) && nostro.use() == use)
+        .findFirst();
+  }
+
+  /** Settlement instructions of a member. Fails before money moves if there are none. */
+  public Instruction instruction(String member, String currency) {
+    return instructions.stream()
+        .filter(one -> one.member().equals(member) && one.currency().equals(currency))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.UNPROCESSABLE,
+                    "settlement_instruction_missing",
+                    "settlement-instructions has no row for "
+                        + member
+                        + " in "
+                        + currency
+                        + ": without BIC and account no bank could pay it"));
+  }
+
+  /** Finds the members that pay in a currency. */
+  public PayerRule payers(String currency) {
+    return new PayerRule(
+        instructions.stream().filter(one -> one.currency().equals(currency)).toList(), members);
+  }
+}

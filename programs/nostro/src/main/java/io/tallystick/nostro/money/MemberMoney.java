@@ -1,0 +1,102 @@
+package io.tallystick.nostro.money;
+
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.protocol.Id;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Transfers of members' money that settlement banks require. Card clearing and the currency desk
+ * each have their own accounts, ids and codes.
+ */
+public interface MemberMoney {
+  /** {@code cards} or {@code fx}: prefix of account names and ids. */
+  String program();
+
+  /** The process's one set of projections. */
+  BankBooks books();
+
+  /** The ledger that keeps these accounts. */
+  Ledger ledger();
+
+  /** The currencies in which a member has accounts; empty for an unknown member. */
+  Collection<String> currencies(String member);
+
+  /** Whether a member has accounts in a currency. */
+  default boolean has(String member, String currency) {
+    return currencies(member).contains(currency);
+  }
+
+  /** The account from which a member is paid out. */
+  String account(String member, String currency);
+
+  /** The account that a pay-in through a nostro credits. */
+  default String account(String member, Nostro nostro) {
+    return account(member, nostro.currency());
+  }
+
+  /**
+   * Transfers that credit a member with a reported payment.
+   *
+   * @param reference identifies the pay-in among the member's; a repeat has no effect
+   * @param text for the note
+   */
+  List<Posting> payIn(String member, long amount, Nostro nostro, String reference, String text);
+
+  /**
+   * The id of the transfer that credits a manual pay-in: the one that has settled, or still can.
+   */
+  Id payInId(String member, String currency, String reference);
+
+  /** Transfers that debit a member, whose balance must suffice. */
+  List<Posting> takeBack(String member, long amount, Nostro nostro, String reference, String text);
+
+  /**
+   * Transfers that a move between a member's account and another account of this currency needs
+   * beside it, such as the currency desk's own count of the money that has come.
+   *
+   * @param isIncoming whether the member is credited
+   */
+  List<Posting> beside(boolean isIncoming, long amount, Nostro nostro, String reference);
+
+  /**
+   * Credit line of a member's account, in minor units: credited to it, but not the member's money.
+   */
+  default long creditLine(String member, String currency) {
+    return 0;
+  }
+
+  /** The debit of {@code control}, which makes a chain wait for approval. */
+  Movement approval();
+
+  /**
+   * An entry by an operator that the bank has yet to report: a pay-in or a draw of collateral.
+   *
+   * @param kind {@link Typed#PAY_IN} or {@link Typed#DRAW}, as notes name it
+   * @param id of its transfer in the ledger
+   * @param amount minor units, negative for debits of the nostro account
+   */
+  record Typed(
+      String kind, PublicId id, String member, long amount, String reference, long timestampNs) {
+    public static final String PAY_IN = "pay-in";
+    public static final String DRAW = "draw";
+  }
+
+  /** Manual pay-ins through a nostro account within a stretch of time, oldest first. */
+  List<Typed> typedPayIns(Nostro nostro, long fromNs, long toNs);
+
+  /**
+   * Draws of collateral within a stretch of time, oldest first. The ledger moves the money at once,
+   * the bank when it is transferred from one nostro account to the other.
+   */
+  default List<Typed> draws(Nostro nostro, long fromNs, long toNs) {
+    return List.of();
+  }
+
+  /** Accounts whose total should equal the nostro balance. */
+  List<String> accounts(Nostro nostro);
+}

@@ -1,0 +1,175 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.OrderNote;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.register.Register;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.forgotten.BankTrace;
+import io.tallystick.program.forgotten.ForgottenPayOuts;
+import io.tallystick.program.forgotten.PayOutTerms;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Connects the orders of a program with its {@link ForgottenPayOuts}. Thread-safe. */
+public final class ForgottenOrders {
+  private static final Pattern PAY_OUT_NOTE = Pattern.compile("pay-out (.+) by .*", Pattern.DOTALL);
+
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final ForgottenPayOuts payOuts;
+
+  /** Keys of debits that were found assigned, so that the books are not read for each pay-out. */
+  private final Set<String> assigned = ConcurrentHashMap.newKeySet();
+
+  /** Guarded by itself. */
+  private final Map<Nostro, Register> registers = new HashMap<>();
+
+  ForgottenOrders(MemberMoney money) {
+    this.ledger = money.ledger();
+    this.money = money;
+    this.payOuts =
+        new ForgottenPayOuts(
+            ledger,
+            new ForgottenPayOuts.Program(
+                money.program(),
+                Ops.none(money.approval().credit(), Ops.CONTROL),
+                money.program() + " bank reconcile",
+                this::among));
+  }
+
+  public ForgottenPayOuts payOuts() {
+    return payOuts;
+  }
+
+  /** An order with the names that its file has, or would have. */
+  public PayOutTerms terms(PaymentOrder order) {
+    return terms(order, new BankIds(money.program()).digest(OrderNote.write(order)));
+  }
+
+  private static PayOutTerms terms(PaymentOrder order, Id digest) {
+    OrderName name = OrderName.of(digest);
+    return new PayOutTerms(
+        order.payee().member(),
+        order.payee().currency(),
+        order.reference(),
+        order.amount(),
+        List.of(name.instruction(), name.uetr()));
+  }
+
+  private List<PayOutTerms> among(List<Settled> discarded) {
+    Map<String, PayOutTerms> found = new LinkedHashMap<>();
+    Map<Id, Settled> approved = new HashMap<>();
+    Optional<String> reference = Optional.empty();
+    for (Settled row : discarded) {
+      boolean isRecord = row.movement().debit().equals(money.approval().credit());
+      Id digest = row.data().data128();
+      if (row.code() == Codes.BANK_ORDER && isRecord) {
+        approved.put(digest, row);
+      } else if (row.code() == Codes.BANK_ORDER_TURN && isRecord) {
+        Optional.ofNullable(approved.get(digest))
+            .or(() -> ledger.find(new BankIds(money.program()).order(row.note(), digest)))
+            .map(order -> terms(OrderNote.read(order.note()), digest))
+            .ifPresent(terms -> found.put(terms.key(), terms));
+      } else {
+        // The desk has the note on a transfer of 0, and the money on the next.
+        Matcher note = PAY_OUT_NOTE.matcher(row.note());
+        reference = note.matches() ? Optional.of(note.group(1)) : reference;
+        if (row.movement().amount() > 0) {
+          reference
+              .flatMap(text -> ofMoney(row, text))
+              .ifPresent(terms -> found.putIfAbsent(terms.key(), terms));
+          reference = Optional.empty();
+        }
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private Optional<PayOutTerms> ofMoney(Settled row, String reference) {
+    String[] parts = row.movement().debit().split(":", -1);
+    String currency = row.movement().ledger();
+    return parts.length > 1 && money.account(parts[1], currency).equals(row.movement().debit())
+        ? Optional.of(
+            new PayOutTerms(parts[1], currency, reference, row.movement().amount(), List.of()))
+        : Optional.empty();
+  }
+
+  /**
+   * Refuses a pay-out while an open item may be the debit of a forgotten order to its payee, whose
+   * balance is then too high.
+   *
+   * @throws TallystickException {@value ForgottenPayOuts#UNDECIDED}
+   */
+  public void requireDebitsAssigned(PayOutTerms terms, BankTables tables) {
+    Predicate<BankTrace> mayBeItsOwn =
+        terms.member().equals(PaymentOrder.PAYER)
+            ? debit -> -debit.amount() == terms.amount()
+            : debit ->
+                debit.mayPay(terms.member()) || debit.payOut().startsWith(terms.member() + '/');
+    for (Nostro nostro : tables.nostros()) {
+      List<BankTrace> debits =
+          payOuts.traces().debitsIn(terms.currency()).stream()
+              .filter(debit -> debit.nostro().equals(nostro.name()) && mayBeItsOwn.test(debit))
+              .filter(debit -> !assigned.contains(debit.entry()))
+              .toList();
+      if (!debits.isEmpty()) {
+        requireAssigned(debits, new Register(ledger, money.program(), nostro).catchUp());
+      }
+    }
+  }
+
+  /**
+   * Whether a debit has found another owner, or ended so long ago that the books have dropped it.
+   */
+  public boolean isOfAnother(BankTrace debit, String member, BankTables tables) {
+    synchronized (registers) {
+      return tables.nostros().stream()
+          .filter(nostro -> nostro.name().equals(debit.nostro()))
+          .map(
+              nostro ->
+                  registers.computeIfAbsent(
+                      nostro, any -> new Register(ledger, money.program(), nostro)))
+          .flatMap(register -> register.catchUp().books().payment(debit.entry()).stream())
+          .map(BankPayment::placement)
+          .noneMatch(
+              at ->
+                  at.place().isOpen() || at.place() == Place.CLOSED || at.subject().equals(member));
+    }
+  }
+
+  private void requireAssigned(List<BankTrace> debits, Register register) {
+    for (BankTrace debit : debits) {
+      if (register.books().payment(debit.entry()).filter(one -> one.place().isOpen()).isPresent()) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            ForgottenPayOuts.UNDECIDED,
+            "the open item "
+                + register.name(debit.entry())
+                + " may be the debit of an order that a recovery has lost: end it first; see"
+                + " bank item list");
+      }
+      assigned.add(debit.entry());
+    }
+  }
+}

@@ -1,0 +1,364 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.Side;
+import io.tallystick.nostro.money.BankAccounts;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.OrderEvent;
+import io.tallystick.nostro.order.OrderEvent.Kind;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.OrderNote;
+import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.order.OrderRules;
+import io.tallystick.nostro.order.OrderRules.Effect;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.order.StepNote;
+import io.tallystick.nostro.orderbook.OrderJournal.Records;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.forgotten.Due;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Payment orders whose money has moved, and the bank's entries for them. From its first step on an
+ * order is fixed: a repeat writes the same file, even if the tables have changed. A process has one
+ * instance, {@link #of}. Thread-safe.
+ */
+public final class OrderBook {
+
+  private final Ledger ledger;
+  private final BankIds ids;
+  private final OrderRows rows;
+  private final OrderJournal journal;
+  private final FormerOrders former;
+  private final OrderSearch search;
+  private final ForgottenOrders forgotten;
+
+  /** An order's progress from a time on, in nanoseconds since 1970. */
+  public record Step(long timestampNs, OrderProgress progress) {}
+
+  /**
+   * An order whose money has moved.
+   *
+   * @param number of its latest step in the ledger, from 1
+   * @param steps oldest first; the first is when its money moved
+   */
+  public record Placed(PaymentOrder order, OrderName name, int number, List<Step> steps) {
+    /** {@code MEMBER/CURRENCY/REFERENCE}. */
+    public String payOut() {
+      return order.payOut();
+    }
+
+    public long orderedNs() {
+      return steps.get(0).timestampNs();
+    }
+
+    public OrderProgress progress() {
+      return progressAt(Long.MAX_VALUE);
+    }
+
+    public OrderState state() {
+      return progress().state();
+    }
+
+    public OrderProgress progressAt(long atNs) {
+      return steps.stream()
+          .filter(step -> step.timestampNs() <= atNs)
+          .map(Step::progress)
+          .reduce(OrderProgress.NEW, (earlier, later) -> later);
+    }
+  }
+
+  /**
+   * The effect of a bank's entry on an order.
+   *
+   * @param payOut empty if several orders fit
+   * @param isPlaced whether it is the order's debit or return; if not, it is an open item
+   * @param rows to be linked with the entry; they fail if the order has changed meanwhile
+   * @param rest minor units that the order does not explain, negative for a loss
+   * @param remark explains the rest
+   */
+  public record OrderEntry(
+      String payOut,
+      boolean isPlaced,
+      List<Posting> rows,
+      long rest,
+      String remark,
+      boolean isAlarm) {}
+
+  /**
+   * An order for which the bank has yet to book something.
+   *
+   * @param name used in commands
+   * @param amount minor units, negative for a debit
+   * @param isOpenItem whether the bank has rejected it, but may have paid
+   */
+  public record InFlight(
+      String payOut, String name, String what, long amount, boolean isOpenItem) {}
+
+  /** The process's one book of orders. */
+  public static OrderBook of(MemberMoney money) {
+    return money
+        .books()
+        .shared(money.ledger(), OrderBook.class, () -> new OrderBook(money, /* isWhole= */ false));
+  }
+
+  /** A book of its own, which also lists old, finished orders. */
+  public static OrderBook whole(MemberMoney money) {
+    return new OrderBook(money, /* isWhole= */ true);
+  }
+
+  private OrderBook(MemberMoney money, boolean isWhole) {
+    this.ledger = money.ledger();
+    this.ids = new BankIds(money.program());
+    this.rows = new OrderRows(money);
+    this.journal =
+        new OrderJournal(
+            money.ledger(), new OrderIndex.Definition(money.approval().credit(), isWhole));
+    this.former = new FormerOrders(ledger, new BankAccounts(money.program()));
+    this.search = new OrderSearch(journal, this::find);
+    this.forgotten = new ForgottenOrders(money);
+  }
+
+  /** Makes the next search include the orders placed since the last file. */
+  public void beginFile() {
+    search.readAgain();
+  }
+
+  /** Frees the memory of the old orders that a file has named. */
+  public void endFile() {
+    journal.release();
+  }
+
+  public ForgottenOrders forgotten() {
+    return forgotten;
+  }
+
+  /** When an unpaid pay-out was first requested; now if it never was. */
+  public Due due(String payOut) {
+    journal.catchUp();
+    return journal
+        .find(payOut)
+        .map(records -> Due.at(records.rows.get(0).timestampNs()))
+        .orElse(Due.NOW);
+  }
+
+  /** Whether a bank's entry has the name or UETR of an order. */
+  public boolean isNamed(Nostro nostro, BankEntry entry) {
+    return search.ofEntry(nostro, entry).isNamed();
+  }
+
+  OrderJournal journal() {
+    return journal;
+  }
+
+  /** The order of a pay-out; empty if its money has not moved. */
+  public Optional<Placed> find(String payOut) {
+    List<Settled> steps = new ArrayList<>();
+    Optional<Settled> step =
+        ledger.find(ids.state(payOut, 1)).filter(first -> first.code() == Codes.BANK_STATE);
+    while (step.isPresent()) {
+      steps.add(step.get());
+      step = ledger.find(ids.state(payOut, steps.size() + 1));
+    }
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    Id digest = steps.get(0).data().data128();
+    PaymentOrder order =
+        OrderNote.read(ledger.find(ids.order(payOut, digest)).orElseThrow().note());
+    List<Settled> states = steps.stream().filter(row -> row.code() == Codes.BANK_STATE).toList();
+    List<Settled> later = steps.subList(states.size(), steps.size());
+    long toNs = later.isEmpty() ? Long.MAX_VALUE : later.get(0).timestampNs();
+    return Optional.of(
+        assemble(order, digest, steps.size(), former.steps(order, states, toNs), later));
+  }
+
+  /** Makes no request if the journal has all steps. */
+  Optional<Placed> find(Records records) {
+    if (records.turn.isEmpty()) {
+      return records.isApproved() && !records.isWithdrawn ? find(records.payOut) : Optional.empty();
+    }
+    Id digest = records.turn.get().data().data128();
+    List<Step> first = List.of(new Step(records.turn.get().timestampNs(), OrderProgress.NEW));
+    PaymentOrder order = records.requests.get(digest).order();
+    return Optional.of(assemble(order, digest, records.steps.size() + 1, first, records.steps));
+  }
+
+  private static Placed assemble(
+      PaymentOrder order, Id digest, int number, List<Step> first, List<Settled> later) {
+    List<Step> steps = new ArrayList<>(first);
+    later.forEach(
+        row -> steps.add(new Step(row.timestampNs(), StepNote.read(row.note()).progress())));
+    return new Placed(order, OrderName.of(digest), number, steps);
+  }
+
+  /** Whether money has ever moved for an order from an account. */
+  public boolean hasOrders(Nostro nostro) {
+    return !placed(nostro, 0, Long.MAX_VALUE).isEmpty() || journal.lastTurn(nostro) > 0;
+  }
+
+  /**
+   * The orders from a nostro account whose money moved in a period, oldest first. Those that were
+   * finished more than {@code BankBooks#KEPT} ago may be missing, unless the book is {@link
+   * #whole}.
+   */
+  public List<Placed> placed(Nostro nostro, long fromNs, long toNs) {
+    journal.catchUp();
+    return journal.all().stream()
+        .filter(records -> records.uses(nostro))
+        .flatMap(records -> find(records).stream())
+        .filter(one -> one.order().nostro().name().equals(nostro.name()))
+        .filter(one -> one.orderedNs() >= fromNs && one.orderedNs() <= toNs)
+        .sorted(Comparator.comparingLong(Placed::orderedNs))
+        .toList();
+  }
+
+  /** Orders by which members' money differed from the bank's balance at a time. */
+  public List<InFlight> inFlight(Nostro nostro, long atNs) {
+    List<InFlight> all = new ArrayList<>();
+    for (Placed order : placed(nostro, 0, atNs)) {
+      OrderProgress progress = order.progressAt(atNs);
+      long amount = progress.unbooked(order.order().amount());
+      if (amount != 0) {
+        String name = order.name().instruction();
+        boolean isOpenItem = progress.isInDoubt() || progress.isRefundInDoubt();
+        all.add(new InFlight(order.payOut(), name, what(progress), amount, isOpenItem));
+      }
+    }
+    return all;
+  }
+
+  private static String what(OrderProgress progress) {
+    if (progress.isInDoubt()) {
+      return "order rejected, but possibly paid";
+    }
+    if (progress.isRefundInDoubt()) {
+      return "order refunded, although the bank has paid it";
+    }
+    return progress.awaitsCredit() ? "return not booked by the bank" : "order not executed";
+  }
+
+  /** The number of orders that the bank has neither answered nor executed. */
+  public int unanswered(Nostro nostro) {
+    return (int)
+        placed(nostro, 0, Long.MAX_VALUE).stream()
+            .filter(order -> order.progress().equals(OrderProgress.NEW))
+            .count();
+  }
+
+  /**
+   * The order that an operator means by its name, UETR, pay-out or reference.
+   *
+   * @throws TallystickException {@code order_ambiguous}
+   */
+  public Optional<Placed> called(Nostro nostro, String text) {
+    return search.called(text, order -> order.nostro().name().equals(nostro.name()));
+  }
+
+  /** Like {@link #called(Nostro, String)}, among the orders from all accounts. */
+  public Optional<Placed> called(String text) {
+    return search.called(text, order -> true);
+  }
+
+  /** Whether a bank's entry names an order. Costs no request if it does not. */
+  public boolean concerns(Nostro nostro, BankEntry entry) {
+    return !search.ofEntry(nostro, entry).orders().isEmpty();
+  }
+
+  /**
+   * The entry with the UETR of the order that it names. MT messages lack it, and it distinguishes
+   * the notices and lines of two orders with equal amounts.
+   */
+  public BankEntry withUetr(Nostro nostro, BankEntry entry) {
+    if (!entry.uetr().isEmpty()) {
+      return entry;
+    }
+    OrderSearch.Found found = search.ofEntry(nostro, entry);
+    return found.isNamed() && found.orders().size() == 1
+        ? entry.withUetr(found.orders().get(0).name().uetr())
+        : entry;
+  }
+
+  /**
+   * Decides what a new entry means for the order that it names; empty if it names none.
+   *
+   * @param isReturn whether it is a reversal or carries return information
+   * @param key of the entry, for the note
+   */
+  public Optional<OrderEntry> entry(Nostro nostro, BankEntry entry, boolean isReturn, String key) {
+    OrderSearch.Found found = search.ofEntry(nostro, entry);
+    if (found.orders().isEmpty()) {
+      return Optional.empty();
+    }
+    long signed = entry.side().signed(entry.amount());
+    if (found.orders().size() > 1) {
+      return Optional.of(
+          new OrderEntry("", false, List.of(), signed, "fits several orders", false));
+    }
+    Placed order = found.orders().get(0);
+    Optional<String> doubt = OrderSearch.doubt(nostro, entry, isReturn, order, found.isNamed());
+    if (doubt.isPresent()) {
+      String remark = doubt.get() + ": " + order.payOut();
+      return Optional.of(new OrderEntry(order.payOut(), false, List.of(), signed, remark, false));
+    }
+    Kind kind = entry.side() == Side.DEBIT ? Kind.DEBIT : Kind.CREDIT;
+    return Optional.of(entry(order, new OrderEvent(kind, entry.amount()), key));
+  }
+
+  private OrderEntry entry(Placed order, OrderEvent event, String key) {
+    Effect effect = OrderRules.decide(order.order().amount(), order.progress(), event);
+    return new OrderEntry(
+        order.payOut(),
+        effect.fits(),
+        rows.step(order, effect.next(), key),
+        effect.rest(),
+        effect.remark().isEmpty() ? "" : effect.remark() + ": " + order.payOut(),
+        effect.isAlarm());
+  }
+
+  /**
+   * States that an open item is an order's debit, or the credit of its return.
+   *
+   * @param amount of the item in minor units, negative for a debit
+   * @throws TallystickException {@code order_does_not_fit}
+   */
+  public OrderEntry match(Placed order, long amount, String key) {
+    OrderEvent event = new OrderEvent(amount < 0 ? Kind.MATCH : Kind.CREDIT, Math.abs(amount));
+    OrderEntry entry = entry(order, event, key);
+    if (!entry.isPlaced()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "order_does_not_fit",
+          entry.remark() + ". Book the item to the member or the network, or match two items");
+    }
+    return entry;
+  }
+
+  /**
+   * States that an entry was not the order's, such as a notice that no statement confirms. A refund
+   * stays with the member until two people confirm or reject the order.
+   *
+   * @param amount of the entry in minor units, negative for a debit
+   */
+  public OrderEntry undo(String payOut, long amount, String key) {
+    Kind kind = amount < 0 ? Kind.UNDO_DEBIT : Kind.UNDO_CREDIT;
+    return entry(find(payOut).orElseThrow(), OrderEvent.of(kind), key);
+  }
+
+  /** Records pacs.002 and pacs.004 in this book. */
+  public OrderAnswers answers() {
+    return new OrderAnswers(ledger, rows, search, this::find);
+  }
+}

@@ -1,0 +1,77 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.nostro.money.Approvals;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.OrderEvent;
+import io.tallystick.nostro.order.OrderEvent.Kind;
+import io.tallystick.nostro.order.OrderRules;
+import io.tallystick.nostro.order.OrderRules.Effect;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Ends orders that the bank's messages leave open. A second person approves each decision. It takes
+ * the order's next step, so it fails if the bank reports something before the approval.
+ */
+public final class OrderDecisions {
+  private final Ledger ledger;
+  private final MemberMoney money;
+
+  public OrderDecisions(MemberMoney money) {
+    this.ledger = money.ledger();
+    this.money = money;
+  }
+
+  /** States that the bank will not pay an order that it has not debited, and refunds it. */
+  public PaymentOutcome reject(Placed order, String who) {
+    return order.state() == OrderState.REJECTED
+        ? PaymentOutcome.DONE_BEFORE
+        : decide(order, Kind.REJECT, "rejected by " + who);
+  }
+
+  /** States that a debited order was paid, and takes back a refund that the bank never credited. */
+  public PaymentOutcome confirm(Placed order, String who) {
+    PaymentOutcome outcome =
+        order.state() == OrderState.EXECUTED
+            ? PaymentOutcome.DONE_BEFORE
+            : decide(order, Kind.CONFIRM, "confirmed by " + who);
+    new Debts(money).collect(List.of(order.order().payee().member()));
+    return outcome;
+  }
+
+  private PaymentOutcome decide(Placed order, Kind kind, String why) {
+    Effect effect =
+        OrderRules.decide(order.order().amount(), order.progress(), OrderEvent.of(kind));
+    if (!effect.fits()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "order_does_not_fit",
+          "the order " + order.payOut() + " stays as it is: " + effect.remark());
+    }
+    List<Posting> chain = new ArrayList<>(new OrderRows(money).step(order, effect.next(), why));
+    String key = "control/" + kind + '/' + order.payOut() + '/' + order.number();
+    chain.add(
+        Posting.of(new BankIds(money.program()).of(key), Codes.BANK_ORDER_STEP, money.approval()));
+    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
+    if (results.get(0).isWaiting()) {
+      return PaymentOutcome.WAITING;
+    }
+    if (!results.get(0).isSettled()) {
+      throw Approvals.refusal(
+          results, "the decision on " + order.payOut() + ": see bank order list");
+    }
+    return results.get(0).isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+  }
+}

@@ -1,0 +1,243 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.nostro.match.Hashes;
+import io.tallystick.nostro.match.Traces;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.OrderNote;
+import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.order.StepNote;
+import io.tallystick.nostro.orderbook.OrderJournal.Records;
+import io.tallystick.nostro.orderbook.OrderJournal.Request;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.projection.SettledBytes;
+import io.tallystick.protocol.Id;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The state of an {@link OrderJournal}. Of an old order that the bank has finished, it keeps only
+ * traces of the keys, unless it is whole.
+ */
+final class OrderIndex implements Projection.State {
+  private static final Set<Integer> CODES =
+      Set.of(
+          Codes.BANK_ORDER,
+          Codes.BANK_ORDER_REQUEST,
+          Codes.BANK_ORDER_STEP,
+          Codes.BANK_ORDER_WITHDRAWN,
+          Codes.BANK_ORDER_TURN);
+
+  private final boolean isWhole;
+  private final Map<String, Records> payOuts = new LinkedHashMap<>();
+  private final Map<Long, String> byNumber = new HashMap<>();
+  private final Map<String, Set<String>> byReference = new HashMap<>();
+  private final Map<String, Integer> turns = new TreeMap<>();
+  private Traces dropped = Traces.NONE;
+  private boolean needsReplay;
+
+  /**
+   * @param debited the account that the program's records debit
+   */
+  record Definition(String debited, boolean isWhole) implements Projection.Definition<OrderIndex> {
+    @Override
+    public String name() {
+      return (isWhole ? "all-orders-1/" : "recent-orders-1/") + debited;
+    }
+
+    /** Card clearing and the currency desk may share control. */
+    @Override
+    public Feed feed() {
+      return Feed.ofAccount(Ops.CONTROL)
+          .where(row -> CODES.contains(row.code()) && row.movement().debit().equals(debited));
+    }
+
+    @Override
+    public OrderIndex empty() {
+      return new OrderIndex(isWhole);
+    }
+
+    @Override
+    public OrderIndex read(DataInput in) throws IOException {
+      OrderIndex index = empty();
+      SettledBytes.readAll(in).forEach(index::apply);
+      for (int left = in.readInt(); left > 0; left--) {
+        index.turns.put(in.readUTF(), in.readInt());
+      }
+      index.dropped = Traces.read(in);
+      return index;
+    }
+  }
+
+  private OrderIndex(boolean isWhole) {
+    this.isWhole = isWhole;
+  }
+
+  @Override
+  public void write(DataOutput out) throws IOException {
+    SettledBytes.writeAll(
+        out,
+        payOuts.values().stream()
+            .flatMap(records -> records.rows.stream())
+            .sorted(Comparator.comparingLong(Settled::timestampNs))
+            .toList());
+    out.writeInt(turns.size());
+    for (Map.Entry<String, Integer> turn : turns.entrySet()) {
+      out.writeUTF(turn.getKey());
+      out.writeInt(turn.getValue());
+    }
+    dropped.write(out);
+  }
+
+  @Override
+  public void apply(Settled row) {
+    String payOut = payOut(row);
+    Records known = payOuts.get(payOut);
+    needsReplay |= known == null && dropped.mayHave(Hashes.of(payOut));
+    if (needsReplay) {
+      return;
+    }
+    Records records = known == null ? new Records(payOut) : known.copy();
+    payOuts.put(payOut, records);
+    records.rows.add(row);
+    switch (row.code()) {
+      case Codes.BANK_ORDER_STEP -> records.steps.add(row);
+      case Codes.BANK_ORDER_WITHDRAWN -> records.isWithdrawn = true;
+      case Codes.BANK_ORDER_TURN -> {
+        records.turn = Optional.of(row);
+        String nostro = records.requests.get(row.data().data128()).order().nostro().name();
+        turns.put(nostro, row.data().data32());
+      }
+      default -> request(records, row);
+    }
+  }
+
+  private static String payOut(Settled row) {
+    return switch (row.code()) {
+      case Codes.BANK_ORDER_STEP -> StepNote.read(row.note()).payOut();
+      case Codes.BANK_ORDER_WITHDRAWN -> OrderRows.withdrawn(row);
+      case Codes.BANK_ORDER_TURN -> row.note();
+      default -> OrderNote.read(row.note()).payOut();
+    };
+  }
+
+  private void request(Records records, Settled row) {
+    PaymentOrder order = OrderNote.read(row.note());
+    Id digest = row.data().data128();
+    Map<Id, Request> requests = records.requests;
+    OptionalLong earlierNs =
+        requests.containsKey(digest) ? requests.get(digest).approvedNs() : OptionalLong.empty();
+    OptionalLong approvedNs =
+        row.code() == Codes.BANK_ORDER ? OptionalLong.of(row.timestampNs()) : earlierNs;
+    requests.put(digest, new Request(order, row.timestampNs(), approvedNs));
+    byNumber.put(OrderName.of(digest).number(), order.payOut());
+    keys(order)
+        .forEach(
+            key ->
+                byReference.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(order.payOut()));
+  }
+
+  private static Stream<String> keys(PaymentOrder order) {
+    return Stream.of(order.reference(), order.endToEndId()).map(OrderIndex::key);
+  }
+
+  /** MT statements may repeat a reference in capitals. */
+  private static String key(String reference) {
+    return reference.strip().toUpperCase(Locale.ROOT);
+  }
+
+  @Override
+  public boolean needsReplay() {
+    return needsReplay;
+  }
+
+  @Override
+  public void shorten(long cursorNs) {
+    if (isWhole) {
+      return;
+    }
+    long beforeNs = cursorNs - BankBooks.KEPT.toNanos();
+    List<Records> old = payOuts.values().stream().filter(one -> isOver(one, beforeNs)).toList();
+    dropped = dropped.with(old.stream().flatMapToLong(OrderIndex::traces));
+    old.forEach(records -> payOuts.remove(records.payOut));
+    byNumber.values().retainAll(payOuts.keySet());
+    byReference.values().forEach(some -> some.retainAll(payOuts.keySet()));
+    byReference.values().removeIf(Set::isEmpty);
+  }
+
+  private static boolean isOver(Records records, long beforeNs) {
+    if (records.turn.isEmpty()
+        || records.steps.isEmpty()
+        || records.rows.get(records.rows.size() - 1).timestampNs() >= beforeNs) {
+      return false;
+    }
+    OrderProgress last =
+        StepNote.read(records.steps.get(records.steps.size() - 1).note()).progress();
+    return !last.awaitsDebit()
+        && !last.awaitsCredit()
+        && !last.isInDoubt()
+        && last.state() != OrderState.ORDERED;
+  }
+
+  private static LongStream traces(Records records) {
+    Stream<String> references =
+        records.requests.values().stream().flatMap(request -> keys(request.order()));
+    return LongStream.concat(
+        Stream.concat(Stream.of(records.payOut), references).mapToLong(Hashes::of),
+        records.requests.keySet().stream().mapToLong(digest -> OrderName.of(digest).number()));
+  }
+
+  List<Records> all() {
+    return List.copyOf(payOuts.values());
+  }
+
+  Optional<Records> find(String payOut) {
+    return Optional.ofNullable(payOuts.get(payOut));
+  }
+
+  Optional<String> numbered(long number) {
+    return Optional.ofNullable(byNumber.get(number));
+  }
+
+  List<String> withReference(String reference) {
+    return List.copyOf(byReference.getOrDefault(key(reference), Set.of()));
+  }
+
+  /** Whether a dropped order may have this number. */
+  boolean mayLack(long number) {
+    return dropped.mayHave(number);
+  }
+
+  /** Whether a dropped order may have this reference. */
+  boolean mayLack(String reference) {
+    return dropped.mayHave(Hashes.of(key(reference)));
+  }
+
+  boolean hasNoOrders() {
+    return payOuts.isEmpty() && turns.isEmpty();
+  }
+
+  int lastTurn(String nostro) {
+    return turns.getOrDefault(nostro, 0);
+  }
+}

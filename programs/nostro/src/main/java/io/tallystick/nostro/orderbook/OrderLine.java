@@ -1,0 +1,143 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.OrderNote;
+import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderRequests.Stage;
+import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.WaitingRow;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A payment order as lists show it.
+ *
+ * @param timeNs when its money moved; until then, when it was requested
+ * @param isOpen whether a person or the bank has yet to act
+ */
+public record OrderLine(
+    PaymentOrder order,
+    OrderName name,
+    String state,
+    long timeNs,
+    boolean isOpen,
+    long refunded,
+    String remark) {
+  /** State of an order whose request was declined or has expired. */
+  public static final String NOT_APPROVED = "not_approved";
+
+  /** All orders of some accounts, oldest first, and the open ones before the others. */
+  public static List<OrderLine> all(MemberMoney money, OrderBook book, List<Nostro> nostros) {
+    List<OrderLine> lines = new ArrayList<>(unpaid(money));
+    for (Nostro nostro : nostros) {
+      book.placed(nostro, 0, Long.MAX_VALUE).forEach(order -> lines.add(line(order)));
+    }
+    lines.sort(
+        Comparator.comparing((OrderLine line) -> !line.isOpen()).thenComparing(OrderLine::timeNs));
+    return lines;
+  }
+
+  /** Charges that the banks deducted from a returned payment. */
+  public long charges() {
+    return refunded == 0 ? 0 : order.amount() - refunded;
+  }
+
+  public String time() {
+    return Instant.ofEpochSecond(0, timeNs).truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /** The orders whose money has not moved, oldest first. */
+  public static List<OrderLine> unpaid(MemberMoney money) {
+    OrderRequests requests = new OrderRequests(money);
+    List<Unpaid> before = requests.unpaid();
+    if (before.stream().noneMatch(one -> one.stage() == Stage.AWAITING_APPROVAL)) {
+      return before.stream().map(OrderLine::line).toList();
+    }
+    Set<String> waiting =
+        money.ledger().awaitingApproval().stream()
+            .map(WaitingRow::note)
+            .collect(Collectors.toSet());
+    // Read again, so that an order which was approved or requested meanwhile does not look ended.
+    Set<Unpaid> earlier = Set.copyOf(before);
+    return requests.unpaid().stream()
+        .map(
+            one ->
+                one.stage() == Stage.AWAITING_APPROVAL
+                        && earlier.contains(one)
+                        && !waiting.contains(OrderNote.write(one.order()))
+                    ? notApproved(one)
+                    : line(one))
+        .toList();
+  }
+
+  private static OrderLine notApproved(Unpaid unpaid) {
+    return new OrderLine(
+        unpaid.order(),
+        unpaid.name(),
+        NOT_APPROVED,
+        unpaid.requestedNs(),
+        /* isOpen= */ true,
+        0,
+        "declined or expired: bank order withdraw ends it");
+  }
+
+  private static OrderLine line(Unpaid unpaid) {
+    String remark = "";
+    if (unpaid.stage() == Stage.APPROVED) {
+      remark = unpaid.isDue() ? "not paid yet" : "not paid in seven days: repeat the command";
+    }
+    return new OrderLine(
+        unpaid.order(),
+        unpaid.name(),
+        unpaid.stage().text(),
+        unpaid.requestedNs(),
+        unpaid.stage() != Stage.WITHDRAWN,
+        0,
+        remark);
+  }
+
+  private static OrderLine line(Placed placed) {
+    OrderProgress progress = placed.progress();
+    return new OrderLine(
+        placed.order(),
+        placed.name(),
+        progress.state().text(),
+        placed.orderedNs(),
+        progress.state() == OrderState.ORDERED || progress.isInDoubt(),
+        progress.refunded(),
+        remark(placed.order(), progress));
+  }
+
+  private static String remark(PaymentOrder order, OrderProgress progress) {
+    List<String> remarks = new ArrayList<>();
+    if (progress.isInDoubt()) {
+      remarks.add("rejected, but possibly paid: wait for the debit, or use bank order reject");
+    }
+    if (progress.refunded() > 0 && progress.refunded() < order.amount()) {
+      remarks.add("less " + amount(order, order.amount() - progress.refunded()) + " of charges");
+    }
+    if (progress.awaitsCredit()) {
+      remarks.add("refunded, but not yet credited by the bank");
+    } else if (progress.state() == OrderState.RETURNED && progress.refunded() == 0) {
+      remarks.add("in another currency: not refunded");
+    }
+    return String.join("; ", remarks);
+  }
+
+  public static String amount(PaymentOrder order, long minorUnits) {
+    return String.format(
+        Locale.ROOT, "%,." + order.scale() + "f", BigDecimal.valueOf(minorUnits, order.scale()));
+  }
+}

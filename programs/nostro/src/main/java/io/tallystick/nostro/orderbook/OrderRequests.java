@@ -1,0 +1,219 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
+import io.tallystick.nostro.money.Approvals;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderJournal.Records;
+import io.tallystick.nostro.orderbook.OrderJournal.Request;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Evidence;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Orders before their money moves. An order starts as a transfer of 0 whose note two people
+ * approve; then it is either paid or withdrawn. Not thread-safe.
+ */
+public final class OrderRequests {
+  /** Older approvals are not paid automatically; repeating the command still pays them. */
+  private static final Duration VALID = Duration.ofDays(7);
+
+  private static final long DAY_NS = Duration.ofDays(1).toNanos();
+
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final BankIds ids;
+  private final OrderRows rows;
+  private final OrderJournal journal;
+  private final ForgottenOrders forgotten;
+
+  /** Pay-outs whose first step is known to exist, although the journal lacks it. */
+  private final Set<String> paid = new HashSet<>();
+
+  /**
+   * A pay-out whose money has not moved.
+   *
+   * @param order as it was last requested
+   * @param isDue whether a server tries to pay it
+   */
+  public record Unpaid(
+      PaymentOrder order, OrderName name, Stage stage, long requestedNs, boolean isDue) {}
+
+  public enum Stage {
+    AWAITING_APPROVAL,
+    APPROVED,
+    WITHDRAWN;
+
+    /** As commands print it. */
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public OrderRequests(MemberMoney money) {
+    OrderBook orders = OrderBook.of(money);
+    this.ledger = money.ledger();
+    this.money = money;
+    this.ids = new BankIds(money.program());
+    this.rows = new OrderRows(money);
+    this.journal = orders.journal();
+    this.forgotten = orders.forgotten();
+  }
+
+  /**
+   * Requests approval of an order unless it is approved. Not required if {@code control} never had
+   * a policy.
+   *
+   * @return whether the money may move
+   */
+  public boolean isApproved(PaymentOrder order, Evidence evidence) {
+    if (Approvals.request(money, List.of(rows.order(order)), evidence)) {
+      return true;
+    }
+    Posting request = rows.request(order, ledger.newestNs() / DAY_NS);
+    List<RowResult> results = ledger.submit(List.of(request)).join();
+    if (!results.get(0).isSettled()) {
+      throw Approvals.refusal(results, "the payment order");
+    }
+    return false;
+  }
+
+  /**
+   * The rows that place an approved order, to be linked with its money. They fail if it was
+   * withdrawn, or if any order from its account was placed since this call.
+   *
+   * @param writer distinguishes two programs that place the same order
+   */
+  public List<Posting> placing(PaymentOrder order, long writer) {
+    journal.catchUp();
+    return List.of(
+        rows.turn(order, journal.lastTurn(order.nostro()) + 1, writer), rows.first(order));
+  }
+
+  public boolean isWithdrawn(String payOut) {
+    return ledger
+        .find(ids.state(payOut, 1))
+        .filter(first -> first.code() == Codes.BANK_ORDER_WITHDRAWN)
+        .isPresent();
+  }
+
+  /** Pay-outs whose money has not moved, oldest first; one for each amount that was requested. */
+  public List<Unpaid> unpaid() {
+    journal.catchUp();
+    long validFromNs = ledger.newestNs() - VALID.toNanos();
+    List<Unpaid> all = new ArrayList<>();
+    for (Records records : journal.all()) {
+      if (!isPaid(records)) {
+        Map<Long, List<Request>> byAmount =
+            records.requests.values().stream()
+                .collect(Collectors.groupingBy(request -> request.order().amount()));
+        byAmount.values().forEach(requests -> all.add(unpaid(records, requests, validFromNs)));
+      }
+    }
+    all.removeIf(one -> one.stage() == Stage.AWAITING_APPROVAL && one.requestedNs() < validFromNs);
+    if (!all.isEmpty() && forgotten.payOuts().read().isPresent()) {
+      all.removeIf(one -> forgotten.payOuts().isEnded(forgotten.terms(one.order())));
+    }
+    all.sort(Comparator.comparingLong(Unpaid::requestedNs));
+    return all;
+  }
+
+  private boolean isPaid(Records records) {
+    if (records.turn.isPresent() || paid.contains(records.payOut)) {
+      return true;
+    }
+    return records.isApproved()
+        && !records.isWithdrawn
+        && ledger.find(ids.state(records.payOut, 1)).isPresent()
+        && !isWithdrawn(records.payOut)
+        && paid.add(records.payOut);
+  }
+
+  private Unpaid unpaid(Records records, List<Request> requests, long validFromNs) {
+    Request last =
+        requests.stream().max(Comparator.comparingLong(Request::requestedNs)).orElseThrow();
+    Stage stage = last.approvedNs().isPresent() ? Stage.APPROVED : Stage.AWAITING_APPROVAL;
+    return new Unpaid(
+        last.order(),
+        OrderName.of(rows.digest(last.order())),
+        records.isWithdrawn ? Stage.WITHDRAWN : stage,
+        last.requestedNs(),
+        !records.isWithdrawn
+            && requests.stream()
+                .flatMapToLong(one -> one.approvedNs().stream())
+                .anyMatch(approvedNs -> approvedNs >= validFromNs));
+  }
+
+  /**
+   * The unpaid pay-out that an operator means by its name, key or reference.
+   *
+   * @throws TallystickException {@code order_not_found}, {@code order_ambiguous}
+   */
+  public String called(String text) {
+    List<String> payOuts =
+        unpaid().stream()
+            .filter(
+                one ->
+                    one.name().isNamedBy(text.toUpperCase(Locale.ROOT))
+                        || one.order().payOut().equals(text)
+                        || one.order().reference().equals(text))
+            .map(one -> one.order().payOut())
+            .distinct()
+            .toList();
+    if (payOuts.size() > 1) {
+      throw OrderSearch.ambiguous(text, payOuts);
+    }
+    if (payOuts.isEmpty()) {
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND,
+          "order_not_found",
+          "no unpaid order is named "
+              + text
+              + ": bank order list lists them. Once an order is sent, only the bank can stop it");
+    }
+    return payOuts.get(0);
+  }
+
+  /**
+   * Ends a pay-out whose money has not moved, for good.
+   *
+   * @throws TallystickException {@code order_sent}
+   */
+  public PaymentOutcome withdraw(String payOut, String who) {
+    return withdraw(payOut, who, List.of());
+  }
+
+  /** The same, linked to the program's own rows. */
+  public PaymentOutcome withdraw(String payOut, String who, List<Posting> following) {
+    List<Posting> chain = new ArrayList<>(following);
+    chain.add(0, rows.withdrawal(payOut, who));
+    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
+    RowResult result = results.get(0);
+    if (result.isSettled()) {
+      return result.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+    }
+    if (result.isTakenOtherwise()) {
+      throw TallystickException.of(
+          ErrorKind.CONFLICT,
+          "order_sent",
+          "the order " + payOut + " was just paid: only the bank can stop it now");
+    }
+    throw Approvals.refusal(results, "the withdrawal");
+  }
+}

@@ -1,0 +1,215 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.message.Amount;
+import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.OrderReturn;
+import io.tallystick.nostro.message.OriginalOrder;
+import io.tallystick.nostro.message.Side;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.table.Nostro;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the orders that a message may mean. An order's name and UETR identify it. Its reference
+ * counts only together with the amount, since several members may have used it.
+ */
+final class OrderSearch {
+  /** A word of the length of an order's name or UETR. */
+  private static final Pattern NAME_IN_TEXT =
+      Pattern.compile("(?<![0-9A-Za-z])([0-9A-Z]{16}|[-0-9A-Fa-f]{36})(?![0-9A-Za-z])");
+
+  private final OrderJournal journal;
+  private final Function<String, Optional<Placed>> find;
+  private volatile boolean isRead;
+
+  /**
+   * The orders that fit an entry.
+   *
+   * @param isNamed whether by their names rather than by reference and amount
+   */
+  record Found(List<Placed> orders, boolean isNamed) {}
+
+  OrderSearch(OrderJournal journal, Function<String, Optional<Placed>> find) {
+    this.journal = journal;
+    this.find = find;
+  }
+
+  void readAgain() {
+    isRead = false;
+  }
+
+  Found ofEntry(Nostro nostro, BankEntry entry) {
+    if (!isRead) {
+      journal.catchUp();
+      isRead = true;
+    }
+    if (journal.isEmpty()) {
+      return new Found(List.of(), false);
+    }
+    List<String> references = new ArrayList<>(entry.references());
+    references.add(entry.endToEndId());
+    List<String> names = new ArrayList<>(references);
+    names.add(entry.uetr());
+    names.addAll(entry.identifiers());
+    NAME_IN_TEXT.matcher(entry.text()).results().map(MatchResult::group).forEach(names::add);
+    List<Placed> named = named(names);
+    if (!named.isEmpty()) {
+      return new Found(named, true);
+    }
+    return new Found(
+        withReference(references).stream()
+            .filter(one -> one.order().nostro().name().equals(nostro.name()))
+            .filter(one -> fits(one, entry))
+            .toList(),
+        false);
+  }
+
+  private static boolean fits(Placed placed, BankEntry entry) {
+    PaymentOrder order = placed.order();
+    if (entry.side() == Side.DEBIT) {
+      // A UETR of this order would have named it.
+      return entry.amount() == order.amount()
+          && entry.uetr().isEmpty()
+          && !order.isContradictedBy(entry.counterparty());
+    }
+    boolean isRefund =
+        placed.progress().awaitsCredit() && entry.amount() == placed.progress().refunded();
+    return (isRefund || entry.amount() == order.amount())
+        && !order.isContradictedBy(entry.counterparty());
+  }
+
+  /** Why an entry must wait for a person although it fits only this order; empty if it need not. */
+  static Optional<String> doubt(
+      Nostro nostro, BankEntry entry, boolean isReturn, Placed placed, boolean isNamed) {
+    if (!placed.order().nostro().name().equals(nostro.name())) {
+      return Optional.of("names an order from another account");
+    }
+    if (entry.amount() == 0) {
+      return Optional.of("names an order, but moves nothing");
+    }
+    if (entry.side() == Side.CREDIT) {
+      // A member may pay in under the reference of a pay-out.
+      return isNamed || isReturn || placed.progress().awaitsCredit()
+          ? Optional.empty()
+          : Optional.of("pay-in, or the return of an order");
+    }
+    if (entry.isReversal()) {
+      return Optional.of("reverses a credit for an order");
+    }
+    return placed.order().isContradictedBy(entry.counterparty())
+        ? Optional.of("names an order, but another payee")
+        : Optional.empty();
+  }
+
+  /** The amounts that the order of a return may have had. */
+  static List<Amount> amounts(OrderReturn returned) {
+    return List.of(
+        new Amount(returned.amount(), returned.currency()),
+        new Amount(returned.amount() + returned.charges(), returned.currency()));
+  }
+
+  /**
+   * The orders that fit a pacs.002 or pacs.004.
+   *
+   * @param amounts tried if the message does not state the order's amount
+   */
+  List<Placed> ofAnswer(OriginalOrder original, List<Amount> amounts) {
+    journal.catchUp();
+    List<Placed> named = named(List.of(original.instruction(), original.uetr()));
+    if (!named.isEmpty()) {
+      return named;
+    }
+    if (hasName(original)) {
+      // The transaction names an order of someone else, whatever its group says.
+      return List.of();
+    }
+    List<Placed> byReference = withReference(List.of(original.endToEndId()));
+    List<Placed> byMessage = named(List.of(original.messageId()));
+    if (!byMessage.isEmpty() && !byReference.isEmpty() && !byReference.contains(byMessage.get(0))) {
+      List<Placed> both = new ArrayList<>(byMessage);
+      both.addAll(byReference);
+      return both;
+    }
+    if (!byMessage.isEmpty()) {
+      return byMessage;
+    }
+    List<Amount> stated = original.amount().map(List::of).orElse(amounts);
+    return byReference.stream()
+        .filter(
+            one ->
+                stated.contains(new Amount(one.order().amount(), one.order().payee().currency())))
+        .toList();
+  }
+
+  /** The orders with the reference of an answer that names no order, whatever their amounts. */
+  List<Placed> withReferenceOf(OriginalOrder original) {
+    return hasName(original) ? List.of() : withReference(List.of(original.endToEndId()));
+  }
+
+  private static boolean hasName(OriginalOrder original) {
+    return !original.uetr().isEmpty() || OrderName.number(original.instruction()).isPresent();
+  }
+
+  Optional<Placed> called(String text, Predicate<PaymentOrder> isEligible) {
+    journal.catchUp();
+    List<Placed> orders = named(List.of(text));
+    if (orders.isEmpty()) {
+      orders = find.apply(text).map(List::of).orElseGet(() -> withReference(List.of(text)));
+    }
+    orders = orders.stream().filter(one -> isEligible.test(one.order())).toList();
+    if (orders.size() > 1) {
+      throw ambiguous(text, orders.stream().map(Placed::payOut).toList());
+    }
+    return orders.stream().findFirst();
+  }
+
+  static TallystickException ambiguous(String text, Collection<String> payOuts) {
+    return TallystickException.of(
+        ErrorKind.CONFLICT,
+        "order_ambiguous",
+        "several orders have the reference "
+            + text
+            + ": name one of "
+            + String.join(", ", payOuts));
+  }
+
+  private List<Placed> named(List<String> names) {
+    Map<String, Placed> orders = new LinkedHashMap<>();
+    for (String text : names) {
+      String name = text.toUpperCase(Locale.ROOT);
+      OrderName.number(name)
+          .ifPresent(
+              number ->
+                  journal
+                      .numbered(number)
+                      .filter(payOut -> !orders.containsKey(payOut))
+                      .flatMap(find)
+                      .filter(order -> order.name().isNamedBy(name))
+                      .ifPresent(order -> orders.put(order.payOut(), order)));
+    }
+    return List.copyOf(orders.values());
+  }
+
+  private List<Placed> withReference(List<String> references) {
+    return references.stream()
+        .filter(reference -> !reference.isEmpty())
+        .flatMap(reference -> journal.withReference(reference).stream())
+        .distinct()
+        .flatMap(payOut -> find.apply(payOut).stream())
+        .toList();
+  }
+}

@@ -1,0 +1,110 @@
+package io.tallystick.nostro.reconcile;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.Balances;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.money.BankAccounts;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.register.Registers;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Ledger;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The cash at a settlement bank: the one figure that members' shares and all orders use. It is the
+ * bank's balance and the manual pay-ins that the bank has yet to report, less credits in suspense,
+ * credits of later value dates and orders under way. Not thread-safe.
+ */
+public final class NostroFunds {
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final Registers registers;
+
+  /**
+   * @param held minor units, including {@code suspense}
+   * @param suspense credits that may be a stranger's; unidentified debits do not offset them
+   * @param forward credits of later value dates, which {@code held} excludes
+   * @param typed the manual pay-ins in {@code held} that are matched with no credit
+   */
+  private record Funds(long held, long suspense, long forward, long typed) {
+    /** What {@code held} may count twice: as a manual pay-in, and as another credit in suspense. */
+    long doubtfulBeside(long credit) {
+      return Math.min(typed, Math.max(0, suspense - credit));
+    }
+  }
+
+  public NostroFunds(MemberMoney money) {
+    this.ledger = money.ledger();
+    this.money = money;
+    this.registers = new Registers(money);
+  }
+
+  /** Minor units that pay-outs can draw on now; negative if the account is overdrawn. */
+  public long cash(Nostro nostro, BankTables tables) {
+    Funds funds = read(nostro, tables);
+    return funds.held - funds.suspense;
+  }
+
+  /**
+   * Refuses an order above the {@link #cash}. Only the return of a credit may draw on suspense.
+   *
+   * @param order with the account's current row
+   * @throws TallystickException {@code nostro_short}
+   */
+  public void require(PaymentOrder order, BankTables tables) {
+    Nostro nostro = order.nostro();
+    Funds funds = read(nostro, tables);
+    long suspense = order.isToPayer() ? funds.doubtfulBeside(order.amount()) : funds.suspense;
+    if (funds.held - suspense < order.amount()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "nostro_short",
+          "the nostro account %s holds only %s %s after the orders under way%s%s: fund it, or load the"
+                  .formatted(
+                      nostro.name(),
+                      BigDecimal.valueOf(funds.held - suspense, order.scale()).toPlainString(),
+                      nostro.currency(),
+                      suspense == 0 ? "" : " and without credits in suspense",
+                      funds.forward == 0 ? "" : " and without credits of a later value date")
+              + " bank's latest statement");
+    }
+  }
+
+  private Funds read(Nostro nostro, BankTables tables) {
+    BankLedger books = new BankLedger(money, nostro, tables, registers);
+    List<Typed> typed = books.typedPayIns(ledger.newestNs());
+    // Read as of one time, or a debit that is booked meanwhile would count twice or never.
+    long atNs = books.register().catchUp().readToNs();
+    BankAccounts accounts = new BankAccounts(money.program());
+    String bank = accounts.bank(nostro);
+    Map<String, Balances> balances = ledger.balances(List.of(bank, accounts.forward(nostro)), atNs);
+    long forward = balances.get(accounts.forward(nostro)).net();
+    long held = nostro.openingBalance() + balances.get(bank).net() - forward;
+    for (Placed placed : OrderBook.of(money).placed(nostro, 0, Long.MAX_VALUE)) {
+      OrderProgress progress = placed.progressAt(atNs);
+      held += progress.awaitsDebit() ? progress.unbooked(placed.order().amount()) : 0;
+    }
+    long unmatched =
+        typed.stream()
+            .filter(one -> !books.register().isMatched(one))
+            .mapToLong(Typed::amount)
+            .sum();
+    long suspense =
+        books.register().books().payments().stream()
+            .filter(one -> one.place() == Place.SUSPENSE && !one.placement().isForward())
+            .mapToLong(BankPayment::amount)
+            .filter(amount -> amount > 0)
+            .sum();
+    return new Funds(held + unmatched, suspense, forward, unmatched);
+  }
+}

@@ -1,0 +1,203 @@
+package io.tallystick.nostro.register;
+
+import io.tallystick.base.Checks;
+import io.tallystick.client.UserData;
+import io.tallystick.nostro.money.BankAccounts;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.WaitingRow;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.protocol.Id;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The one check that keeps a payment from being credited both as a manual pay-in and from the
+ * bank's report. Credits of one member and amount count as the same payment.
+ *
+ * <p>The last approval of a request runs no program code, so the ledger enforces the check:
+ *
+ * <ol>
+ *   <li>A request that would credit a member is {@linkplain #announce announced} first, and reads
+ *       the other announcements only then. Of two requests, at least one sees the other.
+ *   <li>A credit that sees an unsettled request from the other side {@linkplain #supersede takes an
+ *       id} of that request's chain. Whichever chain settles first, the other fails.
+ * </ol>
+ *
+ * <p>All answers are as of one moment, until {@link #readAgain}. Not thread-safe.
+ */
+public final class DuplicateCredits {
+  /** A request waits for at most 30 days, and a repeat announces it again once a day. */
+  private static final long ANNOUNCED_NS = Duration.ofDays(31).toNanos();
+
+  private final Ledger ledger;
+  private final MemberMoney money;
+  private final Nostro nostro;
+  private final Predicate<Typed> isUnmatched;
+  private final Movement none;
+  private final KeptTransfers announcements;
+
+  /** By amount, so that the cost of a statement's line does not grow with their number. */
+  private final Map<Long, List<Typed>> booked = new HashMap<>();
+
+  private final Map<Long, List<CreditRequest>> announced = new HashMap<>();
+  private long readToNs;
+  private boolean isRead;
+
+  public DuplicateCredits(MemberMoney money, Nostro nostro, Predicate<Typed> isUnmatched) {
+    this.ledger = money.ledger();
+    this.money = money;
+    this.nostro = nostro;
+    this.isUnmatched = isUnmatched;
+    BankAccounts accounts = new BankAccounts(money.program());
+    this.none =
+        new Movement(
+            accounts.world(nostro), accounts.suspense(nostro.currency()), 0, nostro.currency());
+    this.announcements =
+        new KeptTransfers(
+            ledger,
+            "credit-requests-1/" + money.program() + '/' + nostro.currency() + '/' + nostro.name(),
+            Feed.ofAccount(none.credit())
+                .where(row -> row.code() == Codes.BANK_REFERENCE && row.movement().equals(none)),
+            DuplicateCredits::recent);
+  }
+
+  private static List<Settled> recent(List<Settled> all) {
+    return all.stream()
+        .filter(row -> row.timestampNs() >= all.get(all.size() - 1).timestampNs() - ANNOUNCED_NS)
+        .toList();
+  }
+
+  /** Makes the next query read what has settled since. */
+  public void readAgain() {
+    isRead = false;
+  }
+
+  private void read() {
+    long nowNs = isRead ? readToNs : ledger.newestNs();
+    isRead = true;
+    if (nowNs <= readToNs) {
+      return;
+    }
+    for (Typed payIn : money.typedPayIns(nostro, readToNs + 1, nowNs)) {
+      booked.computeIfAbsent(payIn.amount(), any -> new ArrayList<>()).add(payIn);
+    }
+    for (Settled row : announcements.between(Math.max(readToNs + 1, nowNs - ANNOUNCED_NS), nowNs)) {
+      CreditRequest request = CreditRequest.read(row);
+      announced.computeIfAbsent(request.amount(), any -> new ArrayList<>()).add(request);
+    }
+    readToNs = nowNs;
+  }
+
+  /** Records a request before it is made. */
+  public void announce(CreditRequest request) {
+    ledger.open(new BankAccounts(money.program()).of(nostro));
+    long day = ledger.newestNs() / Duration.ofDays(1).toNanos();
+    Posting row = request.row(new BankIds(money.program()), none, nostro, day);
+    Checks.that(
+        ledger.submit(List.of(row)).join().get(0).isSettled(), "a request is recorded once");
+    readAgain();
+  }
+
+  /**
+   * The manual pay-ins that a credit of this amount may repeat, booked ones first. A declined or
+   * expired request is none of them. A booked one counts until it is matched or cancelled, since
+   * its money may arrive at any time.
+   */
+  public List<ManualPayIn> manualPayIns(Predicate<String> members, long amount) {
+    read();
+    List<ManualPayIn> all = new ArrayList<>();
+    booked.getOrDefault(amount, List.of()).stream()
+        .filter(one -> members.test(one.member()) && isUnmatched.test(one))
+        .forEach(one -> all.add(new ManualPayIn(one.member(), one.reference(), false)));
+    List<CreditRequest> requests =
+        unsettled(amount, one -> one.isPayIn() && members.test(one.member()));
+    List<WaitingRow> waiting = requests.isEmpty() ? List.of() : ledger.awaitingApproval();
+    requests.stream()
+        .filter(one -> waiting.stream().anyMatch(row -> credits(row, one) && isNamed(row, one)))
+        .forEach(one -> all.add(new ManualPayIn(one.member(), one.reference(), true)));
+    return all;
+  }
+
+  /** Whether a request to credit one of the bank's entries waits that a pay-in would repeat. */
+  public boolean isAwaitingDecision(CreditRequest payIn) {
+    return ledger.awaitingApproval().stream()
+        .filter(row -> credits(row, payIn))
+        .anyMatch(row -> row.code() == Codes.BANK_MONEY || row.note().startsWith("bank:"));
+  }
+
+  private boolean credits(WaitingRow row, CreditRequest request) {
+    return row.amount() == request.amount()
+        && row.credit().equals(money.account(request.member(), nostro));
+  }
+
+  private static boolean isNamed(WaitingRow row, CreditRequest payIn) {
+    return row.note().startsWith(Typed.PAY_IN + ' ' + payIn.reference() + " by ");
+  }
+
+  /**
+   * Rows for the chain of a credit that end the requests which it duplicates. Those that do not
+   * wait are ended too, since they may be about to.
+   *
+   * @param by an id in the credit's chain
+   */
+  public List<Posting> supersede(
+      String member, long amount, Predicate<CreditRequest> which, Id by) {
+    List<CreditRequest> ended = unsettled(amount, which.and(one -> one.member().equals(member)));
+    if (!ended.isEmpty()) {
+      // A load has many credits in one chain, and an id can be taken only once.
+      announced.get(amount).removeAll(ended);
+    }
+    return ended.stream()
+        .map(
+            request ->
+                Posting.of(id(request), Codes.BANK_SUPERSEDED, none)
+                    .with(new UserData(by, amount, 0))
+                    .with(
+                        request.isPayIn()
+                            ? "the bank's report replaces the pay-in " + request.reference()
+                            : "a manual pay-in replaces a decision on an open item"))
+        .toList();
+  }
+
+  private List<CreditRequest> unsettled(long amount, Predicate<CreditRequest> which) {
+    read();
+    List<CreditRequest> requests =
+        announced.getOrDefault(amount, List.of()).stream().filter(which).distinct().toList();
+    if (requests.isEmpty()) {
+      return requests;
+    }
+    Iterator<Lookup> found = ledger.findAll(requests.stream().map(this::id).toList()).iterator();
+    List<CreditRequest> unsettled = new ArrayList<>();
+    for (CreditRequest request : requests) {
+      Lookup lookup = found.next();
+      // One that has settled since is not among the booked ones yet. Its id fails the rival's
+      // chain.
+      if (!lookup.isRefused()
+          && lookup.transfer().filter(row -> row.timestampNs() <= readToNs).isEmpty()) {
+        unsettled.add(request);
+      }
+    }
+    return unsettled;
+  }
+
+  private Id id(CreditRequest request) {
+    return request.isPayIn()
+        ? money.payInId(request.member(), nostro.currency(), request.reference())
+        : request.decision();
+  }
+}

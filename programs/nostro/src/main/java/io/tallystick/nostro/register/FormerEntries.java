@@ -1,0 +1,270 @@
+package io.tallystick.nostro.register;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.BooksReader;
+import io.tallystick.nostro.match.BooksWriter;
+import io.tallystick.nostro.match.Hashes;
+import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.Payer;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.ReferenceSet;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.match.Statement;
+import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.message.ReportKind;
+import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.register.EntryNote.Purpose;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Settled;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+
+/**
+ * Reads the entries, statements and decisions of releases that identified a payment by its
+ * reference. Their statements do not list their lines: a line belongs to the next statement that
+ * was recorded for its day.
+ */
+public final class FormerEntries {
+  private static final String ASSIGNED = "assigned to ";
+
+  private final Ledger ledger;
+  private final BankIds ids;
+  private final String bank;
+  private final NostroBooks books;
+  private final UnaryOperator<Payer> payers;
+  private final Map<LocalDate, List<BankPayment>> linesByDay = new TreeMap<>();
+
+  /** Batches by the keys of their details, which are booked after them. */
+  private final Map<String, BankPayment> batches = new TreeMap<>();
+
+  private final Set<BankPayment> open = new LinkedHashSet<>();
+
+  /** Pay-ins that are not reversed, by member and amount. */
+  private final Map<String, Deque<BankPayment>> payIns = new TreeMap<>();
+
+  FormerEntries(
+      Ledger ledger, BankIds ids, String bank, NostroBooks books, UnaryOperator<Payer> payers) {
+    this.ledger = ledger;
+    this.ids = ids;
+    this.bank = bank;
+    this.books = books;
+    this.payers = payers;
+  }
+
+  boolean wasOpen(BankPayment payment) {
+    return open.contains(payment);
+  }
+
+  BankPayment entry(Settled row, JsonNode note) {
+    Purpose purpose = Purpose.valueOf(note.path("purpose").asText());
+    String key = note.path("entry").asText();
+    String subject = note.path("subject").asText();
+    LocalDate reported = Notes.date(note, "reported").orElseThrow();
+    BankPayment payment =
+        new BankPayment(
+            key,
+            report(row, note, purpose),
+            placement(purpose, subject),
+            reported,
+            row.timestampNs());
+    books.add(payment);
+    if (batches.containsKey(key)) {
+      batches.get(key).addPart(payment);
+    } else if (payment.first().source() == Source.STATEMENT) {
+      linesByDay.computeIfAbsent(reported, day -> new ArrayList<>()).add(payment);
+    }
+    String payIn = subject + '/' + Math.abs(payment.amount());
+    switch (purpose) {
+      case OPEN, PERHAPS_TYPED -> open.add(payment);
+      case BATCH -> findDetails(payment);
+      case PAY_IN -> payIns.computeIfAbsent(payIn, one -> new ArrayDeque<>(1)).add(payment);
+      case PAY_IN_TAKEN_BACK -> reverse(payIns.getOrDefault(payIn, new ArrayDeque<>()), payment);
+      default -> {}
+    }
+    return payment;
+  }
+
+  private static void reverse(Deque<BankPayment> credits, BankPayment reversal) {
+    credits.stream()
+        .filter(credit -> credit.sharesReference(reversal.first()))
+        .findFirst()
+        .or(() -> Optional.ofNullable(credits.peekLast()))
+        .ifPresent(
+            credit -> {
+              credits.remove(credit);
+              credit.move(
+                  new Placement(
+                      Place.CLOSED, "", "pay-in of " + credit.placement().subject(), false),
+                  0);
+            });
+  }
+
+  private void findDetails(BankPayment batch) {
+    Optional<Settled> part = ledger.find(ids.part(batch.key(), 0));
+    for (int number = 1; part.isPresent(); number++) {
+      batches.put(part.get().note(), batch);
+      books.payment(part.get().note()).ifPresent(batch::addPart);
+      part = ledger.find(ids.part(batch.key(), number));
+    }
+  }
+
+  /** Account and BIC are left out: they may be those of the payer's bank. */
+  private Report report(Settled row, JsonNode note, Purpose purpose) {
+    long amount = purpose == Purpose.BATCH ? row.data().data64() : row.movement().amount();
+    boolean isOfMember =
+        purpose == Purpose.PAY_IN
+            || purpose == Purpose.PERHAPS_TYPED
+            || purpose == Purpose.PAY_IN_TAKEN_BACK;
+    Payer payer =
+        new Payer(
+            0, 0, note.path("name").asText(), isOfMember ? note.path("subject").asText() : "");
+    return new Report(
+        ReportKind.numbered(row.data().data32()) == ReportKind.STATEMENT
+            ? Source.STATEMENT
+            : Source.NOTICE,
+        row.movement().credit().equals(bank) ? amount : -amount,
+        Report.UNDATED,
+        Report.day(Notes.date(note, "value_date").or(() -> lineDay(row, note))),
+        Report.day(Notes.date(note, "reported")),
+        new ReferenceSet(
+            Hashes.of(note.path("bank_reference").asText()),
+            Hashes.of(note.path("uetr").asText()),
+            LongStream.empty()),
+        purpose == Purpose.BATCH ? Payer.SEVERAL : payers.apply(payer),
+        purpose == Purpose.PAY_IN_TAKEN_BACK,
+        0);
+  }
+
+  private static Optional<LocalDate> lineDay(Settled row, JsonNode note) {
+    return Notes.date(note, "reported")
+        .filter(day -> ReportKind.numbered(row.data().data32()) == ReportKind.STATEMENT);
+  }
+
+  private static Placement placement(Purpose purpose, String subject) {
+    return switch (purpose) {
+      case PAY_IN -> Placement.of(Place.PAID_IN, subject);
+      case ORDER_EXECUTED, ORDER_RETURNED -> Placement.of(Place.ORDER, subject);
+      case PAY_IN_TAKEN_BACK ->
+          new Placement(Place.CLOSED, "", "pay-in reversed: " + subject, false);
+      case BATCH -> Placement.of(Place.BATCH, "");
+      default -> Placement.of(Place.SUSPENSE, subject);
+    };
+  }
+
+  /**
+   * A row with a day pairs a notice with a line; other rows of its code only record a reference.
+   */
+  void pair(Settled row) {
+    if (row.data().data64() == 0 || batches.containsKey(row.note())) {
+      return;
+    }
+    books
+        .payment(row.note())
+        .filter(payment -> payment.first().source() == Source.NOTICE)
+        .ifPresent(
+            notice -> {
+              LocalDate day = LocalDate.ofEpochDay(row.data().data64());
+              notice.add(Report.of(Source.STATEMENT, notice.amount(), day, notice.first().payer()));
+              linesByDay.computeIfAbsent(day, one -> new ArrayList<>()).add(notice);
+            });
+  }
+
+  void statement(Settled row) {
+    List<BankPayment> lines =
+        Optional.ofNullable(linesByDay.remove(head(row, 0).closed())).orElse(List.of());
+    Statement statement = books.add(head(row, lines.size()), List.of(), row.timestampNs());
+    lines.forEach(statement::add);
+  }
+
+  /** The note is {@code OPENED OPENING CLOSED CLOSING NAME}. */
+  public static StatementHead head(Settled row, int lines) {
+    String[] words = row.note().split(" ", 5);
+    LocalDate opened = LocalDate.parse(words[0]);
+    LocalDate closed = LocalDate.parse(words[2]);
+    return new StatementHead(
+        words[4],
+        0,
+        opened.isAfter(closed) ? closed : opened,
+        Long.parseLong(words[1]),
+        closed,
+        Long.parseLong(words[3]),
+        lines,
+        0,
+        0);
+  }
+
+  /**
+   * Applies a transfer if it ended an open item. Returns the manual pay-in or draw that it names.
+   */
+  Optional<String> decision(Settled row) {
+    if (row.code() != Codes.BANK_ASSIGNED) {
+      return Optional.empty();
+    }
+    EndNote note = EndNote.read(row.note());
+    Optional<BankPayment> item = books.payment(note.entry()).filter(one -> one.moves() == 0);
+    if (item.isEmpty()) {
+      return Optional.empty();
+    }
+    if (note.why().startsWith(ASSIGNED)) {
+      String member = note.why().substring(ASSIGNED.length()).split(" ", 2)[0];
+      item.get().move(Placement.of(Place.ASSIGNED, member), 1);
+      return Optional.empty();
+    }
+    String typed = KeyedIds.hex(row.data().data128());
+    item.get().move(ManualPayIn.placement(typed, item.get().placement().subject()), 1);
+    return Optional.of(typed);
+  }
+
+  /** Removes payments that the books have dropped. */
+  void forget(Set<BankPayment> dropped) {
+    open.removeIf(dropped::contains);
+    batches.values().removeIf(dropped::contains);
+    linesByDay.values().forEach(lines -> lines.removeIf(dropped::contains));
+    payIns.values().forEach(credits -> credits.removeIf(dropped::contains));
+    payIns.values().removeIf(Deque::isEmpty);
+  }
+
+  /** Writes what later rows depend on, after the books. */
+  void write(BooksWriter to) throws IOException {
+    to.payments(open);
+    to.texts(linesByDay.keySet().stream().map(LocalDate::toString).toList());
+    for (List<BankPayment> lines : linesByDay.values()) {
+      to.payments(lines);
+    }
+    to.texts(batches.keySet());
+    to.payments(batches.values());
+    to.texts(payIns.keySet());
+    for (Deque<BankPayment> credits : payIns.values()) {
+      to.payments(credits);
+    }
+  }
+
+  void read(BooksReader from) throws IOException {
+    open.addAll(from.payments());
+    for (String day : from.texts()) {
+      linesByDay.put(LocalDate.parse(day), new ArrayList<>(from.payments()));
+    }
+    Iterator<String> details = from.texts().iterator();
+    from.payments().forEach(batch -> batches.put(details.next(), batch));
+    for (String payIn : from.texts()) {
+      payIns.put(payIn, new ArrayDeque<>(from.payments()));
+    }
+  }
+}
