@@ -302,13 +302,18 @@ public final class ApiClient {
   }
 
   private BinaryResults postRecords(String type, byte[] records, int length) {
-    Map<String, String> headers = Map.of("Content-Type", type, "Accept", BinaryResults.ACCEPT);
+    HttpResponse<byte[]> response = postRecords(type, BinaryResults.ACCEPT, records, length);
+    return Outcomes.afterSubmission(() -> BinaryResults.parse(response.body()));
+  }
+
+  HttpResponse<byte[]> postRecords(String type, String accept, byte[] records, int length) {
+    Map<String, String> headers = Map.of("Content-Type", type, "Accept", accept);
     HttpResponse<byte[]> response =
         send(new Request("POST", "/v1/transfers", headers, records, length), true);
     if (response.statusCode() == ACCEPTED) {
       throw waits();
     }
-    return Outcomes.afterSubmission(() -> BinaryResults.parse(response.body()));
+    return response;
   }
 
   /** The error if results were requested while transfers wait for approvals. */

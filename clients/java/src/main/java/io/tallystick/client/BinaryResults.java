@@ -1,8 +1,12 @@
 package io.tallystick.client;
 
 import io.tallystick.base.Checks;
+import io.tallystick.protocol.TransferResult;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The rows of a binary body that were not created, in row order. One row is 16 bytes,
@@ -28,6 +32,17 @@ public final class BinaryResults {
     Checks.that(
         bytes.length % ROW_BYTES == 0, "a binary answer is rows of " + ROW_BYTES + " bytes");
     return new BinaryResults(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+  }
+
+  /** One result per row of the request; those of created rows have no timestamp. */
+  List<RowResult> ofAllRows(int rowsSent) {
+    List<RowResult> results =
+        new ArrayList<>(Collections.nCopies(rowsSent, RowResult.of(RowResult.CREATED)));
+    for (int i = 0; i < count(); i++) {
+      String name = TransferResult.of(result(i)).wireName();
+      results.set(row(i), new RowResult(name, timestamp(i), Transfer.NO_AMOUNT, ""));
+    }
+    return results;
   }
 
   /** Number of rows that were not created. */

@@ -220,12 +220,12 @@ public final class LedgerClient implements AutoCloseable {
   }
 
   /**
-   * Submits a long list without waiting, as binary records if possible, which is cheapest for
-   * client and server. Results are returned as the ledger gives them: for a chain that settled
-   * before, the first row has {@code exists}, and the others may have {@code linked_event_failed}.
+   * Submits a list as {@link #submitAsync} does, but as binary records if possible, which is
+   * cheapest for client and server. The results have timestamps and amounts, but no {@link
+   * RowResult#firstResult}; all are {@code waiting} if approvals are required.
    */
   public CompletableFuture<List<RowResult>> submitBulk(List<Transfer> transfers) {
-    return CompletableFuture.supplyAsync(() -> records.submitTimed(transfers), senders);
+    return CompletableFuture.supplyAsync(() -> records.submitDetailed(transfers), senders);
   }
 
   /**

@@ -3,8 +3,10 @@ package io.tallystick.client;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.member.ValueKind;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Transfers as records, followed by their names and notes if there are any (docs/reference/http.md,
@@ -66,12 +68,18 @@ final class RecordsBody {
     length = end;
   }
 
-  /** Sends it in the required format. */
-  BinaryResults send(ApiClient api) {
-    if (length == at(rows)) {
-      byte[] records = Arrays.copyOfRange(bytes, HEAD_BYTES, length);
-      return api.postRecords(records, records.length);
-    }
-    return api.postAnnotatedRecords(bytes, length);
+  /**
+   * Sends it in the required format, and returns one result per row.
+   *
+   * @param accept the types of results that are requested
+   */
+  List<RowResult> send(ApiClient api, String accept) {
+    boolean hasTexts = length > at(rows);
+    byte[] body = hasTexts ? bytes : Arrays.copyOfRange(bytes, HEAD_BYTES, length);
+    HttpResponse<byte[]> response =
+        hasTexts
+            ? api.postRecords(ApiClient.ANNOTATED_TYPE, accept, body, length)
+            : api.postRecords(ApiClient.TRANSFERS_TYPE, accept, body, body.length);
+    return Outcomes.afterSubmission(() -> DetailedResults.of(response, rows));
   }
 }

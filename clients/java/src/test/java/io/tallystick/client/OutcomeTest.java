@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.ScriptedServer;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.TransferResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
@@ -137,8 +139,35 @@ class OutcomeTest {
           .extracting(e -> ((TallystickException) e.getCause()).kind().name())
           .isEqualTo("OUTCOME_UNKNOWN");
       assertThat(server.requests())
-          .containsExactly("POST /v1/transfers HTTP/1.1", "GET /v1/transfers/t-0 HTTP/1.1");
+          .containsExactly("POST /v1/transfers HTTP/1.1", "POST /v1/transfers/lookup HTTP/1.1");
     }
+  }
+
+  @Test
+  void timesAndAmountsAreLookedUpIfTheServerReturnsTheShortForm() throws IOException {
+    String stored =
+        """
+        {"results":[{"transfer":{"id":"1","amount":"5","timestamp":"700"}},
+                    {"transfer":{"id":"3","amount":"4","timestamp":"702"}}]}""";
+    try (ScriptedServer server =
+            new ScriptedServer(answer(200, BinaryResults.CONTENT_TYPE, ""), json(200, stored));
+        LedgerClient client = client(server)) {
+      Transfer balancing = payment(3).toBuilder().flag(TransferFlag.BALANCING_DEBIT).build();
+      assertThat(client.submitBulk(List.of(payment(1), payment(2), balancing)).join())
+          .containsExactly(
+              new RowResult("created", 700, Transfer.NO_AMOUNT, ""),
+              new RowResult("created", 701, Transfer.NO_AMOUNT, ""),
+              new RowResult("created", 702, 4, ""));
+      assertThat(server.seen().get(1).body()).isEqualTo("{\"ids\":[\"t-1\",\"t-3\"]}");
+    }
+  }
+
+  @Test
+  void aResultThatANewerServerAddsEqualsNoConstant() {
+    RowResult newer = RowResult.of("pending_transfer_frozen");
+    assertThat(newer.known()).isEmpty();
+    assertThat(newer.isAnyOf(EnumSet.allOf(TransferResult.class))).isFalse();
+    assertThat(newer.isSettled() || newer.isBurnt()).isFalse();
   }
 
   @Test

@@ -1065,7 +1065,9 @@ paths:
         otherwise the response names the refused row (422 policy_refused). A single transfer from a guarded account, or
         such a chain, may return 202: it is waiting for approvals (docs/reference/policies.md). JSON responses contain
         every row, in order. The binary form accepts the 128-byte records of docs/reference/http.md, with or without
-        notes, and only returns rows with a result other than `created`.
+        notes, and only returns rows with a result other than `created`. With `Accept:
+        application/vnd.tallystick.detailed-results`, it also returns every row's timestamp and the amounts of posts and
+        balancing transfers.
       parameters:
         - name: balances
           in: query
@@ -1117,6 +1119,8 @@ paths:
                   value:
                     - {id: t-1, result: created, timestamp: '1790000000000000004'}
             application/vnd.tallystick.results:
+              schema: {type: string, format: binary}
+            application/vnd.tallystick.detailed-results:
               schema: {type: string, format: binary}
         '202':
           description: The transfer or chain is waiting for approvals. This also applies to binary requests.

@@ -47,11 +47,6 @@ final class Connection extends ForwardingLedger {
     return write(() -> super.submit(rows));
   }
 
-  @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
-    return write(() -> super.submitForAmounts(rows));
-  }
-
   private <T> T write(Supplier<T> request) {
     if (!isDead && writesLeft-- > 0) {
       return request.get();

@@ -51,8 +51,10 @@ enum Defect {
       if (row.code() == Codes.FX_DEFAULT_RECORD && row.note().startsWith("suspended ")) {
         String account = row.note().split(" ", -1)[1] + ":CHF";
         Movement money = new Movement("pay:" + account, "ext:" + account, 1, "CHF");
-        ledger.submitForAmounts(
-            List.of(Posting.of(new KeyedIds("defect").of(account), Codes.QUEUE_PAY_OUT, money)));
+        ledger
+            .submit(
+                List.of(Posting.of(new KeyedIds("defect").of(account), Codes.QUEUE_PAY_OUT, money)))
+            .join();
       }
     }
   },
@@ -145,13 +147,8 @@ enum Defect {
     return new ForwardingLedger(world.ledger) {
       @Override
       public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
-        return CompletableFuture.completedFuture(submitForAmounts(rows));
-      }
-
-      @Override
-      public List<RowResult> submitForAmounts(List<Posting> rows) {
-        List<RowResult> results =
-            super.submitForAmounts(rows.stream().map(Defect.this::write).toList());
+        CompletableFuture<List<RowResult>> results =
+            super.submit(rows.stream().map(Defect.this::write).toList());
         rows.forEach(row -> after(row, world.ledger));
         return results;
       }

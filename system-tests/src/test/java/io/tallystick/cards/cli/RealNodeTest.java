@@ -98,7 +98,7 @@ class RealNodeTest {
           Posting.of(new Ids().of("test/hold"), Code.HOLD, card.debit(5))
               .with(Phase.holding(1))
               .upToAvailable();
-      assertThat(ledger.submitForAmounts(List.of(hold)).get(0).amount()).isZero();
+      assertThat(ledger.submit(List.of(hold)).join().get(0).amount()).isZero();
       List<Phase> newestFirst = new ArrayList<>();
       await()
           .until(

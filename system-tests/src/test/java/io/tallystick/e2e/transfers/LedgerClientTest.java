@@ -24,6 +24,7 @@ import io.tallystick.client.SealedBatch;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Submission;
 import io.tallystick.client.Transfer;
+import io.tallystick.client.TransferFlag;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.client.UserData;
@@ -339,6 +340,33 @@ class LedgerClientTest {
     }
     assertThat(ledger.submitBulk(rows).join().get(99))
         .isEqualTo(new RowResult("exists", first.get(99).timestampNs(), Transfer.NO_AMOUNT, ""));
+  }
+
+  @Test
+  void binary_results_equal_those_in_json() {
+    ledger.createAccounts(
+        List.of(NewAccount.of("till", "EUR", 3).with(AccountFlag.DEBITS_MUST_NOT_EXCEED_CREDITS)));
+    List<Transfer> rows =
+        List.of(
+            payment("till/in", "payer", "till", 30).linked().build(),
+            payment("till/hold", "till", "payee", 50)
+                .flag(TransferFlag.BALANCING_DEBIT)
+                .pending(Duration.ofHours(1))
+                .build(),
+            Transfer.withId("till/post").posts(TransferId.of("till/hold")).build(),
+            payment("till/last", "payer", "payee", 1).build());
+    List<RowResult> first = ledger.submitBulk(rows).join();
+    assertThat(first)
+        .allMatch(RowResult::isCreated)
+        .extracting(RowResult::amount)
+        .containsExactly(-1L, 30L, 30L, -1L);
+    List<RowResult> again = ledger.submitBulk(rows).join();
+    assertThat(again).isEqualTo(ledger.submit(rows).rows());
+    assertThat(again)
+        .containsExactlyElementsOf(
+            first.stream()
+                .map(row -> new RowResult("exists", row.timestampNs(), row.amount(), ""))
+                .toList());
   }
 
   @Test

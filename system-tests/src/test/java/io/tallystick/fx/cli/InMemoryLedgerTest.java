@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -114,7 +115,9 @@ class InMemoryLedgerTest {
   /** The rows' results, or the code of the error. */
   private static List<String> submit(Ledger ledger, List<Posting> rows) {
     try {
-      return withoutTimes(ledger.submitForAmounts(rows));
+      return withoutTimes(ledger.submit(rows).join());
+    } catch (CompletionException failed) {
+      return List.of(((TallystickException) failed.getCause()).code());
     } catch (TallystickException e) {
       return List.of(e.code());
     }

@@ -73,7 +73,7 @@ final class RowBatcher implements LedgerCalls, AutoCloseable {
     try {
       List<Posting> rows = new ArrayList<>();
       body.forEach(queued -> rows.addAll(queued.chain()));
-      List<RowResult> results = ledger.submitForAmounts(rows);
+      List<RowResult> results = ledger.submit(rows).join();
       int from = 0;
       for (Queued queued : body) {
         queued.results().complete(results.subList(from, from + queued.chain().size()));

@@ -36,7 +36,7 @@ class LateCopiesTest implements LedgerCalls {
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
     calls.add("submit");
-    return CompletableFuture.completedFuture(issuing.ledger.submitForAmounts(chain));
+    return issuing.ledger.submit(chain);
   }
 
   @Override

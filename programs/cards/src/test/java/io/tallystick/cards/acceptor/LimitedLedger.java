@@ -9,6 +9,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.member.KeyLimit;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Refuses what an acceptor's key may not submit, so that every script runs within its limits. */
 final class LimitedLedger extends ForwardingLedger {
@@ -17,7 +18,7 @@ final class LimitedLedger extends ForwardingLedger {
   }
 
   @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
+  public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     for (Posting row : rows) {
       KeyLimit limit =
           new KeyLimit(
@@ -26,7 +27,7 @@ final class LimitedLedger extends ForwardingLedger {
         throw new IllegalStateException("not permitted: " + limit.text());
       }
     }
-    return super.submitForAmounts(rows);
+    return super.submit(rows);
   }
 
   private static KeyLimit.Kind kind(Posting row) {

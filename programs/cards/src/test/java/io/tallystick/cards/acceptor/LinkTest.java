@@ -53,9 +53,9 @@ class LinkTest {
   private final Ledger late =
       new ForwardingLedger(issuing.ledger) {
         @Override
-        public List<RowResult> submitForAmounts(List<Posting> rows) {
+        public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
           ledgerAnswers.join();
-          return super.submitForAmounts(rows);
+          return super.submit(rows);
         }
       };
 

@@ -89,7 +89,7 @@ final class SimulatedNetwork {
 
     @Override
     public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
-      return call(() -> issuing.ledger.submitForAmounts(chain));
+      return call(() -> issuing.ledger.submit(chain).join());
     }
 
     @Override

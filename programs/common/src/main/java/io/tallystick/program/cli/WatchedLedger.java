@@ -30,13 +30,6 @@ final class WatchedLedger extends ForwardingLedger {
         });
   }
 
-  @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
-    List<RowResult> results = super.submitForAmounts(rows);
-    take(results);
-    return results;
-  }
-
   private void take(List<RowResult> results) {
     if (!isChanged && results.stream().anyMatch(row -> row.isCreated() || row.isWaiting())) {
       isChanged = true;

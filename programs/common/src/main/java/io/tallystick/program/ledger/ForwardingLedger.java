@@ -29,11 +29,6 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
-    return ledger.submitForAmounts(rows);
-  }
-
-  @Override
   public OptionalLong refusedAmount(Id id) {
     return ledger.refusedAmount(id);
   }

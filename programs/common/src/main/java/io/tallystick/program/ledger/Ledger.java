@@ -59,15 +59,12 @@ public interface Ledger {
 
   /**
    * Submits rows in one request and returns one result per row, in order. Retries until the outcome
-   * is known.
+   * is known. Results have timestamps, and the amounts that posts and balancing rows moved.
+   *
+   * <p>Several lists can be in flight, and the ledger applies them in any order. If too many are,
+   * the call blocks.
    */
   CompletableFuture<List<RowResult>> submit(List<Posting> rows);
-
-  /**
-   * The same on the caller's thread. Results of balancing rows contain the amount that moved, which
-   * costs more for long lists.
-   */
-  List<RowResult> submitForAmounts(List<Posting> rows);
 
   /** Empty if the ledger never went back. */
   Optional<Restore> lastRestore();

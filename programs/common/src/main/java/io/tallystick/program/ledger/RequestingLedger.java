@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -59,18 +58,8 @@ public final class RequestingLedger extends ForwardingLedger {
   /** Throws {@link #DECLINED} or {@link #EXPIRED} (UNPROCESSABLE) before it submits anything. */
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
-    return request(rows, super::submit, CompletableFuture::completedFuture);
-  }
-
-  @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
-    return request(rows, super::submitForAmounts, Function.identity());
-  }
-
-  private <T> T request(
-      List<Posting> rows, Function<List<Posting>, T> submit, Function<List<RowResult>, T> known) {
     if (rows.stream().noneMatch(Ops::isApproval)) {
-      return submit.apply(rows);
+      return super.submit(rows);
     }
     Round round = current(rows);
     if (isDeclined(round) && requester != Requester.PERSON_AGAIN) {
@@ -84,9 +73,10 @@ public final class RequestingLedger extends ForwardingLedger {
     }
     if (requester == Requester.SERVER && round.state() == RequestState.WAITING) {
       // If it expired on the way, a repeat would open a new request.
-      return known.apply(Collections.nCopies(rows.size(), RowResult.of(RowResult.WAITING)));
+      return CompletableFuture.completedFuture(
+          Collections.nCopies(rows.size(), RowResult.of(RowResult.WAITING)));
     }
-    return submit.apply(round.chain());
+    return super.submit(round.chain());
   }
 
   private static boolean isDeclined(Round current) {

@@ -50,8 +50,6 @@ import java.util.stream.Stream;
 
 /** A ledger on a server. Thread-safe. */
 public final class RemoteLedger implements Ledger {
-  /** Shorter lists are sent as JSON, whose response contains the time of created rows. */
-  private static final int BULK_ROWS_MIN = 64;
 
   private final LedgerClient client;
   private final Predicate<Settled> isOurs;
@@ -122,23 +120,17 @@ public final class RemoteLedger implements Ledger {
     if (!isQuarantine) {
       own.requireOpen(rows);
     }
-    List<Transfer> transfers = checked(rows);
-    // Only a response in JSON reports that a chain waits for approval.
-    return rows.size() < BULK_ROWS_MIN || isQuarantine
+    // Every row of every program passes here, so no step escapes the check of the policy.
+    ControlPolicy.requireEffective(client, rows);
+    List<Transfer> transfers = rows.stream().map(Translation::transfer).toList();
+    return isReadByPeople(rows)
         ? client.submitAsync(transfers).thenApply(Submission::rows)
         : client.submitBulk(transfers);
   }
 
-  @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
-    own.requireOpen(rows);
-    return client.submit(checked(rows)).rows();
-  }
-
-  /** Every row of every program passes here, so no step escapes the check of the policy. */
-  private List<Transfer> checked(List<Posting> rows) {
-    ControlPolicy.requireEffective(client, rows);
-    return rows.stream().map(Translation::transfer).toList();
+  /** Approvers and a console's tab show what they sign, and records have no names of accounts. */
+  private boolean isReadByPeople(List<Posting> rows) {
+    return client.options().externalSigner().isPresent() || rows.stream().anyMatch(Ops::isApproval);
   }
 
   @Override
@@ -299,14 +291,12 @@ public final class RemoteLedger implements Ledger {
 
   @Override
   public Optional<Settled> find(PublicId id) {
-    return find(TransferId.named(id.toReference()));
+    return find(Translation.id(id));
   }
 
   @Override
   public List<Optional<Settled>> findAllStored(List<PublicId> ids) {
-    return lookUp(ids.stream().map(id -> TransferId.named(id.toReference())))
-        .map(Lookup::transfer)
-        .toList();
+    return lookUp(ids.stream().map(id -> Translation.id(id))).map(Lookup::transfer).toList();
   }
 
   @Override

@@ -19,38 +19,37 @@ final class Translation {
   private Translation() {}
 
   static Transfer transfer(Posting posting) {
-    Movement movement = posting.movement();
     Transfer.Builder transfer =
-        Transfer.withId(TransferId.of(posting.id()))
-            .debit(movement.debit())
-            .credit(movement.credit())
-            .amount(movement.amount())
-            .ledger(movement.ledger())
-            .code(posting.code())
-            .userData(posting.data())
-            .note(posting.note());
+        Transfer.withId(TransferId.of(posting.id())).userData(posting.data()).note(posting.note());
+    Phase phase = posting.phase();
+    // A post or void inherits its accounts, whose names depend on the caller.
+    switch (phase.type()) {
+      case SINGLE -> move(posting, transfer);
+      case HOLD -> move(posting, transfer).pending(Duration.ofSeconds(phase.timeoutSeconds()));
+      case POST -> transfer.posts(id(phase.hold())).amount(posting.movement().amount());
+      case VOID, EXPIRY -> transfer.voids(id(phase.hold()));
+    }
+    return posting.linked() ? transfer.linked().build() : transfer.build();
+  }
+
+  private static Transfer.Builder move(Posting posting, Transfer.Builder transfer) {
     if (posting.levels()) {
       transfer.flag(TransferFlag.BALANCING_CREDIT);
     }
     if (posting.balancesDebit()) {
       transfer.flag(TransferFlag.BALANCING_DEBIT);
     }
-    if (posting.phase().type() == Phase.Type.HOLD) {
-      transfer.pending(Duration.ofSeconds(posting.phase().timeoutSeconds()));
-    } else if (posting.phase().endsHold()) {
-      transfer = ending(posting);
-    }
-    return posting.linked() ? transfer.linked().build() : transfer.build();
+    Movement movement = posting.movement();
+    return transfer
+        .debit(movement.debit())
+        .credit(movement.credit())
+        .amount(movement.amount())
+        .ledger(movement.ledger())
+        .code(posting.code());
   }
 
-  /** A post or void inherits its accounts, whose names depend on the caller. */
-  private static Transfer.Builder ending(Posting posting) {
-    TransferId hold = TransferId.named(posting.phase().hold().toReference());
-    Transfer.Builder transfer =
-        Transfer.withId(TransferId.of(posting.id())).userData(posting.data()).note(posting.note());
-    return posting.phase().type() == Phase.Type.POST
-        ? transfer.posts(hold).amount(posting.movement().amount())
-        : transfer.voids(hold);
+  static TransferId id(PublicId id) {
+    return TransferId.named(id.toReference());
   }
 
   static Phase phase(SettledTransfer settled) {

@@ -77,12 +77,6 @@ public final class PressedButton {
             sent.add(rows);
             return super.submit(rows);
           }
-
-          @Override
-          public List<RowResult> submitForAmounts(List<Posting> rows) {
-            sent.add(rows);
-            return super.submitForAmounts(rows);
-          }
         };
     List<String> words = new ArrayList<>(words().subList(1, words().size()));
     words.add("--by=console");

@@ -137,27 +137,19 @@ public final class InMemoryLedger extends ProgramReads {
     }
   }
 
-  /** The results have no amounts, like those of a long list on a server. */
   @Override
   public synchronized CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }
     try {
-      return CompletableFuture.completedFuture(
-          submitForAmounts(rows).stream()
-              .map(row -> new RowResult(row.result(), row.timestampNs(), Transfer.NO_AMOUNT, ""))
-              .toList());
+      return CompletableFuture.completedFuture(settle(rows));
     } catch (TallystickException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
   }
 
-  @Override
-  public synchronized List<RowResult> submitForAmounts(List<Posting> rows) {
-    if (failure != null) {
-      throw failure;
-    }
+  private List<RowResult> settle(List<Posting> rows) {
     List<Transfer> transfers = rows.stream().map(RemoteRules::transfer).toList();
     if (rows.stream().anyMatch(Ops::isApproval)) {
       control.forgetEnded();

@@ -46,7 +46,7 @@ public final class EmbeddedAcceptor {
   private record DirectCalls(Ledger ledger) implements LedgerCalls {
     @Override
     public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
-      return CompletableFuture.completedFuture(ledger.submitForAmounts(chain));
+      return ledger.submit(chain);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.tallystick.api.endpoint.gateway;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.encode.BinaryResults;
 import io.tallystick.api.endpoint.Edge;
 import io.tallystick.api.endpoint.submission.LostOutcome;
 import io.tallystick.api.format.Json;
@@ -109,10 +110,16 @@ final class RepeatedRows {
         });
   }
 
-  /** False also for a response that is not JSON. */
+  /** False also for a response that is neither JSON nor binary results. */
   private static boolean refusesNoRow(Response response) {
     if (!(response.content() instanceof Response.Whole body)) {
       return false;
+    }
+    for (Response.Field field : response.fields()) {
+      boolean isDetailed = field.value().equals(BinaryResults.DETAILED_TYPE);
+      if (isDetailed || field.value().equals(BinaryResults.TYPE)) {
+        return BinaryResults.refusesNoRow(body.bytes(), isDetailed);
+      }
     }
     try (JsonParser json = Json.factory().createParser(body.bytes())) {
       while (json.nextToken() != null) {

@@ -64,6 +64,14 @@ public final class Submissions {
     CompletionStage<Answer> answer(AccountAnswer document, Submitter sender, String id);
   }
 
+  /**
+   * The form of a response.
+   *
+   * @param ids the rows' ids as written, or null if only the records contain them
+   * @param resolvesChains see {@link SettledChains}; otherwise the results are the ledger's own
+   */
+  private record Form(List<String> ids, boolean resolvesChains, Function<Outcome, Answer> encode) {}
+
   /** For bodies without participants and keys. */
   public Submissions(EdgeContext context, Waits waits) {
     this(context, code -> CompletableFuture.completedFuture(Optional.empty()), waits);
@@ -134,19 +142,29 @@ public final class Submissions {
    */
   public CompletionStage<Answer> submit(
       Body body, List<String> ids, long deadlineNanos, Function<Outcome, Answer> encode) {
+    return submit(body, new Form(ids, ids != null, encode), deadlineNanos);
+  }
+
+  /** Submits records. As in JSON, each row of a repeated chain gets its own result. */
+  public CompletionStage<Answer> submitDetailed(
+      Body records, long deadlineNanos, Function<Outcome, Answer> encode) {
+    return submit(records, new Form(null, true, encode), deadlineNanos);
+  }
+
+  private CompletionStage<Answer> submit(Body body, Form form, long deadlineNanos) {
     return attempt(body, deadlineNanos)
         .handle(
             (answered, failure) -> {
               if (failure == null) {
-                return answer(answered, body, ids, encode);
+                return answer(answered, body, form);
               }
               if (!LostOutcome.concerns(failure)) {
                 return CompletableFuture.<Answer>completedStage(Problem.from(failure));
               }
-              CompletionStage<Answer> found = lookUp(body, ids, encode);
+              CompletionStage<Answer> found = lookUp(body, form.ids(), form.encode());
               return isWithActor(failure)
                   ? found
-                  : found.thenCompose(answer -> repeat(answer, body, ids, deadlineNanos, encode));
+                  : found.thenCompose(answer -> repeat(answer, body, form, deadlineNanos));
             })
         .thenCompose(Function.identity());
   }
@@ -175,17 +193,15 @@ public final class Submissions {
                     ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the engine did not respond"));
   }
 
-  private CompletionStage<Answer> answer(
-      AccountAnswer answered, Body body, List<String> ids, Function<Outcome, Answer> encode) {
+  private CompletionStage<Answer> answer(AccountAnswer answered, Body body, Form form) {
     if (answered.outcome() == null) {
-      String id = ids == null || body.rows() > 1 ? null : ids.get(0);
+      String id = form.ids() == null || body.rows() > 1 ? null : form.ids().get(0);
       return waits.answer(answered, body.submitter(), id);
     }
     checkAuthorised(answered.outcome());
-    // Binary responses contain the ledger's own results, and a single row is no chain.
-    return ids == null || body.rows() == 1
-        ? CompletableFuture.completedStage(encode.apply(answered.outcome()))
-        : told(body, answered.outcome()).thenApply(encode);
+    return form.resolvesChains() && body.rows() > 1
+        ? told(body, answered.outcome()).thenApply(form.encode())
+        : CompletableFuture.completedStage(form.encode().apply(answered.outcome()));
   }
 
   /** See {@link SettledChains}. Without a timely lookup, the ledger's results stay unchanged. */
@@ -203,12 +219,7 @@ public final class Submissions {
    * guarded account's actor may just have moved to another node. A refusal of this second attempt
    * says nothing about the first, which can still settle unless the refusal has used up the id.
    */
-  private CompletionStage<Answer> repeat(
-      Answer found,
-      Body body,
-      List<String> ids,
-      long deadlineNanos,
-      Function<Outcome, Answer> encode) {
+  private CompletionStage<Answer> repeat(Answer found, Body body, Form form, long deadlineNanos) {
     boolean again =
         LostOutcome.isUnknown(found)
             && Accounts.concern(body)
@@ -218,7 +229,7 @@ public final class Submissions {
             .thenCompose(
                 answered ->
                     answered.outcome() == null || decidesIds(answered.outcome())
-                        ? answer(answered, body, ids, encode)
+                        ? answer(answered, body, form)
                         : CompletableFuture.completedStage(found))
             .exceptionally(refused -> found)
         : CompletableFuture.completedStage(found);

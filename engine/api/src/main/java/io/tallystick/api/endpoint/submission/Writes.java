@@ -38,7 +38,6 @@ public final class Writes {
    */
   public static final String HEIGHT_HEADER = "Tallystick-Height";
 
-  private static final String RESULTS = "application/vnd.tallystick.results";
   private static final int OK = 200;
 
   /** Forwards a body unchanged to a node that has account actors. */
@@ -198,8 +197,7 @@ public final class Writes {
     if (elsewhere.isPresent() && Accounts.concern(records, rows)) {
       return pass(request, records, () -> lookUp(request, binaryBody(request, records)));
     }
-    return submissions.submit(
-        binaryBody(request, records), null, deadlineNanos, binaryAnswer(request));
+    return submit(request, binaryBody(request, records), deadlineNanos);
   }
 
   private CompletionStage<Answer> annotated(ApiRequest request, byte[] bytes, long deadlineNanos) {
@@ -207,7 +205,13 @@ public final class Writes {
     Body body = AnnotatedTransfers.read(bytes, request.submitter());
     return elsewhere.isPresent() && Accounts.concern(body.records(), body.rows())
         ? pass(request, bytes, () -> lookUp(request, body))
-        : submissions.submit(body, null, deadlineNanos, binaryAnswer(request));
+        : submit(request, body, deadlineNanos);
+  }
+
+  private CompletionStage<Answer> submit(ApiRequest request, Body records, long deadlineNanos) {
+    return BinaryResults.isDetailed(request.header("Accept"))
+        ? submissions.submitDetailed(records, deadlineNanos, binaryAnswer(request))
+        : submissions.submit(records, null, deadlineNanos, binaryAnswer(request));
   }
 
   private static Body binaryBody(ApiRequest request, byte[] records) {
@@ -259,8 +263,13 @@ public final class Writes {
 
   private static Function<Outcome, Answer> binaryAnswer(ApiRequest request) {
     String accept = request.header("Accept");
-    return outcome ->
-        () -> withHeight(Response.of(OK, RESULTS, BinaryResults.write(outcome, accept)), outcome);
+    Function<Outcome, Response> response =
+        BinaryResults.isDetailed(accept)
+            ? outcome ->
+                Response.of(
+                    OK, BinaryResults.DETAILED_TYPE, BinaryResults.writeDetailed(outcome, accept))
+            : outcome -> Response.of(OK, BinaryResults.TYPE, BinaryResults.write(outcome, accept));
+    return outcome -> () -> withHeight(response.apply(outcome), outcome);
   }
 
   private static Response withHeight(Response response, Outcome outcome) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Sends all transfers as JSON, since the tab cannot read account names from binary records. */
+/** The ledger of a console's action, whose transfers the tab signs. */
 final class ActionLedger extends ForwardingLedger {
   private final Consumer<List<AccountDraft>> opening;
   private volatile boolean isWaiting;
@@ -32,12 +32,12 @@ final class ActionLedger extends ForwardingLedger {
 
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
-    return CompletableFuture.supplyAsync(() -> submitForAmounts(rows), Runnable::run);
+    // The tab signs one request at a time, so the action waits here.
+    return CompletableFuture.supplyAsync(() -> take(rows), Runnable::run);
   }
 
-  @Override
-  public List<RowResult> submitForAmounts(List<Posting> rows) {
-    List<RowResult> results = super.submitForAmounts(rows);
+  private List<RowResult> take(List<Posting> rows) {
+    List<RowResult> results = super.submit(rows).join();
     if (results.stream().anyMatch(RowResult::isWaiting)) {
       isWaiting = true;
     }
