@@ -1,5 +1,6 @@
 package io.tallystick.cli.command;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.HelpOption;
@@ -14,23 +15,21 @@ import picocli.CommandLine.Mixin;
 @Command(
     description = "Print a completion script for bash and zsh.",
     footer = {"", "Example:", "  source <(./tallystick completion)"})
-final class CompletionCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+final class CompletionCommand extends ConsoleCommand {
 
-  private final Console console;
   private final Supplier<CommandLine> whole;
 
   /**
    * @param whole the command line with all commands
    */
   CompletionCommand(Console console, Supplier<CommandLine> whole) {
-    this.console = console;
+    super(console);
     this.whole = whole;
   }
 
   @Override
   public Integer call() {
-    console.out().println(AutoComplete.bash("tallystick", whole.get()));
+    console().out().println(AutoComplete.bash("tallystick", whole.get()));
     return ExitCode.DONE;
   }
 }

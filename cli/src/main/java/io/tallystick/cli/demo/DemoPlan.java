@@ -25,9 +25,6 @@ public record DemoPlan(int accounts, long transfers, int connections, long run, 
     Checks.inRange(bodyRows, 1, Body.ROWS_MAX, "bodyRows");
   }
 
-  public DemoPlan(int accounts, long transfers, int connections, long run) {
-    this(accounts, transfers, connections, run, Body.ROWS_MAX);
-  }
 
   /** Number of bodies; the last one may be partly filled. */
   public long bodies() {

@@ -91,14 +91,6 @@ public final class AccountCreateCommand extends ClientCommand {
     }
     row.setAll((ObjectNode) JsonText.tree(UserData.of(userData128, userData64, userData32)));
     ArrayNode body = JsonNodeFactory.instance.arrayNode().add(row);
-    JsonNode answer = RowAnswer.only(client.api().post("/v1/accounts", body));
-    if (output.json) {
-      output.print(console(), answer);
-    } else if (RowAnswer.isDone(answer)) {
-      console().out().println(Json.text(answer, "result") + ": account " + name);
-    } else {
-      RowAnswer.printRefusal(console(), "account " + name, answer);
-    }
-    return RowAnswer.exitCode(answer);
+    return report(client.api().post("/v1/accounts", body), "account " + name, result -> result + ": account " + name);
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.account;
 
+import io.tallystick.cli.command.common.LimitOption.Listing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.LimitOption;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Option;
       "  ./tallystick account list --ledger EUR --name-prefix customer:"
     })
 public final class AccountListCommand extends ClientCommand {
+  private static final Listing LISTING = new Listing("accounts", AccountView::list, "No matching accounts.", "More accounts match");
+
   @Option(names = "--ledger", paramLabel = "CODE", description = "Only those in this ledger.")
   String ledger;
 
@@ -39,7 +42,6 @@ public final class AccountListCommand extends ClientCommand {
 
   @Mixin final LimitOption limit = new LimitOption();
 
-  record Printed(List<JsonNode> accounts, boolean more) {}
 
   public AccountListCommand(Console console) {
     super(console);
@@ -47,23 +49,11 @@ public final class AccountListCommand extends ClientCommand {
 
   @Override
   protected int run(LedgerClient client) {
-    ApiClient api = client.api();
     Query query =
         new Query("/v1/accounts")
             .with("ledger", Optional.ofNullable(ledger))
             .with("code", Optional.ofNullable(code))
             .with("name_prefix", Optional.ofNullable(namePrefix));
-    LimitOption.Rows rows = limit.read(this, api, query.text(), "accounts");
-    if (output.json) {
-      output.print(console(), new Printed(rows.shown(), rows.more()));
-    } else if (rows.shown().isEmpty()) {
-      console().out().println("No matching accounts.");
-    } else {
-      AccountView.list(rows.shown(), Ledgers.read(api)).print(console().out());
-      if (rows.more()) {
-        console().out().println("More accounts match: raise --limit.");
-      }
-    }
-    return ExitCode.DONE;
+    return limit.print(this, client.api(), query, LISTING);
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.cluster;
 
+import io.tallystick.cli.command.common.DemoOptions;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.cluster.ClusterControl;
@@ -64,19 +65,7 @@ public final class ClusterDemoCommand extends ClusterWork {
   @Option(names = "--keep-running", description = "Leave the cluster running.")
   boolean keep;
 
-  @Option(
-      names = "--accounts",
-      paramLabel = "N",
-      defaultValue = "10000",
-      description = "Number of accounts (default: ${DEFAULT-VALUE}).")
-  int accounts;
-
-  @Option(
-      names = "--connections",
-      paramLabel = "N",
-      defaultValue = "4",
-      description = "Number of concurrent callers (default: ${DEFAULT-VALUE}).")
-  int connections;
+  @Mixin final DemoOptions load = new DemoOptions();
 
   private final Supplier<NodeLauncher> launcher;
   private final DemoTimes times;
@@ -97,7 +86,7 @@ public final class ClusterDemoCommand extends ClusterWork {
       plan.cassandra.omitChildWithoutJava(console().err());
     }
     ClusterPlan asked = plan.plan();
-    DemoPlan demo = demoPlan();
+    DemoPlan demo = load.plan(this, DemoPlan.TRANSFERS_MAX, BODY_ROWS);
     boolean runs = control.exists() && control.file().anyNodeRuns();
     if (runs) {
       console().err().println("using the cluster running in " + control.folder().root());
@@ -118,16 +107,6 @@ public final class ClusterDemoCommand extends ClusterWork {
     }
   }
 
-  private DemoPlan demoPlan() {
-    if (accounts < DemoPlan.ACCOUNTS_MIN || accounts > DemoPlan.ACCOUNTS_MAX) {
-      throw usage("--accounts takes " + DemoPlan.ACCOUNTS_MIN + " to " + DemoPlan.ACCOUNTS_MAX);
-    }
-    if (connections < 1 || connections > Byte.MAX_VALUE) {
-      throw usage("--connections takes 1 to " + Byte.MAX_VALUE);
-    }
-    long run = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    return new DemoPlan(accounts, DemoPlan.TRANSFERS_MAX, connections, run, BODY_ROWS);
-  }
 
   private int show(ClusterControl control, ClusterProbe probe, DemoPlan demo) {
     DemoOutcome outcome =

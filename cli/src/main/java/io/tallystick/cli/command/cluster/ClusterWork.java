@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.cluster;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterFolder;
@@ -19,10 +20,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Base class of commands that manage a cluster on this machine. */
-abstract class ClusterWork implements Callable<Integer> {
+abstract class ClusterWork extends ConsoleCommand {
   static final String DEFAULT_FOLDER = "data/cluster";
 
-  @Mixin final HelpOption help = new HelpOption();
 
   @Option(
       names = "--data",
@@ -31,17 +31,12 @@ abstract class ClusterWork implements Callable<Integer> {
           "The cluster's folder, relative to the current one (default: ./" + DEFAULT_FOLDER + ").")
   Path data;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
 
   ClusterWork(Console console) {
-    this.console = console;
+    super(console);
   }
 
-  final Console console() {
-    return console;
-  }
 
   final ClusterFolder folder() {
     return new ClusterFolder(
@@ -67,7 +62,7 @@ abstract class ClusterWork implements Callable<Integer> {
 
   /** A line that is redrawn during a wait. */
   final ProgressLine progress() {
-    return new ProgressLine(console, System::nanoTime);
+    return new ProgressLine(console(), System::nanoTime);
   }
 
   /** A consumer that shows the current step. */
@@ -75,7 +70,4 @@ abstract class ClusterWork implements Callable<Integer> {
     return text -> line.update(() -> text);
   }
 
-  final ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 }

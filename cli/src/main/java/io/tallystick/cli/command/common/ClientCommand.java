@@ -1,5 +1,8 @@
 package io.tallystick.cli.command.common;
 
+import io.tallystick.client.Json;
+import java.util.function.UnaryOperator;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Remedies;
@@ -26,21 +29,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Base class of commands that send requests to a server. */
-public abstract class ClientCommand implements Callable<Integer>, FailureReport {
-  @Mixin final HelpOption help = new HelpOption();
+public abstract class ClientCommand extends ConsoleCommand implements FailureReport {
   @Mixin protected final ServerOption server = new ServerOption();
   @Mixin protected final OutputOption output = new OutputOption();
-  @Spec protected CommandSpec spec;
 
-  private final Console console;
 
   protected ClientCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
-  public final Console console() {
-    return console;
-  }
 
   @Override
   public final Integer call() throws Exception {
@@ -84,6 +81,24 @@ public abstract class ClientCommand implements Callable<Integer>, FailureReport 
   /** Runs the command; returns the exit code. */
   protected abstract int run(LedgerClient client) throws Exception;
 
+  /**
+   * Reports the result of a request with one row, and returns the exit code.
+   *
+   * @param what its subject, such as {@code account shop:7}
+   * @param done the line to print for a row that took effect, given its result
+   */
+  protected final int report(JsonNode response, String what, UnaryOperator<String> done) {
+    JsonNode row = RowAnswer.only(response);
+    if (output.json) {
+      output.print(console(), row);
+    } else if (RowAnswer.isDone(row)) {
+      console().out().println(done.apply(Json.text(row, "result")));
+    } else {
+      RowAnswer.printRefusal(console(), what, row);
+    }
+    return RowAnswer.exitCode(row);
+  }
+
   /** The given code, or that of {@code --participant}; a usage error if both are missing. */
   protected final String participantOr(String code) {
     if (code != null) {
@@ -94,9 +109,6 @@ public abstract class ClientCommand implements Callable<Integer>, FailureReport 
         .orElseThrow(() -> usage("missing participant: give CODE or --participant"));
   }
 
-  public final ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 
   /** Returns the text if it is a valid id or name; otherwise a usage error. */
   public final String id(String what, String text) {
@@ -133,7 +145,7 @@ public abstract class ClientCommand implements Callable<Integer>, FailureReport 
 
   /** Prints a remark beside the results; it may contain text from users. */
   public final void note(String text) {
-    console.err().println(TerminalText.of(text));
+    console().err().println(TerminalText.of(text));
   }
 
   /** Returns the text if it is 32 bytes as hex digits; the error does not repeat a secret. */

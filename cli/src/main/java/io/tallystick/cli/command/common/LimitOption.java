@@ -1,5 +1,12 @@
 package io.tallystick.cli.command.common;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.options.ExitCode;
+import io.tallystick.tables.TextTable;
+import io.tallystick.client.Ledgers;
+import java.io.PrintWriter;
+import java.util.function.BiFunction;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Pages;
@@ -16,22 +23,39 @@ public final class LimitOption {
   int limit;
 
   /**
-   * The start of a list.
+   * A list of the HTTP API.
    *
-   * @param more whether the limit left out any rows
+   * @param name its name in the response, and in the output of {@code --json}
+   * @param none printed if it is empty
+   * @param more printed if the limit left out any rows
    */
-  public record Rows(List<JsonNode> shown, boolean more) {}
+  public record Listing(
+      String name,
+      BiFunction<List<JsonNode>, Ledgers, TextTable> table,
+      String none,
+      String more) {}
 
-  /**
-   * Reads the start of a list.
-   *
-   * @param list its name in the response
-   */
-  public Rows read(ClientCommand command, ApiClient api, String path, String list) {
+  /** Prints the start of a list, and returns the exit code. */
+  public int print(ClientCommand command, ApiClient api, Query query, Listing listing) {
     if (limit < 1 || limit == Integer.MAX_VALUE) {
       throw command.usage("--limit must be from 1 to " + (Integer.MAX_VALUE - 1));
     }
-    List<JsonNode> found = Pages.first(api, path, list, limit + 1);
-    return new Rows(found.subList(0, Math.min(limit, found.size())), found.size() > limit);
+    List<JsonNode> found = Pages.first(api, query.text(), listing.name(), limit + 1);
+    List<JsonNode> shown = found.subList(0, Math.min(limit, found.size()));
+    boolean hasMore = found.size() > limit;
+    PrintWriter out = command.console().out();
+    if (command.output.json) {
+      ObjectNode answer = JsonNodeFactory.instance.objectNode();
+      answer.putArray(listing.name()).addAll(shown);
+      command.output.print(command.console(), answer.put("more", hasMore));
+    } else if (shown.isEmpty()) {
+      out.println(listing.none());
+    } else {
+      listing.table().apply(shown, Ledgers.read(api)).print(out);
+      if (hasMore) {
+        out.println(listing.more() + ": raise --limit.");
+      }
+    }
+    return ExitCode.DONE;
   }
 }

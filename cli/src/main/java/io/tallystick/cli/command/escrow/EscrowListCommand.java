@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.escrow;
 
+import io.tallystick.cli.command.common.LimitOption.Listing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.LimitOption;
@@ -20,6 +21,8 @@ import picocli.CommandLine.Option;
     description = "List the open escrows of which you are payer, payee or agent, newest first.",
     footer = {"", "Example:", "  ./tallystick escrow list --account agent"})
 public final class EscrowListCommand extends ClientCommand {
+  private static final Listing LISTING = new Listing("escrows", HoldView::escrows, "No escrow is open.", "More are open");
+
   @Option(
       names = "--account",
       paramLabel = "NAME",
@@ -28,7 +31,6 @@ public final class EscrowListCommand extends ClientCommand {
 
   @Mixin final LimitOption limit = new LimitOption();
 
-  record Printed(List<JsonNode> escrows, boolean more) {}
 
   public EscrowListCommand(Console console) {
     super(console);
@@ -36,19 +38,7 @@ public final class EscrowListCommand extends ClientCommand {
 
   @Override
   protected int run(LedgerClient client) {
-    ApiClient api = client.api();
     Query query = new Query("/v1/escrows").with("account", optionalId("--account", account));
-    LimitOption.Rows rows = limit.read(this, api, query.text(), "escrows");
-    if (output.json) {
-      output.print(console(), new Printed(rows.shown(), rows.more()));
-    } else if (rows.shown().isEmpty()) {
-      console().out().println("No escrow is open.");
-    } else {
-      HoldView.escrows(rows.shown(), Ledgers.read(api)).print(console().out());
-      if (rows.more()) {
-        console().out().println("More are open: raise --limit.");
-      }
-    }
-    return ExitCode.DONE;
+    return limit.print(this, client.api(), query, LISTING);
   }
 }

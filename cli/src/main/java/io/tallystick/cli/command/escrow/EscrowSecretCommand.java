@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.escrow;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.client.EscrowTerms;
@@ -19,14 +20,12 @@ import picocli.CommandLine.Mixin;
         "Create a random fulfilment and its condition for a hash lock. Requires no server. Keep the"
             + " fulfilment secret until the payment is due.",
     footer = {"", "Example:", "  ./tallystick escrow secret create"})
-public final class EscrowSecretCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class EscrowSecretCommand extends ConsoleCommand {
   @Mixin final OutputOption output = new OutputOption();
 
-  private final Console console;
 
   public EscrowSecretCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -37,14 +36,14 @@ public final class EscrowSecretCommand implements Callable<Integer> {
     String condition = EscrowTerms.conditionOf(fulfilment);
     if (output.json) {
       output.print(
-          console,
+          console(),
           JsonNodeFactory.instance
               .objectNode()
               .put("condition", condition)
               .put("fulfilment", fulfilment));
     } else {
-      console.out().println("condition   " + condition);
-      console.out().println("fulfilment  " + fulfilment);
+      console().out().println("condition   " + condition);
+      console().out().println("fulfilment  " + fulfilment);
     }
     return ExitCode.DONE;
   }

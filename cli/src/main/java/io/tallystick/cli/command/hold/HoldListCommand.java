@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.hold;
 
+import io.tallystick.cli.command.common.LimitOption.Listing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.LimitOption;
@@ -28,6 +29,8 @@ import picocli.CommandLine.Option;
       "  ./tallystick hold list --account customer:1"
     })
 public final class HoldListCommand extends ClientCommand {
+  private static final Listing LISTING = new Listing("holds", HoldView::holds, "No hold is open.", "More are open");
+
   @Option(
       names = "--account",
       paramLabel = "NAME",
@@ -39,7 +42,6 @@ public final class HoldListCommand extends ClientCommand {
 
   @Mixin final LimitOption limit = new LimitOption();
 
-  record Printed(List<JsonNode> holds, boolean more) {}
 
   public HoldListCommand(Console console) {
     super(console);
@@ -47,22 +49,10 @@ public final class HoldListCommand extends ClientCommand {
 
   @Override
   protected int run(LedgerClient client) {
-    ApiClient api = client.api();
     Query query =
         new Query("/v1/holds")
             .with("account", optionalId("--account", account))
             .with("ledger", Optional.ofNullable(ledger));
-    LimitOption.Rows rows = limit.read(this, api, query.text(), "holds");
-    if (output.json) {
-      output.print(console(), new Printed(rows.shown(), rows.more()));
-    } else if (rows.shown().isEmpty()) {
-      console().out().println("No hold is open.");
-    } else {
-      HoldView.holds(rows.shown(), Ledgers.read(api)).print(console().out());
-      if (rows.more()) {
-        console().out().println("More are open: raise --limit.");
-      }
-    }
-    return ExitCode.DONE;
+    return limit.print(this, client.api(), query, LISTING);
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.key;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
@@ -26,24 +27,22 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick key create bank-a.pem",
       "  ./tallystick key create operator.pem --json"
     })
-public final class KeyCreateCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class KeyCreateCommand extends ConsoleCommand {
   @Mixin final OutputOption output = new OutputOption();
 
   @Parameters(index = "0", paramLabel = "FILE", description = "Target file for the private key.")
   Path file;
 
-  private final Console console;
 
   public KeyCreateCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws IOException {
     SigningKey key = SigningKey.generate();
     KeyFile.write(file, key);
-    KeyText.print(console, output, file, key);
+    KeyText.print(console(), output, file, key);
     return ExitCode.DONE;
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.key;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
@@ -16,22 +17,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = "Show the id and public key of a private key file.",
     footer = {"", "Example:", "  ./tallystick key show bank-a.pem"})
-public final class KeyShowCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class KeyShowCommand extends ConsoleCommand {
   @Mixin final OutputOption output = new OutputOption();
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The private key file.")
   Path file;
 
-  private final Console console;
 
   public KeyShowCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws IOException {
-    KeyText.print(console, output, file, KeyFile.read(file));
+    KeyText.print(console(), output, file, KeyFile.read(file));
     return ExitCode.DONE;
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.key;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,10 +34,9 @@ import picocli.CommandLine.Spec;
       "  ./tallystick tls create --out /etc/tallystick/tls --nodes 5 \\",
       "      --host-name db1.example.org --host-name 10.0.0.1"
     })
-public final class TlsCreateCommand implements Callable<Integer> {
+public final class TlsCreateCommand extends ConsoleCommand {
   private static final int NODES_MAX = 99;
 
-  @Mixin final HelpOption help = new HelpOption();
   @Mixin final OutputOption output = new OutputOption();
 
   @Option(
@@ -59,12 +59,10 @@ public final class TlsCreateCommand implements Callable<Integer> {
       description = "Further host name or IP address of the nodes; repeatable.")
   List<String> names;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
 
   public TlsCreateCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -85,16 +83,16 @@ public final class TlsCreateCommand implements Callable<Integer> {
       json.put("ca", folder.resolve("ca.crt").toString());
       ArrayNode folders = json.putArray("folders");
       made.forEach(path -> folders.add(path.toString()));
-      output.print(console, json);
+      output.print(console(), json);
     } else {
-      console.out().println("CA       " + folder.resolve("ca.crt"));
+      console().out().println("CA       " + folder.resolve("ca.crt"));
       for (Path path : made) {
-        console
+        console()
             .out()
             .println(
                 String.format("%-8s %s", path.getFileName(), path.resolve("tls.crt and tls.key")));
       }
-      console
+      console()
           .out()
           .println(
               "They are valid for "
@@ -104,7 +102,4 @@ public final class TlsCreateCommand implements Callable<Integer> {
     return ExitCode.DONE;
   }
 
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.key;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.OutputOption;
@@ -34,10 +35,9 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick tls issue bank-a.pem",
       "  ./tallystick tls issue bank-a.pem --ca data/tls --out bank-a.crt"
     })
-public final class TlsIssueCommand implements Callable<Integer> {
+public final class TlsIssueCommand extends ConsoleCommand {
   private static final String KEY_SUFFIX = ".pem";
 
-  @Mixin final HelpOption help = new HelpOption();
   @Mixin final OutputOption output = new OutputOption();
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The private key, from key create.")
@@ -57,10 +57,9 @@ public final class TlsIssueCommand implements Callable<Integer> {
           "Target file for the certificate (default: the key's name with the ending .crt).")
   public Path out;
 
-  private final Console console;
 
   public TlsIssueCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -72,13 +71,13 @@ public final class TlsIssueCommand implements Callable<Integer> {
     if (output.json) {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
       json.put("certificate", certificate.toString()).put("key_id", KeyIds.text(key.id()));
-      output.print(console, json);
+      output.print(console(), json);
     } else {
       TextTable.facts()
           .fact("certificate", certificate.toString())
           .fact("key id", KeyIds.text(key.id()))
           .fact("valid for", DevCertificates.VALID.toDays() + " days")
-          .print(console.out());
+          .print(console().out());
     }
     return ExitCode.DONE;
   }

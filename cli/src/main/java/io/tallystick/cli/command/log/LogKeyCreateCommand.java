@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.log;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,10 +37,8 @@ import picocli.CommandLine.Spec;
       "  ./tallystick log key create log-keys --origin ledger.example.com/main",
       "  ./tallystick log key create log-keys"
     })
-public final class LogKeyCreateCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class LogKeyCreateCommand extends ConsoleCommand {
   @Mixin final OutputOption output = new OutputOption();
-  @Spec CommandSpec spec;
 
   @Parameters(index = "0", paramLabel = "DIR", description = "Folder for the keys and log.conf.")
   Path root;
@@ -50,10 +49,9 @@ public final class LogKeyCreateCommand implements Callable<Integer> {
       description = "The log's name, such as ledger.example.com/main.")
   String origin;
 
-  private final Console console;
 
   public LogKeyCreateCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -61,9 +59,7 @@ public final class LogKeyCreateCommand implements Callable<Integer> {
     LogKeyFolder folder = new LogKeyFolder(root.toAbsolutePath().normalize());
     Optional<String> before = folder.origin();
     if (origin == null && before.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          root + " has no log yet: name one, such as --origin ledger.example.com/main");
+      throw usage(root + " has no log yet: name one, such as --origin ledger.example.com/main");
     }
     String name = origin == null ? before.get() : origin;
     List<VerifierKey> keys = folder.add(name, new SecureRandom());
@@ -72,11 +68,11 @@ public final class LogKeyCreateCommand implements Callable<Integer> {
       json.put("origin", name).put("settings", folder.settings().toString());
       ArrayNode listed = json.putArray("keys");
       keys.forEach(key -> listed.add(key.toString()));
-      output.print(console, json);
+      output.print(console(), json);
     } else {
-      keys.forEach(console.out()::println);
-      console.out().flush();
-      console.err().println(next(folder, before, name));
+      keys.forEach(console().out()::println);
+      console().out().flush();
+      console().err().println(next(folder, before, name));
     }
     return ExitCode.DONE;
   }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.log;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tallystick.base.ErrorKind;
@@ -45,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
       "      --name witness.example.com --witness-key witness.key \\",
       "      --listen 127.0.0.1:7380"
     })
-public final class WitnessCommand implements Callable<Integer> {
+public final class WitnessCommand extends ConsoleCommand {
   /** Fits a checkpoint with sixteen large signatures and a full proof. */
   private static final int BODY_BYTES_MAX = 1 << 17;
 
@@ -64,7 +65,6 @@ public final class WitnessCommand implements Callable<Integer> {
     }
   }
 
-  @Mixin final HelpOption help = new HelpOption();
 
   @Option(
       names = "--log-key",
@@ -109,10 +109,9 @@ public final class WitnessCommand implements Callable<Integer> {
       description = "Folder for the newest checkpoint of each log (default: ${DEFAULT-VALUE}).")
   Path folder;
 
-  private final Console console;
 
   public WitnessCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -126,9 +125,9 @@ public final class WitnessCommand implements Callable<Integer> {
     HttpServer server = HttpServer.create(address(), 0);
     server.createContext("/", exchange -> answer(exchange, witness));
     server.start();
-    console.out().println("witness key: " + own.verifier());
-    console.out().println("Signs checkpoints at http://" + listen + WitnessPaths.ADD);
-    console.out().flush();
+    console().out().println("witness key: " + own.verifier());
+    console().out().println("Signs checkpoints at http://" + listen + WitnessPaths.ADD);
+    console().out().flush();
     new CountDownLatch(1).await();
     return ExitCode.DONE;
   }

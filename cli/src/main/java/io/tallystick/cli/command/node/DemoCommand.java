@@ -1,5 +1,8 @@
 package io.tallystick.cli.command.node;
 
+import io.tallystick.settlement.Body;
+import io.tallystick.cli.command.common.DemoOptions;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.OutputOption;
@@ -48,8 +51,7 @@ import picocli.CommandLine.Spec;
       "  ./tallystick demo",
       "  ./tallystick demo --clean --transfers 10000000"
     })
-public final class DemoCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class DemoCommand extends ConsoleCommand {
   @Mixin public final NodeOption node = new NodeOption();
   @Mixin final OutputOption output = new OutputOption();
 
@@ -65,67 +67,40 @@ public final class DemoCommand implements Callable<Integer> {
       description = "Number of transfers to settle (default: ${DEFAULT-VALUE}).")
   long transfers;
 
-  @Option(
-      names = "--accounts",
-      paramLabel = "N",
-      defaultValue = "10000",
-      description = "Number of accounts (default: ${DEFAULT-VALUE}).")
-  int accounts;
+  @Mixin final DemoOptions load = new DemoOptions();
 
-  @Option(
-      names = "--connections",
-      paramLabel = "N",
-      defaultValue = "4",
-      description = "Number of connections that submit them (default: ${DEFAULT-VALUE}).")
-  int connections;
 
-  @Spec CommandSpec spec;
-
-  private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
   public DemoCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this.console = console;
+    super(console);
     this.launcher = launcher;
   }
 
   @Override
   public Integer call() {
-    node.cassandra.omitChildWithoutJava(console.err());
+    node.cassandra.omitChildWithoutJava(console().err());
     NodeOptions options = node.options(clean).with(Map.of("start.warm-up", "off"));
-    DemoPlan plan = plan();
+    DemoPlan plan = load.plan(this, transfers, Body.ROWS_MAX);
     if (clean && options.cassandra().mode() == CassandraChoice.Mode.EXTERNAL) {
       throw usage(
           "--clean and --cassandra cannot be used together: the data of an external Cassandra is"
               + " never deleted");
     }
     NodeLauncher nodes = launcher.get();
-    console.err().println("starting  data in " + options.data());
-    try (NodeRun run = NodeRun.start(nodes, options, console);
+    console().err().println("starting  data in " + options.data());
+    try (NodeRun run = NodeRun.start(nodes, options, console());
         LedgerClient client = LedgerClient.connect(ClientOptions.of(run.node().url()))) {
-      DemoRun demo = new DemoRun(client, plan, console, System::nanoTime);
+      DemoRun demo = new DemoRun(client, plan, console(), System::nanoTime);
       boolean good = show(nodes, options, demo, client.api());
       if (!good) {
         return ExitCode.REFUSED;
       }
-      console.out().flush();
+      console().out().flush();
       return run.serve();
     }
   }
 
-  private DemoPlan plan() {
-    if (accounts < DemoPlan.ACCOUNTS_MIN || accounts > DemoPlan.ACCOUNTS_MAX) {
-      throw usage("--accounts takes " + DemoPlan.ACCOUNTS_MIN + " to " + DemoPlan.ACCOUNTS_MAX);
-    }
-    if (transfers < 1 || transfers > DemoPlan.TRANSFERS_MAX) {
-      throw usage("--transfers takes 1 to " + DemoPlan.TRANSFERS_MAX);
-    }
-    if (connections < 1 || connections > Byte.MAX_VALUE) {
-      throw usage("--connections takes 1 to " + Byte.MAX_VALUE);
-    }
-    long run = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    return new DemoPlan(accounts, transfers, connections, run);
-  }
 
   private boolean show(NodeLauncher nodes, NodeOptions options, DemoRun demo, ApiClient api) {
     ObjectNode settled = demo.settle();
@@ -143,7 +118,7 @@ public final class DemoCommand implements Callable<Integer> {
       settled.set("ledgers", demo.ledgers());
       settled.put("receipt_of", demo.receiptId());
       settled.set("receipt", receipt.toJson());
-      output.print(console, settled);
+      output.print(console(), settled);
     } else {
       print(report, verifyOptions, receipt, demo, api);
     }
@@ -151,7 +126,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private VerifyReport verify(NodeLauncher nodes, VerifyOptions options) {
-    try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
+    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
       VerifyView view = new VerifyView(System::nanoTime);
       return nodes.verify(
           options,
@@ -162,7 +137,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   private void print(
       VerifyReport report, VerifyOptions options, Receipt receipt, DemoRun demo, ApiClient api) {
-    PrintWriter out = console.out();
+    PrintWriter out = console().out();
     out.println();
     VerifyView.print(report, options, out);
     out.println();
@@ -181,7 +156,4 @@ public final class DemoCommand implements Callable<Integer> {
     out.println("  curl " + api.base() + "/v1/accounts/demo:eur:1");
   }
 
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.node;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.SimulationView;
@@ -34,14 +35,13 @@ import picocli.CommandLine.Spec;
       "  ./tallystick simulate --seeds 1000 --seed 5001",
       "  ./tallystick simulate --seed 5017"
     })
-public final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand extends ConsoleCommand {
   private static final long SEEDS_MAX = 1_000_000_000L;
 
   interface Runs {
     SimulationTotals run(long first, long count, int threads, Consumer<SimulationResult> done);
   }
 
-  @Mixin final HelpOption help = new HelpOption();
   @Mixin final OutputOption output = new OutputOption();
 
   @Option(
@@ -64,9 +64,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + " number does not change its result.")
   Integer threads;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
   private final Runs runs;
 
   public SimulateCommand(Console console) {
@@ -80,7 +78,7 @@ public final class SimulateCommand implements Callable<Integer> {
    * @param runs executes the seeds; tests replace it
    */
   public SimulateCommand(Console console, Runs runs) {
-    this.console = console;
+    super(console);
     this.runs = runs;
   }
 
@@ -90,25 +88,25 @@ public final class SimulateCommand implements Callable<Integer> {
     long count = seeds != null ? seeds : seed != null ? 1 : 100;
     int workers = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
     if (count < 1 || count > SEEDS_MAX) {
-      throw new ParameterException(spec.commandLine(), "--seeds takes 1 to " + SEEDS_MAX);
+      throw usage("--seeds takes 1 to " + SEEDS_MAX);
     }
     if (workers < 1 || workers > Byte.MAX_VALUE) {
-      throw new ParameterException(spec.commandLine(), "--threads takes 1 to " + Byte.MAX_VALUE);
+      throw usage("--threads takes 1 to " + Byte.MAX_VALUE);
     }
     long start = System.nanoTime();
     SimulationTotals totals = run(first, count, (int) Math.min(workers, count));
     SimulationView view = new SimulationView(totals, System.nanoTime() - start);
     if (output.json) {
-      output.print(console, view.json(first));
+      output.print(console(), view.json(first));
     } else {
-      view.print(console.out(), first, count);
+      view.print(console().out(), first, count);
     }
     return totals.found() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   private SimulationTotals run(long first, long count, int workers) {
     long start = System.nanoTime();
-    try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
+    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
       SimulationView.Progress shown =
           new SimulationView.Progress(count, () -> System.nanoTime() - start);
       return runs.run(

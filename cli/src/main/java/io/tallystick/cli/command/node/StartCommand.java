@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.node;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.OutputOption;
@@ -50,8 +51,7 @@ import picocli.CommandLine.Spec;
       "  ./tallystick start --role gateway --security signed --port 8090 \\",
       "      --ledger-url http://127.0.0.1:8080,http://127.0.0.1:8081"
     })
-public final class StartCommand implements Callable<Integer>, FailureReport {
-  @Mixin final HelpOption help = new HelpOption();
+public final class StartCommand extends ConsoleCommand implements FailureReport {
   @Mixin public final NodeOption node = new NodeOption();
   @Mixin final PlaceOption place = new PlaceOption();
   @Mixin final ConfigOption config = new ConfigOption();
@@ -67,13 +67,11 @@ public final class StartCommand implements Callable<Integer>, FailureReport {
               + " node alone (default: setting archive.folder, which is none).")
   String archive;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
   public StartCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this.console = console;
+    super(console);
     this.launcher = launcher;
   }
 
@@ -88,32 +86,32 @@ public final class StartCommand implements Callable<Integer>, FailureReport {
     NodeOptions options = withArchive(ledgerNodes.over(security.over(node.options(place, config))));
     boolean gateway = options.place().role() == NodeRole.GATEWAY;
     if (!gateway && options.cassandra().mode() == CassandraChoice.Mode.NONE) {
-      console
+      console()
           .err()
           .println(
               "Without Cassandra: the local store is the only copy; verify and rebuild have"
                   + " nothing to compare it with.");
     }
     long start = System.nanoTime();
-    try (NodeRun run = NodeRun.start(launcher.get(), options, console)) {
+    try (NodeRun run = NodeRun.start(launcher.get(), options, console())) {
       if (output.json) {
         output.print(
-            console,
+            console(),
             JsonNodeFactory.instance
                 .objectNode()
                 .put("url", run.node().url().toString())
                 .put("data", options.data().toString()));
       } else {
-        console
+        console()
             .out()
             .printf(
                 "Listening on %s (%s, started in %s). Ctrl-C stops it.%n",
                 run.node().url(),
                 gateway ? "a gateway, nothing on disk" : "data in " + options.data(),
                 Quantities.duration(System.nanoTime() - start));
-        console.out().println("Console: " + run.node().url() + "/console/");
+        console().out().println("Console: " + run.node().url() + "/console/");
       }
-      console.out().flush();
+      console().out().flush();
       return run.serve();
     }
   }
@@ -124,8 +122,7 @@ public final class StartCommand implements Callable<Integer>, FailureReport {
     }
     // An unset variable in a script must not turn the backup off unnoticed.
     if (archive.isBlank() || options.place().role() == NodeRole.GATEWAY) {
-      throw new ParameterException(
-          spec.commandLine(), "--archive requires a folder, and is only for ledger nodes");
+      throw usage("--archive requires a folder, and is only for ledger nodes");
     }
     Map<String, String> settings = new HashMap<>(options.settings());
     settings.put("archive.folder", archive);

@@ -64,14 +64,6 @@ public final class ParticipantCreateCommand extends ClientCommand {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
     row.put("code", code).put("name", name).put("recovery_quorum", quorum).put("version", 1);
     roles.forEach(row.putArray("roles")::add);
-    JsonNode answer = RowAnswer.only(client.api().post("/v1/participants", row));
-    if (output.json) {
-      output.print(console(), answer);
-    } else if (RowAnswer.isDone(answer)) {
-      console().out().println(Json.text(answer, "result") + ": participant " + code);
-    } else {
-      RowAnswer.printRefusal(console(), "participant " + code, answer);
-    }
-    return RowAnswer.exitCode(answer);
+    return report(client.api().post("/v1/participants", row), "participant " + code, result -> result + ": participant " + code);
   }
 }

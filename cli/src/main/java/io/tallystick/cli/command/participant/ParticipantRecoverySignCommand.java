@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.participant;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.NewKeyOption;
@@ -35,8 +36,7 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick participant recovery sign bank-a --public-key KEY \\",
       "      --roles admin --revoke-others --officer-key officer-1.pem > one.json"
     })
-public final class ParticipantRecoverySignCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class ParticipantRecoverySignCommand extends ConsoleCommand {
   @Mixin final NewKeyOption added = new NewKeyOption();
 
   @Parameters(index = "0", paramLabel = "CODE", description = "The participant.")
@@ -54,10 +54,9 @@ public final class ParticipantRecoverySignCommand implements Callable<Integer> {
       description = "The officer's private key.")
   Path officerKey;
 
-  private final Console console;
 
   public ParticipantRecoverySignCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -74,7 +73,7 @@ public final class ParticipantRecoverySignCommand implements Callable<Integer> {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("key_id", KeyIds.text(officer.id()))
         .put("signature", Base64.getEncoder().encodeToString(signature));
-    console.out().println(Json.pretty(json));
+    console().out().println(Json.pretty(json));
     return ExitCode.DONE;
   }
 }

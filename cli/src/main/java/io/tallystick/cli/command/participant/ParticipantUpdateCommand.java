@@ -93,15 +93,7 @@ public final class ParticipantUpdateCommand extends ClientCommand {
     if (!caps.isEmpty()) {
       putCaps(row, Ledgers.read(api));
     }
-    JsonNode answer = RowAnswer.only(api.post("/v1/participants", row));
-    if (output.json) {
-      output.print(console(), answer);
-    } else if (RowAnswer.isDone(answer)) {
-      console().out().println("changed: participant " + code);
-    } else {
-      RowAnswer.printRefusal(console(), "participant " + code, answer);
-    }
-    return RowAnswer.exitCode(answer);
+    return report(api.post("/v1/participants", row), "participant " + code, result -> "changed: participant " + code);
   }
 
   private void putCaps(ObjectNode row, Ledgers ledgers) {

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.receipt;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.HelpOption;
@@ -19,8 +20,7 @@ import picocli.CommandLine.Parameters;
       "It verifies Ed25519 signatures only. If a policy needs ML-DSA, use receipt verify."
     },
     footer = {"", "Example:", "  ./tallystick receipt page create"})
-public final class ReceiptPageCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class ReceiptPageCommand extends ConsoleCommand {
 
   @Parameters(
       index = "0",
@@ -30,16 +30,15 @@ public final class ReceiptPageCommand implements Callable<Integer> {
       description = "Where to write it (default: ${DEFAULT-VALUE}).")
   Path file;
 
-  private final Console console;
 
   public ReceiptPageCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws IOException {
     Files.writeString(file, ReceiptPage.html());
-    console.out().println("Open " + file.toAbsolutePath() + " in a browser.");
+    console().out().println("Open " + file.toAbsolutePath() + " in a browser.");
     return ExitCode.DONE;
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.receipt;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.DocumentDigest;
@@ -38,9 +39,8 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick receipt verify payment.tlog-proof --policy policy.txt \\",
       "      --document invoice.pdf"
     })
-public final class ReceiptVerifyCommand implements Callable<Integer> {
+public final class ReceiptVerifyCommand extends ConsoleCommand {
 
-  @Mixin final HelpOption help = new HelpOption();
   @Mixin final OutputOption output = new OutputOption();
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The receipt.")
@@ -59,10 +59,9 @@ public final class ReceiptVerifyCommand implements Callable<Integer> {
       description = "The document that the payment must reference, byte for byte.")
   Path document;
 
-  private final Console console;
 
   public ReceiptVerifyCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -90,9 +89,9 @@ public final class ReceiptVerifyCommand implements Callable<Integer> {
     Signers signers = new Signers(trusted.check(receipt.checkpoint()));
     CheckedSupply supply = CheckedSupply.of(receipt);
     if (output.json) {
-      output.print(console, signers.addTo(supply.toJson()));
+      output.print(console(), signers.addTo(supply.toJson()));
     } else {
-      signers.addTo(supply.facts()).print(console.out());
+      signers.addTo(supply.facts()).print(console().out());
     }
     return ExitCode.DONE;
   }
@@ -101,11 +100,11 @@ public final class ReceiptVerifyCommand implements Callable<Integer> {
     boolean isAbout = document == null || receipt.isAbout(DocumentDigest.of(document));
     if (output.json) {
       var json = receipt.toJson();
-      output.print(console, document == null ? json : json.put("document", isAbout));
+      output.print(console(), document == null ? json : json.put("document", isAbout));
     } else {
-      receipt.facts().print(console.out());
+      receipt.facts().print(console().out());
       if (document != null) {
-        console
+        console()
             .out()
             .println("document: " + (isAbout ? "referenced by the payment" : "DIFFERENT DOCUMENT"));
       }

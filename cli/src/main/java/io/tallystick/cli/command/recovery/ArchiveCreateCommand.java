@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.recovery;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.node.NodeLauncher;
@@ -25,35 +26,31 @@ import picocli.CommandLine.Spec;
       "If the node's copy in S3 has the former archive, the node fills the folder from it."
     },
     footer = {"", "Example:", "  ./tallystick archive create /mnt/archive"})
-public final class ArchiveCreateCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class ArchiveCreateCommand extends ConsoleCommand {
   @Mixin final OutputOption output = new OutputOption();
 
   @Parameters(paramLabel = "DIR", description = "The folder; created if it is missing.")
   String folder;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
   public ArchiveCreateCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this.console = console;
+    super(console);
     this.launcher = launcher;
   }
 
   @Override
   public Integer call() {
     if (folder.isEmpty() || folder.contains("://")) {
-      throw new ParameterException(
-          spec.commandLine(), "DIR must be a folder; a new copy only requires an empty prefix");
+      throw usage("DIR must be a folder; a new copy only requires an empty prefix");
     }
     Path path = Invocation.of(spec).path(folder).toAbsolutePath().normalize();
     launcher.get().allowNewArchive(path);
     if (output.json) {
-      output.print(console, JsonNodeFactory.instance.objectNode().put("folder", path.toString()));
+      output.print(console(), JsonNodeFactory.instance.objectNode().put("folder", path.toString()));
     } else {
-      console.out().println("A node with --archive " + path + " now begins a new archive there.");
+      console().out().println("A node with --archive " + path + " now begins a new archive there.");
     }
     return ExitCode.DONE;
   }

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.recovery;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TerminalText;
@@ -51,10 +52,9 @@ import picocli.CommandLine.Spec;
       "      --node 3 --peers 1=10.0.0.1:25520,2=10.0.0.2:25520,3=10.0.0.3:25520 \\",
       "      --new-epoch --give-up 1,2"
     })
-public final class RebuildCommand implements Callable<Integer> {
+public final class RebuildCommand extends ConsoleCommand {
   private static final long NANOS_PER_MS = 1_000_000L;
 
-  @Mixin final HelpOption help = new HelpOption();
   @Mixin final DataOption data = new DataOption();
   @Mixin public final CassandraOption cassandra = new CassandraOption();
   @Mixin final ConfigOption config = new ConfigOption();
@@ -73,13 +73,11 @@ public final class RebuildCommand implements Callable<Integer> {
           "Keep the folder's history, add what its log and the journal have beyond it, and make its node the only member.")
   boolean fromSurvivor;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
   public RebuildCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this.console = console;
+    super(console);
     this.launcher = launcher;
   }
 
@@ -87,16 +85,14 @@ public final class RebuildCommand implements Callable<Integer> {
   public Integer call() {
     CassandraChoice choice = cassandra.choice();
     if (fromCassandra == fromSurvivor) {
-      throw new ParameterException(
-          spec.commandLine(), "give either --from-cassandra or --from-survivor");
+      throw usage("give either --from-cassandra or --from-survivor");
     }
     if (fromCassandra && choice.mode() == CassandraChoice.Mode.NONE) {
-      throw new ParameterException(
-          spec.commandLine(), "--without-cassandra leaves nothing to rebuild from");
+      throw usage("--without-cassandra leaves nothing to rebuild from");
     }
     NodeLauncher nodes = launcher.get();
     run(
-        console,
+        console(),
         output,
         fromSurvivor ? nodes::rebuildSurvivor : nodes::rebuild,
         new RebuildOptions(data.folder(), choice, config.file(), epoch.consent(place.place())));

@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.recovery;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.OutputOption;
@@ -56,10 +57,9 @@ import picocli.CommandLine.Spec;
       "  ./tallystick recover --config node.conf --drill --data scratch --apply",
       "  ./tallystick recover --config node.conf --until 2026-11-24T10:15:00Z"
     })
-public final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand extends ConsoleCommand {
   private static final Set<String> CONFIGURED = Set.of("archive", "copy", "cassandra");
 
-  @Mixin final HelpOption help = new HelpOption();
   @Mixin public final NodeOption node = new NodeOption();
   @Mixin final PlaceOption place = new PlaceOption();
   @Mixin final ConfigOption config = new ConfigOption();
@@ -106,13 +106,11 @@ public final class RecoverCommand implements Callable<Integer> {
   @Option(names = "--apply", description = "Carry out the plan.")
   boolean apply;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
   public RecoverCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this.console = console;
+    super(console);
     this.launcher = launcher;
   }
 
@@ -120,7 +118,7 @@ public final class RecoverCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     RecoverOptions options = options();
     RecoveryReport report;
-    try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
+    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
       VerifyView view = new VerifyView(System::nanoTime);
       report =
           launcher
@@ -131,9 +129,9 @@ public final class RecoverCommand implements Callable<Integer> {
                       progress.update(() -> view.progress(stage, height, last, records)));
     }
     if (output.json) {
-      output.print(console, RecoveryView.toJson(report));
+      output.print(console(), RecoveryView.toJson(report));
     } else {
-      RecoveryView.print(report, console.out());
+      RecoveryView.print(report, console().out());
     }
     return report.obstacles().isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
   }
@@ -194,7 +192,4 @@ public final class RecoverCommand implements Callable<Integer> {
     return started.with(settings);
   }
 
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 }

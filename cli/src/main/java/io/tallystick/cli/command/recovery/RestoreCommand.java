@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.recovery;
 
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.OutputOption;
@@ -40,8 +41,7 @@ import picocli.CommandLine.Spec;
       "  ./tallystick restore --archive s3://bucket/ledger --data new-data \\",
       "      --until 2026-11-24T10:15:00Z --discard-later"
     })
-public final class RestoreCommand implements Callable<Integer> {
-  @Mixin final HelpOption help = new HelpOption();
+public final class RestoreCommand extends ConsoleCommand {
   @Mixin final DataOption data = new DataOption();
   @Mixin final ConfigOption config = new ConfigOption();
   @Mixin final UntilOption until = new UntilOption();
@@ -60,13 +60,11 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Confirm that everything after --until is discarded.")
   boolean discardLater;
 
-  @Spec CommandSpec spec;
 
-  private final Console console;
   private final Supplier<NodeLauncher> launcher;
 
   public RestoreCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this.console = console;
+    super(console);
     this.launcher = launcher;
   }
 
@@ -87,7 +85,7 @@ public final class RestoreCommand implements Callable<Integer> {
             config.file(),
             epoch.consent(place.place()));
     RestoreReport report;
-    try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
+    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
       VerifyView view = new VerifyView(System::nanoTime);
       report =
           launcher
@@ -98,15 +96,12 @@ public final class RestoreCommand implements Callable<Integer> {
                       progress.update(() -> view.progress(stage, height, last, records)));
     }
     if (output.json) {
-      output.print(console, RestoreView.toJson(report));
+      output.print(console(), RestoreView.toJson(report));
     } else {
-      RestoreView.print(report, options, console.out());
+      RestoreView.print(report, options, console().out());
     }
-    RebuildCommand.warn(console, report.history());
+    RebuildCommand.warn(console(), report.history());
     return report.isWritten() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
 }
