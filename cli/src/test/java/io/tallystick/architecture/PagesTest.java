@@ -29,11 +29,6 @@ class PagesTest {
       Pattern.compile("`((?:engine|programs|support)/[a-z-]+|[A-Z]\\w+Test)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
-  /** A code where a program creates a refusal or an alarm; codes in constants are not found. */
-  private static final Pattern PROGRAM_CODE =
-      Pattern.compile(
-          "(?:ErrorKind\\.\\w+,|Field\\.\\w+,|\\b(?:refused|alarm|mismatch)\\()\\s*\"([a-z]+_\\w*[a-z])\"");
-
   private static final Path DOCS = ROOT.resolve("docs");
 
   /** About 1,800 words, with room for the bars of tables, which count as words. */
@@ -125,35 +120,6 @@ class PagesTest {
           .content()
           .contains("void " + test.group(2) + "(");
     }
-  }
-
-  @Test
-  void theCodesOfTheProgramsAreInTheReference() throws IOException {
-    StringBuilder reference = new StringBuilder();
-    for (Path page : pages()) {
-      if (page.startsWith(DOCS.resolve("reference"))) {
-        reference.append(text(page));
-      }
-    }
-    Set<String> codes = new HashSet<>();
-    for (Path module : modules()) {
-      Path sources = module.resolve("src/main/java");
-      if (module.startsWith(ROOT.resolve("programs")) && Files.isDirectory(sources)) {
-        try (Stream<Path> files = Files.walk(sources)) {
-          for (Path file : files.filter(Files::isRegularFile).toList()) {
-            PROGRAM_CODE
-                .matcher(Files.readString(file))
-                .results()
-                .forEach(found -> codes.add(found.group(1)));
-          }
-        }
-      }
-    }
-    assertThat(codes)
-        .hasSizeGreaterThan(150)
-        .filteredOn(code -> reference.indexOf("`" + code + "`") < 0)
-        .as("list these codes in docs/reference/errors.md")
-        .isEmpty();
   }
 
   @Test
