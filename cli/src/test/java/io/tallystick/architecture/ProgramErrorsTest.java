@@ -32,14 +32,22 @@ final class ProgramErrorsTest {
   private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
 
   private static final List<String> SOURCES =
-      List.of("programs/cards", "programs/common", "programs/fx", "programs/nostro", "programs/queue", "programs/traffic", "support/tables");
+      List.of(
+          "programs/cards",
+          "programs/common",
+          "programs/fx",
+          "programs/nostro",
+          "programs/queue",
+          "programs/traffic",
+          "support/tables");
 
   /** Declares the factories that most refusals use. */
   private static final Path EXCEPTION =
       ROOT.resolve("support/base/src/main/java/io/tallystick/base/TallystickException.java");
 
   /** Codes that are joined from two words, so that no source contains them. */
-  private static final Set<String> COMPOSED = Set.of("more_malformed", "order_rejected", "reversal_malformed");
+  private static final Set<String> COMPOSED =
+      Set.of("more_malformed", "order_rejected", "reversal_malformed");
 
   /** The tables of FIX and MT300 fields head each section with its code. */
   private static final Pattern SECTION = Pattern.compile("(?m)^\\[([a-z]+_[a-z_]+)] (.+)$");
@@ -61,11 +69,14 @@ final class ProgramErrorsTest {
     ROW.matcher(page).results().forEach(row -> meanings.put(row.group(1), row.group(2).strip()));
     // A code that is computed, as from an enum, keeps its row while the sources contain its name.
     Set<String> names = names(sources);
-    meanings.keySet().forEach(code -> {
-          if (names.contains(code) || COMPOSED.contains(code)) {
-            messages.putIfAbsent(code, List.of());
-          }
-        });
+    meanings
+        .keySet()
+        .forEach(
+            code -> {
+              if (names.contains(code) || COMPOSED.contains(code)) {
+                messages.putIfAbsent(code, List.of());
+              }
+            });
 
     StringBuilder generated = new StringBuilder(page.substring(0, page.indexOf(HEAD)) + HEAD);
     List<String> unexplained = new ArrayList<>();
@@ -109,14 +120,21 @@ final class ProgramErrorsTest {
 
     assertThat(ProgramMessages.in(List.of(source)))
         .map(message -> message.code() + ": " + message.text())
-        .containsExactly("too_late: … is late", "first_try: … tried … times", "next_try: … tried … times", "not_a_day: no such day");
+        .containsExactly(
+            "too_late: … is late",
+            "first_try: … tried … times",
+            "next_try: … tried … times",
+            "not_a_day: no such day");
   }
 
   private static List<Message> messages(List<Path> sources) throws IOException {
     List<Message> messages = new ArrayList<>(ProgramMessages.in(sources));
     try (Stream<Path> files = Files.walk(ROOT.resolve("programs/fx/src/main/resources"))) {
       for (Path table : files.filter(file -> file.endsWith("fields.txt")).toList()) {
-        SECTION.matcher(Files.readString(table)).results().forEach(head -> messages.add(new Message(head.group(1), head.group(2))));
+        SECTION
+            .matcher(Files.readString(table))
+            .results()
+            .forEach(head -> messages.add(new Message(head.group(1), head.group(2))));
       }
     }
     return messages;
@@ -125,10 +143,15 @@ final class ProgramErrorsTest {
   /** The longest messages, as Markdown. */
   private static String cell(List<String> texts) {
     return texts.stream()
-        .map(text -> text.strip().replaceAll("\\s+", " ").replaceAll("…( ?…)+", ProgramMessages.VALUE))
+        .map(
+            text ->
+                text.strip().replaceAll("\\s+", " ").replaceAll("…( ?…)+", ProgramMessages.VALUE))
         .filter(text -> WORD.matcher(text).results().count() >= WORDS_MIN)
         .distinct()
-        .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))
+        .sorted(
+            Comparator.comparingInt(String::length)
+                .reversed()
+                .thenComparing(Comparator.naturalOrder()))
         .limit(MESSAGES_MAX)
         .map(text -> text.replaceAll("[|*<\\[\\\\]", "\\\\$0"))
         .collect(Collectors.joining("<br>"));

@@ -1,6 +1,5 @@
 package io.tallystick.architecture;
 
-import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -10,6 +9,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
@@ -45,10 +45,12 @@ final class ProgramMessages {
   record Message(String code, String text) {}
 
   /** A method or constructor that takes a code; {@code text} is -1 if it takes no message. */
-  private record Reporter(Path file, String name, int parameters, int code, int text, boolean isPrivate) {}
+  private record Reporter(
+      Path file, String name, int parameters, int code, int text, boolean isPrivate) {}
 
   /** The receiver is the text before the name, such as a class. */
-  private record Call(Path file, String receiver, String name, List<? extends ExpressionTree> arguments) {}
+  private record Call(
+      Path file, String receiver, String name, List<? extends ExpressionTree> arguments) {}
 
   private record Constant(Path file, ExpressionTree value) {}
 
@@ -61,8 +63,12 @@ final class ProgramMessages {
   static List<Message> in(List<Path> sources) throws IOException {
     ProgramMessages found = new ProgramMessages();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-      JavacTask task = (JavacTask) compiler.getTask(null, files, null, null, null, files.getJavaFileObjectsFromPaths(sources));
+    try (StandardJavaFileManager files =
+        compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+      JavacTask task =
+          (JavacTask)
+              compiler.getTask(
+                  null, files, null, null, null, files.getJavaFileObjectsFromPaths(sources));
       for (CompilationUnitTree unit : task.parse()) {
         found.new Declarations(files.asPath(unit.getSourceFile())).scan(unit, "");
       }
@@ -75,10 +81,14 @@ final class ProgramMessages {
         reporters.stream()
             .filter(one -> one.name.equals(call.name) && one.parameters == call.arguments.size())
             .filter(one -> !one.isPrivate || one.file.equals(call.file))
-            .filter(one -> !call.receiver.matches("[A-Z]\\w*") || one.file.endsWith(call.receiver + ".java"))
+            .filter(
+                one ->
+                    !call.receiver.matches("[A-Z]\\w*")
+                        || one.file.endsWith(call.receiver + ".java"))
             .toList();
     List<Reporter> own = fitting.stream().filter(one -> one.file.equals(call.file)).toList();
-    return (own.isEmpty() ? fitting : own).stream().flatMap(reporter -> messages(call, reporter)).distinct();
+    return (own.isEmpty() ? fitting : own)
+        .stream().flatMap(reporter -> messages(call, reporter)).distinct();
   }
 
   private Stream<Message> messages(Call call, Reporter reporter) {
@@ -109,8 +119,11 @@ final class ProgramMessages {
       return left.equals(VALUE) && right.matches("\\d+") ? VALUE : left + right;
     }
     if (expression instanceof MethodInvocationTree call) {
-      return call.getMethodSelect() instanceof MemberSelectTree method && method.getIdentifier().contentEquals("formatted")
-          ? text(file, method.getExpression()).replaceAll("%[,.$\\d]*[sdfc]", VALUE).replace("%%", "%")
+      return call.getMethodSelect() instanceof MemberSelectTree method
+              && method.getIdentifier().contentEquals("formatted")
+          ? text(file, method.getExpression())
+              .replaceAll("%[,.$\\d]*[sdfc]", VALUE)
+              .replace("%%", "%")
           : VALUE;
     }
     return constant(file, expression).map(one -> text(one.file, one.value)).orElse(VALUE);
@@ -118,14 +131,19 @@ final class ProgramMessages {
 
   private Optional<Constant> constant(Path file, ExpressionTree name) {
     List<Constant> named = constants.getOrDefault(lastName(name), List.of());
-    String owner = name instanceof MemberSelectTree member ? lastName(member.getExpression()) + ".java" : file.getFileName().toString();
+    String owner =
+        name instanceof MemberSelectTree member
+            ? lastName(member.getExpression()) + ".java"
+            : file.getFileName().toString();
     return named.stream()
         .filter(one -> one.file.endsWith(owner))
         .min((one, other) -> Boolean.compare(other.file.equals(file), one.file.equals(file)));
   }
 
   private static String lastName(Tree name) {
-    return name instanceof MemberSelectTree member ? member.getIdentifier().toString() : name.toString();
+    return name instanceof MemberSelectTree member
+        ? member.getIdentifier().toString()
+        : name.toString();
   }
 
   /** Collects what one file declares and calls. The argument is the name of the enclosing class. */
@@ -145,7 +163,9 @@ final class ProgramMessages {
           if (!field.getModifiers().getFlags().contains(Modifier.STATIC)) {
             components.add(field);
           } else if (field.getInitializer() != null) {
-            constants.computeIfAbsent(field.getName().toString(), none -> new ArrayList<>()).add(new Constant(file, field.getInitializer()));
+            constants
+                .computeIfAbsent(field.getName().toString(), none -> new ArrayList<>())
+                .add(new Constant(file, field.getInitializer()));
           }
         }
       }
@@ -157,13 +177,19 @@ final class ProgramMessages {
 
     @Override
     public Void visitMethod(MethodTree method, String type) {
-      declare(method.getReturnType() == null ? type : method.getName().toString(), method.getParameters(), method.getModifiers());
+      declare(
+          method.getReturnType() == null ? type : method.getName().toString(),
+          method.getParameters(),
+          method.getModifiers());
       return super.visitMethod(method, type);
     }
 
     @Override
     public Void visitMethodInvocation(MethodInvocationTree call, String type) {
-      String receiver = call.getMethodSelect() instanceof MemberSelectTree method ? lastName(method.getExpression()) : "";
+      String receiver =
+          call.getMethodSelect() instanceof MemberSelectTree method
+              ? lastName(method.getExpression())
+              : "";
       calls.add(new Call(file, receiver, lastName(call.getMethodSelect()), call.getArguments()));
       return super.visitMethodInvocation(call, type);
     }
@@ -174,7 +200,8 @@ final class ProgramMessages {
       return super.visitNewClass(call, type);
     }
 
-    private void declare(String name, List<? extends VariableTree> parameters, ModifiersTree modifiers) {
+    private void declare(
+        String name, List<? extends VariableTree> parameters, ModifiersTree modifiers) {
       int code = -1;
       int text = -1;
       for (int at = 0; at < parameters.size(); at++) {
@@ -188,7 +215,14 @@ final class ProgramMessages {
         }
       }
       if (code >= 0) {
-        reporters.add(new Reporter(file, name, parameters.size(), code, text, modifiers.getFlags().contains(Modifier.PRIVATE)));
+        reporters.add(
+            new Reporter(
+                file,
+                name,
+                parameters.size(),
+                code,
+                text,
+                modifiers.getFlags().contains(Modifier.PRIVATE)));
       }
     }
   }

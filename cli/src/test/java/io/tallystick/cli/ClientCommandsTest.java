@@ -150,11 +150,12 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void jsonIsTheServersAnswer() throws IOException {
+  void jsonIsTheServersAnswerWithTheAvailableAmount() throws IOException {
     twoAccounts();
     CliRun run = run("account", "customer:1", "--json");
     JsonNode json = MAPPER.readTree(run.out());
-    assertThat(json).isEqualTo(MAPPER.readTree(server.account("customer:1").toString()));
+    ObjectNode answer = (ObjectNode) MAPPER.readTree(server.account("customer:1").toString());
+    assertThat(json).isEqualTo(answer.put("available", "0"));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.cli.cluster.demo.ClusterActions;
 import io.tallystick.client.ApiClient;
+import io.tallystick.client.ClientOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -115,6 +116,11 @@ public final class FakeCluster implements ClusterActions, AutoCloseable {
               : new NodeView(node, url(node), 1, new ApiClient(url(node)).get("/v1/status"), ""));
     }
     return new ClusterView(nodes);
+  }
+
+  @Override
+  public ClientOptions options(URI node) {
+    return ClientOptions.of(node);
   }
 
   @Override

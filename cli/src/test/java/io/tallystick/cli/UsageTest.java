@@ -33,6 +33,33 @@ final class UsageTest {
   }
 
   @Test
+  void helpListsACommandsOwnOptionsBeforeThoseOfTheConnection() {
+    String help = CliRun.of("help", "hold", "create").out();
+
+    assertThat(help)
+        .containsSubsequence("[--value-date=DATE]", "[--certificate=FILE]", "[--url=URL]");
+    assertThat(help)
+        .containsSubsequence(
+            "      --value-date=DATE ", "      --certificate=FILE ", "      --url=URL ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "transfer create --debit a --amount 1",
+        "help transfer create",
+        "transfer create --debit a --json"
+      })
+  void transferCreatePointsToTransferSubmit(String line) {
+    CliRun run = CliRun.of(line.split(" "));
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(run.err())
+        .contains("use transfer submit")
+        .startsWith(line.endsWith("--json") ? "{" : "tallystick: ");
+  }
+
+  @Test
   void anEscrowShowsOnlyItsOwnOptions() {
     assertThat(CliRun.of("help", "escrow", "create").out())
         .contains("--timeout")
@@ -81,6 +108,11 @@ final class UsageTest {
         "transfer",
         "transfer submit --ledger EUR --debit a --credit b",
         "transfer submit --ledger EUR --flags post_pending_transfer",
+        "transfer submit --timeout 7w",
+        "transfer list --side debit",
+        "transfer list --account a --side left",
+        "transfer list --account a --submitter b",
+        "transfer list --account a --code x",
         "participant",
         "participant key",
         "participant recovery",

@@ -41,7 +41,8 @@ public final class NodeRestart {
   private static void requireMajority(int node, ClusterView view) {
     boolean answers = view.node(node).filter(NodeView::reachable).isPresent();
     int all = view.nodes().size();
-    long running = view.nodes().stream().filter(other -> other.pid() != 0).count();
+    List<NodeView> stopped = view.nodes().stream().filter(other -> other.pid() == 0).toList();
+    int running = all - stopped.size();
     if (answers && !view.isLed() && running <= all / 2) {
       throw TallystickException.of(
           ErrorKind.UNAVAILABLE,
@@ -53,7 +54,9 @@ public final class NodeRestart {
               + " of "
               + all
               + " nodes are: without a majority nothing settles. Start another one "
-              + "with ./tallystick cluster restart N.");
+              + "with ./tallystick cluster restart "
+              + stopped.get(0).node()
+              + ".");
     }
   }
 

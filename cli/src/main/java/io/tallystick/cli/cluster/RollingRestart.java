@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
-import io.tallystick.client.ApiClient;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -99,7 +98,8 @@ public final class RollingRestart {
     }
     ClusterFile file = control.file();
     try {
-      new ApiClient(file.node(leader).url(), ClusterProbe.ANSWER_TIMEOUT)
+      probe
+          .api(file.node(leader).url())
           .post(
               "/v1/cluster/leader", JsonNodeFactory.instance.objectNode().put("node", heir.get()));
     } catch (TallystickException refused) {

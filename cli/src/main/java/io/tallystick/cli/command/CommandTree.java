@@ -79,6 +79,7 @@ import io.tallystick.cli.command.recovery.RestoreCommand;
 import io.tallystick.cli.command.transfer.NetCommand;
 import io.tallystick.cli.command.transfer.TraceCommand;
 import io.tallystick.cli.command.transfer.TransferAbandonCommand;
+import io.tallystick.cli.command.transfer.TransferCreateCommand;
 import io.tallystick.cli.command.transfer.TransferListCommand;
 import io.tallystick.cli.command.transfer.TransferReverseCommand;
 import io.tallystick.cli.command.transfer.TransferShowCommand;
@@ -217,6 +218,7 @@ public final class CommandTree {
             .alias("transfer")
             .unlessName()
             .releasedAsParent(),
+        verb("create", TransferCreateCommand::new).unlessName().hidden(),
         verb("state", () -> new TransferStateCommand(console)),
         verb("abandon", () -> new TransferAbandonCommand(console)),
         verb("reverse", () -> new TransferReverseCommand(console)),

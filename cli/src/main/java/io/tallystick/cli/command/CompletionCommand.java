@@ -3,13 +3,10 @@ package io.tallystick.cli.command;
 import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code completion}. */
 @Command(

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.node.NodeExit;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
+import io.tallystick.protocol.LedgerRequest;
 import java.nio.file.NoSuchFileException;
 
 /** Adds the engine's remedies and a node's exit codes to the report of a failure. Pure. */
@@ -86,8 +87,7 @@ public final class Remedies {
               + " twice.";
       case "operator_key_missing" ->
           "Run ./tallystick key create operator.pem, then start with --operator-key operator.pem";
-      case "ledger_unknown" ->
-          "See ./tallystick ledger list, or declare the ledger: ./tallystick ledger create EUR";
+      case "ledger_unknown" -> declareLedger(failure.value());
       case "cluster_start_timeout",
           "cluster_without_majority",
           "cluster_not_healthy",
@@ -96,6 +96,13 @@ public final class Remedies {
           "To see the state of the nodes, run ./tallystick cluster status with the same --data.";
       default -> nextByKind(failure);
     };
+  }
+
+  /** Only a well-formed code is repeated: the value may be a number, or any cell of a file. */
+  private static String declareLedger(String value) {
+    boolean isCode = value != null && LedgerRequest.codeAcceptable(value);
+    return "See ./tallystick ledger list, or declare the ledger: ./tallystick ledger create "
+        + (isCode ? value : "CODE");
   }
 
   private static String nextByKind(TallystickException failure) {

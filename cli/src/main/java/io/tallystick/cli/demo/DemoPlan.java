@@ -25,7 +25,6 @@ public record DemoPlan(int accounts, long transfers, int connections, long run, 
     Checks.inRange(bodyRows, 1, Body.ROWS_MAX, "bodyRows");
   }
 
-
   /** Number of bodies; the last one may be partly filled. */
   public long bodies() {
     return (transfers + bodyRows - 1) / bodyRows;

@@ -30,6 +30,7 @@ public final class AccountView {
     table.fact("balance", balance(debits, credits, ledger));
     table.fact("debits pending", ledger.amount(Json.text(account, "debits_pending")));
     table.fact("credits pending", ledger.amount(Json.text(account, "credits_pending")));
+    table.fact("available", ledger.amount(Long.toString(available(account))));
     table.fact("user data 128", unlessZero(Json.text(account, "user_data_128")));
     table.fact("user data 64", unlessZero(Json.text(account, "user_data_64")));
     table.fact("user data 32", unlessZero(Json.text(account, "user_data_32")));
@@ -39,6 +40,17 @@ public final class AccountView {
     boolean open = Json.text(account, "final").equals("false");
     table.fact("final", open ? "no: transfers can settle until then" : "");
     return table;
+  }
+
+  /**
+   * The balance less the holds against it, in minor units. An asset, whose credits must not exceed
+   * its debits, counts from its debit side, so that the money which it has is positive.
+   */
+  public static long available(JsonNode account) {
+    long credit = Json.number(account, "credits_posted") - Json.number(account, "debits_posted");
+    return Json.texts(account, "flags").contains("credits_must_not_exceed_debits")
+        ? -credit - Json.number(account, "credits_pending")
+        : credit - Json.number(account, "debits_pending");
   }
 
   /** Accounts, one per line. */

@@ -29,6 +29,7 @@ final class Assembly {
     // Settings reach only the subcommands that exist.
     return root.setOut(invocation.console().out())
         .setErr(invocation.console().err())
+        .setHelpFactory(OwnOptionsFirst::new)
         .setExpandAtFiles(false)
         .setUsageHelpAutoWidth(true)
         .setCaseInsensitiveEnumValuesAllowed(true)

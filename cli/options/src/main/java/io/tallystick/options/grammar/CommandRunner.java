@@ -148,7 +148,7 @@ public final class CommandRunner {
     try {
       List<String> arguments = choose(spelling);
       ParseResult parsed = assemble(arguments).parseArgs(arguments.toArray(String[]::new));
-      asJson = deepest(parsed).hasMatchedOption(JSON);
+      asJson = deepest(parsed).hasMatchedOption(JSON) || deepest(parsed).unmatched().contains(JSON);
       if (deepest(parsed).commandSpec().userObject() instanceof FailureReport own) {
         applicable = own;
       }

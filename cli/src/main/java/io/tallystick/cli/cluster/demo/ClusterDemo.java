@@ -8,7 +8,6 @@ import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.demo.DemoPlan;
 import io.tallystick.cli.demo.DemoSetup;
 import io.tallystick.cli.demo.DemoWorkload;
-import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Console;
 import io.tallystick.toolkit.format.Quantities;
@@ -49,7 +48,11 @@ public final class ClusterDemo {
   public DemoOutcome run() {
     NodeView leader = requireLeader(cluster.look());
     DemoWorkload workload = setUp(leader);
-    ClusterLoad load = new ClusterLoad(plan, workload, new FailoverSender(urls(leader)));
+    ClusterLoad load =
+        new ClusterLoad(
+            plan,
+            workload,
+            new FailoverSender(urls(leader).stream().map(cluster::options).toList()));
     try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
       startNanos = System.nanoTime();
       load.start();
@@ -62,7 +65,7 @@ public final class ClusterDemo {
   }
 
   private DemoWorkload setUp(NodeView leader) {
-    try (LedgerClient client = LedgerClient.connect(ClientOptions.of(leader.url()))) {
+    try (LedgerClient client = LedgerClient.connect(cluster.options(leader.url()))) {
       return new DemoSetup(client, console).run(plan);
     }
   }

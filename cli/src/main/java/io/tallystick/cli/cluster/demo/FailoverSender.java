@@ -3,7 +3,8 @@ package io.tallystick.cli.cluster.demo;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.BinaryResults;
-import java.net.URI;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,12 +30,15 @@ final class FailoverSender {
   private final AtomicInteger current = new AtomicInteger();
 
   /**
-   * @param urls of all nodes, the first to try first
+   * @param options of all nodes, the first to try first
    */
-  FailoverSender(List<URI> urls) {
+  FailoverSender(List<ClientOptions> options) {
     this.nodes =
-        urls.stream()
-            .map(url -> new ApiClient(url, ANSWER_TIMEOUT).withRequestTimeout(TRY_MS))
+        options.stream()
+            .map(
+                node ->
+                    LedgerClient.connect(node.retryFor(Duration.ZERO).answerWithin(ANSWER_TIMEOUT)))
+            .map(client -> client.api().withRequestTimeout(TRY_MS))
             .toList();
   }
 

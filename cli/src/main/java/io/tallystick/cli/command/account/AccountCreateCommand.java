@@ -1,13 +1,10 @@
 package io.tallystick.cli.command.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
-import io.tallystick.cli.command.common.RowAnswer;
 import io.tallystick.cli.command.common.UserData;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Console;
 import io.tallystick.options.JsonText;
@@ -91,6 +88,9 @@ public final class AccountCreateCommand extends ClientCommand {
     }
     row.setAll((ObjectNode) JsonText.tree(UserData.of(userData128, userData64, userData32)));
     ArrayNode body = JsonNodeFactory.instance.arrayNode().add(row);
-    return report(client.api().post("/v1/accounts", body), "account " + name, result -> result + ": account " + name);
+    return report(
+        client.api().post("/v1/accounts", body),
+        "account " + name,
+        result -> result + ": account " + name);
   }
 }

@@ -1,17 +1,12 @@
 package io.tallystick.cli.command.account;
 
-import io.tallystick.cli.command.common.LimitOption.Listing;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.LimitOption;
+import io.tallystick.cli.command.common.LimitOption.Listing;
 import io.tallystick.cli.command.common.Query;
 import io.tallystick.cli.view.AccountView;
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.client.Ledgers;
 import io.tallystick.options.Console;
-import io.tallystick.options.ExitCode;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +21,8 @@ import picocli.CommandLine.Option;
       "  ./tallystick account list --ledger EUR --name-prefix customer:"
     })
 public final class AccountListCommand extends ClientCommand {
-  private static final Listing LISTING = new Listing("accounts", AccountView::list, "No matching accounts.", "More accounts match");
+  private static final Listing LISTING =
+      new Listing("accounts", AccountView::list, "No matching accounts.", "More accounts match");
 
   @Option(names = "--ledger", paramLabel = "CODE", description = "Only those in this ledger.")
   String ledger;
@@ -41,7 +37,6 @@ public final class AccountListCommand extends ClientCommand {
   String namePrefix;
 
   @Mixin final LimitOption limit = new LimitOption();
-
 
   public AccountListCommand(Console console) {
     super(console);

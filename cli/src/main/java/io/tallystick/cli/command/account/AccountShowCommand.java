@@ -22,7 +22,10 @@ import picocli.CommandLine.Parameters;
 
 /** {@code account show}. */
 @Command(
-    description = "Show an account: its current or past balances, or its transfers.",
+    description = {
+      "Show an account: its current or past balances, or its transfers.",
+      "The available amount is the balance less the holds against it. For an account whose credits must not exceed its debits, it counts debits as positive."
+    },
     footer = {
       "",
       "Examples:",
@@ -84,7 +87,8 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
   private void showBalances(ApiClient api, String path) {
     JsonNode account = accountOf(api, path);
     if (output.json) {
-      output.print(console(), account);
+      String available = Long.toString(AccountView.available(account));
+      output.print(console(), ((ObjectNode) account).put("available", available));
     } else {
       AccountView.facts(account, Ledgers.read(api)).print(console().out());
     }

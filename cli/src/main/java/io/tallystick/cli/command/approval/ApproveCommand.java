@@ -92,8 +92,7 @@ public class ApproveCommand extends ClientCommand {
     JsonNode answer =
         waiting.isPresent()
             ? sign(api, account, waiting.get(), key, view)
-            : first(ids, id -> outcome(api, account, id, key))
-                .orElseThrow(ApproveCommand::notFound);
+            : first(ids, id -> outcome(api, account, id, key)).orElseThrow(this::notFound);
     boolean refused = answer.has("result") && !RowAnswer.isDone(answer);
     if (view.isEmpty()) {
       output.print(console(), answer);
@@ -177,12 +176,14 @@ public class ApproveCommand extends ClientCommand {
     return ids.stream().map(find).flatMap(Optional::stream).findFirst();
   }
 
-  private static TallystickException notFound() {
+  private TallystickException notFound() {
     return TallystickException.of(
         ErrorKind.NOT_FOUND,
         NOT_FOUND,
         "No request with this id is waiting on the account. It may have settled already: see"
-            + " ./tallystick transfer show ID. Ids belong to --participant; write another"
+            + " ./tallystick transfer show "
+            + what
+            + ". Ids belong to --participant; write another"
             + " participant's id as @CODE/ID, and an operator's as @/ID.");
   }
 

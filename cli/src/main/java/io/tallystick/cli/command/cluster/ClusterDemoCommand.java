@@ -1,6 +1,5 @@
 package io.tallystick.cli.command.cluster;
 
-import io.tallystick.cli.command.common.DemoOptions;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.cluster.ClusterControl;
@@ -15,10 +14,12 @@ import io.tallystick.cli.cluster.demo.ClusterDemo;
 import io.tallystick.cli.cluster.demo.DemoOutcome;
 import io.tallystick.cli.cluster.demo.DemoTimes;
 import io.tallystick.cli.cluster.demo.NodeHistories;
+import io.tallystick.cli.command.common.DemoOptions;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.demo.DemoPlan;
 import io.tallystick.cli.view.VerifyView;
+import io.tallystick.client.ClientOptions;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
@@ -29,10 +30,10 @@ import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,7 +107,6 @@ public final class ClusterDemoCommand extends ClusterWork {
       return exitCode;
     }
   }
-
 
   private int show(ClusterControl control, ClusterProbe probe, DemoPlan demo) {
     DemoOutcome outcome =
@@ -201,6 +201,11 @@ public final class ClusterDemoCommand extends ClusterWork {
     @Override
     public ClusterView look() {
       return probe.look(control.file());
+    }
+
+    @Override
+    public ClientOptions options(URI node) {
+      return probe.options(node);
     }
 
     @Override

@@ -1,19 +1,17 @@
 package io.tallystick.cli.command.common;
 
-import io.tallystick.client.Json;
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
+import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
-import io.tallystick.options.HelpOption;
 import io.tallystick.options.grammar.FailureReport;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.TypedAmount;
@@ -22,22 +20,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Base class of commands that send requests to a server. */
 public abstract class ClientCommand extends ConsoleCommand implements FailureReport {
   @Mixin protected final ServerOption server = new ServerOption();
   @Mixin protected final OutputOption output = new OutputOption();
 
-
   protected ClientCommand(Console console) {
     super(console);
   }
-
 
   @Override
   public final Integer call() throws Exception {
@@ -108,7 +102,6 @@ public abstract class ClientCommand extends ConsoleCommand implements FailureRep
         .participant()
         .orElseThrow(() -> usage("missing participant: give CODE or --participant"));
   }
-
 
   /** Returns the text if it is a valid id or name; otherwise a usage error. */
   public final String id(String what, String text) {

@@ -27,7 +27,8 @@ public final class DemoOptions {
    */
   public DemoPlan plan(ConsoleCommand command, long transfers, int bodyRows) {
     if (accounts < DemoPlan.ACCOUNTS_MIN || accounts > DemoPlan.ACCOUNTS_MAX) {
-      throw command.usage("--accounts takes " + DemoPlan.ACCOUNTS_MIN + " to " + DemoPlan.ACCOUNTS_MAX);
+      throw command.usage(
+          "--accounts takes " + DemoPlan.ACCOUNTS_MIN + " to " + DemoPlan.ACCOUNTS_MAX);
     }
     if (transfers < 1 || transfers > DemoPlan.TRANSFERS_MAX) {
       throw command.usage("--transfers takes 1 to " + DemoPlan.TRANSFERS_MAX);

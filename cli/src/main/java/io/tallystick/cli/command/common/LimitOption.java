@@ -1,16 +1,16 @@
 package io.tallystick.cli.command.common;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.Ledgers;
+import io.tallystick.client.Pages;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
-import io.tallystick.client.Ledgers;
 import java.io.PrintWriter;
-import java.util.function.BiFunction;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.client.ApiClient;
-import io.tallystick.client.Pages;
 import java.util.List;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Option;
 
 /** {@code --limit} of lists that report whether they are complete. */

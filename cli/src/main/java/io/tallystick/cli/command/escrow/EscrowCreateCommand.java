@@ -3,6 +3,7 @@ package io.tallystick.cli.command.escrow;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.cli.command.common.HoldOptions;
 import io.tallystick.cli.command.common.ReferenceOptions;
+import io.tallystick.cli.command.common.Seconds;
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.cli.command.common.UserData;
 import io.tallystick.client.ApiClient;
@@ -36,8 +37,9 @@ public final class EscrowCreateCommand extends SubmissionCommand {
   @Option(
       names = "--timeout",
       required = true,
-      paramLabel = "SECONDS",
-      description = "The amount returns to the payer after this time.")
+      paramLabel = "DURATION",
+      converter = Seconds.class,
+      description = "The amount returns to the payer after this time: " + Seconds.FORMS + ".")
   long timeout;
 
   /** Released options of {@code transfer submit}, which an escrow rarely needs. */
@@ -79,7 +81,7 @@ public final class EscrowCreateCommand extends SubmissionCommand {
     }
     if (timeout <= 0) {
       throw usage(
-          "--timeout must be above 0: the seconds after which the amount returns to the payer");
+          "--timeout must be above 0: the time after which the amount returns to the payer");
     }
     if (condition != null && references.setsUserData128()) {
       throw usage("--condition takes the place of --document and --user-data-128");

@@ -1,17 +1,12 @@
 package io.tallystick.cli.command.escrow;
 
-import io.tallystick.cli.command.common.LimitOption.Listing;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.LimitOption;
+import io.tallystick.cli.command.common.LimitOption.Listing;
 import io.tallystick.cli.command.common.Query;
 import io.tallystick.cli.view.HoldView;
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.client.Ledgers;
 import io.tallystick.options.Console;
-import io.tallystick.options.ExitCode;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +16,8 @@ import picocli.CommandLine.Option;
     description = "List the open escrows of which you are payer, payee or agent, newest first.",
     footer = {"", "Example:", "  ./tallystick escrow list --account agent"})
 public final class EscrowListCommand extends ClientCommand {
-  private static final Listing LISTING = new Listing("escrows", HoldView::escrows, "No escrow is open.", "More are open");
+  private static final Listing LISTING =
+      new Listing("escrows", HoldView::escrows, "No escrow is open.", "More are open");
 
   @Option(
       names = "--account",
@@ -30,7 +26,6 @@ public final class EscrowListCommand extends ClientCommand {
   String account;
 
   @Mixin final LimitOption limit = new LimitOption();
-
 
   public EscrowListCommand(Console console) {
     super(console);

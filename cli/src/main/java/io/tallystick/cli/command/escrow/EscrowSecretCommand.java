@@ -1,16 +1,14 @@
 package io.tallystick.cli.command.escrow;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.client.EscrowTerms;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.protocol.Escrows;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -22,7 +20,6 @@ import picocli.CommandLine.Mixin;
     footer = {"", "Example:", "  ./tallystick escrow secret create"})
 public final class EscrowSecretCommand extends ConsoleCommand {
   @Mixin final OutputOption output = new OutputOption();
-
 
   public EscrowSecretCommand(Console console) {
     super(console);

@@ -3,6 +3,7 @@ package io.tallystick.cli.command.hold;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.cli.command.common.HoldOptions;
 import io.tallystick.cli.command.common.ReferenceOptions;
+import io.tallystick.cli.command.common.Seconds;
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.cli.command.common.UserData;
 import io.tallystick.client.ApiClient;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
       "",
       "Example:",
       "  ./tallystick hold create --id h-1 --debit customer:1 --credit shop:7 \\",
-      "      --amount 40 --ledger EUR --code 1 --timeout 3600"
+      "      --amount 40 --ledger EUR --code 1 --timeout 1h"
     })
 public final class HoldCreateCommand extends SubmissionCommand {
   @Mixin final HoldOptions hold = new HoldOptions();
@@ -28,8 +29,9 @@ public final class HoldCreateCommand extends SubmissionCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
-      description = "The hold expires after this time (default: never).")
+      paramLabel = "DURATION",
+      converter = Seconds.class,
+      description = "The hold expires after this time: " + Seconds.FORMS + " (default: never).")
   Long timeout;
 
   record Fields(

@@ -1,17 +1,12 @@
 package io.tallystick.cli.command.hold;
 
-import io.tallystick.cli.command.common.LimitOption.Listing;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.LimitOption;
+import io.tallystick.cli.command.common.LimitOption.Listing;
 import io.tallystick.cli.command.common.Query;
 import io.tallystick.cli.view.HoldView;
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.client.Ledgers;
 import io.tallystick.options.Console;
-import io.tallystick.options.ExitCode;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +24,8 @@ import picocli.CommandLine.Option;
       "  ./tallystick hold list --account customer:1"
     })
 public final class HoldListCommand extends ClientCommand {
-  private static final Listing LISTING = new Listing("holds", HoldView::holds, "No hold is open.", "More are open");
+  private static final Listing LISTING =
+      new Listing("holds", HoldView::holds, "No hold is open.", "More are open");
 
   @Option(
       names = "--account",
@@ -41,7 +37,6 @@ public final class HoldListCommand extends ClientCommand {
   String ledger;
 
   @Mixin final LimitOption limit = new LimitOption();
-
 
   public HoldListCommand(Console console) {
     super(console);

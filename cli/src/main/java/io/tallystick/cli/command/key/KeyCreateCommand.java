@@ -4,12 +4,10 @@ import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -32,7 +30,6 @@ public final class KeyCreateCommand extends ConsoleCommand {
 
   @Parameters(index = "0", paramLabel = "FILE", description = "Target file for the private key.")
   Path file;
-
 
   public KeyCreateCommand(Console console) {
     super(console);

@@ -4,11 +4,9 @@ import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.protocol.key.KeyFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -22,7 +20,6 @@ public final class KeyShowCommand extends ConsoleCommand {
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The private key file.")
   Path file;
-
 
   public KeyShowCommand(Console console) {
     super(console);

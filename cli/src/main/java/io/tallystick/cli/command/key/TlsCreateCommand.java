@@ -1,23 +1,18 @@
 package io.tallystick.cli.command.key;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code tls create}. */
 @Command(
@@ -59,8 +54,6 @@ public final class TlsCreateCommand extends ConsoleCommand {
       description = "Further host name or IP address of the nodes; repeatable.")
   List<String> names;
 
-
-
   public TlsCreateCommand(Console console) {
     super(console);
   }
@@ -101,5 +94,4 @@ public final class TlsCreateCommand extends ConsoleCommand {
     }
     return ExitCode.DONE;
   }
-
 }

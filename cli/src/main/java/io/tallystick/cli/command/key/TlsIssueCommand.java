@@ -1,13 +1,12 @@
 package io.tallystick.cli.command.key;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyInfo;
 import io.tallystick.protocol.key.SigningKey;
@@ -15,7 +14,6 @@ import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,7 +54,6 @@ public final class TlsIssueCommand extends ConsoleCommand {
       description =
           "Target file for the certificate (default: the key's name with the ending .crt).")
   public Path out;
-
 
   public TlsIssueCommand(Console console) {
     super(console);

@@ -26,7 +26,7 @@ public final class LedgerListCommand extends ClientCommand {
     } else if (ledgers.isEmpty()) {
       console()
           .out()
-          .println("No ledgers are declared. To declare one: ./tallystick ledger create EUR");
+          .println("No ledgers are declared. To declare one: ./tallystick ledger create CODE");
     } else {
       LedgerTotals.table(ledgers).print(console().out());
     }

@@ -1,27 +1,22 @@
 package io.tallystick.cli.command.log;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.node.publiclog.LogKeyFolder;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.transparency.note.VerifierKey;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code log key create}. */
 @Command(
@@ -48,7 +43,6 @@ public final class LogKeyCreateCommand extends ConsoleCommand {
       paramLabel = "NAME",
       description = "The log's name, such as ledger.example.com/main.")
   String origin;
-
 
   public LogKeyCreateCommand(Console console) {
     super(console);

@@ -1,13 +1,12 @@
 package io.tallystick.cli.command.log;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.toolkit.receipt.WitnessFiles;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -24,11 +23,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -64,7 +61,6 @@ public final class WitnessCommand extends ConsoleCommand {
       };
     }
   }
-
 
   @Option(
       names = "--log-key",
@@ -108,7 +104,6 @@ public final class WitnessCommand extends ConsoleCommand {
       defaultValue = "data/witness",
       description = "Folder for the newest checkpoint of each log (default: ${DEFAULT-VALUE}).")
   Path folder;
-
 
   public WitnessCommand(Console console) {
     super(console);

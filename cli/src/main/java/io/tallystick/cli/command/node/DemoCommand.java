@@ -1,10 +1,9 @@
 package io.tallystick.cli.command.node;
 
-import io.tallystick.settlement.Body;
-import io.tallystick.cli.command.common.DemoOptions;
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.command.common.ConsoleCommand;
+import io.tallystick.cli.command.common.DemoOptions;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.command.common.ServerHead;
 import io.tallystick.cli.console.ProgressLine;
@@ -24,19 +23,14 @@ import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyReport;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
+import io.tallystick.settlement.Body;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code demo}. */
 @Command(
@@ -69,7 +63,6 @@ public final class DemoCommand extends ConsoleCommand {
 
   @Mixin final DemoOptions load = new DemoOptions();
 
-
   private final Supplier<NodeLauncher> launcher;
 
   public DemoCommand(Console console, Supplier<NodeLauncher> launcher) {
@@ -100,7 +93,6 @@ public final class DemoCommand extends ConsoleCommand {
       return run.serve();
     }
   }
-
 
   private boolean show(NodeLauncher nodes, NodeOptions options, DemoRun demo, ApiClient api) {
     ObjectNode settled = demo.settle();
@@ -155,5 +147,4 @@ public final class DemoCommand extends ConsoleCommand {
     out.println("  curl " + api.base() + "/v1/transfers/" + demo.receiptId());
     out.println("  curl " + api.base() + "/v1/accounts/demo:eur:1");
   }
-
 }

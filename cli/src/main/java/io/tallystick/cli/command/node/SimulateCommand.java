@@ -6,19 +6,14 @@ import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.SimulationView;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.simulation.SimulationPlan;
 import io.tallystick.simulation.SimulationResult;
 import io.tallystick.simulation.SimulationRuns;
 import io.tallystick.simulation.SimulationTotals;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code simulate}. */
 @Command(
@@ -63,7 +58,6 @@ public final class SimulateCommand extends ConsoleCommand {
           "Number of parallel runs (default: one per core). Each run uses one thread, and the"
               + " number does not change its result.")
   Integer threads;
-
 
   private final Runs runs;
 

@@ -1,8 +1,8 @@
 package io.tallystick.cli.command.node;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.ConfigOption;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.node.CassandraChoice;
@@ -12,20 +12,15 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import io.tallystick.options.Console;
 import io.tallystick.options.Failure;
-import io.tallystick.options.HelpOption;
 import io.tallystick.options.grammar.FailureReport;
 import io.tallystick.toolkit.format.Quantities;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code start}. */
 @Command(
@@ -66,7 +61,6 @@ public final class StartCommand extends ConsoleCommand implements FailureReport 
           "Write packs of all settled batches into this folder, for restore; it belongs to this"
               + " node alone (default: setting archive.folder, which is none).")
   String archive;
-
 
   private final Supplier<NodeLauncher> launcher;
 

@@ -1,11 +1,8 @@
 package io.tallystick.cli.command.participant;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
-import io.tallystick.cli.command.common.RowAnswer;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Console;
 import java.util.ArrayList;
@@ -64,6 +61,9 @@ public final class ParticipantCreateCommand extends ClientCommand {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
     row.put("code", code).put("name", name).put("recovery_quorum", quorum).put("version", 1);
     roles.forEach(row.putArray("roles")::add);
-    return report(client.api().post("/v1/participants", row), "participant " + code, result -> result + ": participant " + code);
+    return report(
+        client.api().post("/v1/participants", row),
+        "participant " + code,
+        result -> result + ": participant " + code);
   }
 }

@@ -1,13 +1,12 @@
 package io.tallystick.cli.command.participant;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.client.Json;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyAction;
@@ -18,7 +17,6 @@ import io.tallystick.protocol.member.OfficerSignatures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +51,6 @@ public final class ParticipantRecoverySignCommand extends ConsoleCommand {
       paramLabel = "FILE",
       description = "The officer's private key.")
   Path officerKey;
-
 
   public ParticipantRecoverySignCommand(Console console) {
     super(console);

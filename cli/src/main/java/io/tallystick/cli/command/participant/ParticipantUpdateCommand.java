@@ -1,9 +1,7 @@
 package io.tallystick.cli.command.participant;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
-import io.tallystick.cli.command.common.RowAnswer;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
@@ -93,7 +91,10 @@ public final class ParticipantUpdateCommand extends ClientCommand {
     if (!caps.isEmpty()) {
       putCaps(row, Ledgers.read(api));
     }
-    return report(api.post("/v1/participants", row), "participant " + code, result -> "changed: participant " + code);
+    return report(
+        api.post("/v1/participants", row),
+        "participant " + code,
+        result -> "changed: participant " + code);
   }
 
   private void putCaps(ObjectNode row, Ledgers ledgers) {

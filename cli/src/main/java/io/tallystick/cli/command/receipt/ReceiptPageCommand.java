@@ -3,14 +3,11 @@ package io.tallystick.cli.command.receipt;
 import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.transparency.receipt.ReceiptPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code receipt page create}. */
@@ -29,7 +26,6 @@ public final class ReceiptPageCommand extends ConsoleCommand {
       defaultValue = "receipt.html",
       description = "Where to write it (default: ${DEFAULT-VALUE}).")
   Path file;
-
 
   public ReceiptPageCommand(Console console) {
     super(console);

@@ -1,13 +1,12 @@
 package io.tallystick.cli.command.receipt;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DocumentDigest;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.toolkit.receipt.CheckedReceipt;
 import io.tallystick.toolkit.receipt.CheckedReceipt.Outcome;
 import io.tallystick.toolkit.receipt.CheckedSupply;
@@ -19,7 +18,6 @@ import io.tallystick.transparency.receipt.TrustPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,7 +56,6 @@ public final class ReceiptVerifyCommand extends ConsoleCommand {
       paramLabel = "FILE",
       description = "The document that the payment must reference, byte for byte.")
   Path document;
-
 
   public ReceiptVerifyCommand(Console console) {
     super(console);

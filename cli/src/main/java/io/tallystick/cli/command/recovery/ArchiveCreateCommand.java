@@ -1,22 +1,17 @@
 package io.tallystick.cli.command.recovery;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.options.Invocation;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code archive create}. */
 @Command(
@@ -31,7 +26,6 @@ public final class ArchiveCreateCommand extends ConsoleCommand {
 
   @Parameters(paramLabel = "DIR", description = "The folder; created if it is missing.")
   String folder;
-
 
   private final Supplier<NodeLauncher> launcher;
 

@@ -1,11 +1,11 @@
 package io.tallystick.cli.command.recovery;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.CassandraOption;
 import io.tallystick.cli.command.common.ConfigOption;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.command.node.PlaceOption;
@@ -18,17 +18,12 @@ import io.tallystick.node.RebuildReport;
 import io.tallystick.node.VerifyProgress;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import io.tallystick.toolkit.format.Quantities;
-import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code rebuild}. */
 @Command(
@@ -72,7 +67,6 @@ public final class RebuildCommand extends ConsoleCommand {
       description =
           "Keep the folder's history, add what its log and the journal have beyond it, and make its node the only member.")
   boolean fromSurvivor;
-
 
   private final Supplier<NodeLauncher> launcher;
 

@@ -1,8 +1,8 @@
 package io.tallystick.cli.command.recovery;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.ConfigOption;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.command.node.NodeOption;
 import io.tallystick.cli.command.node.PlaceOption;
@@ -19,7 +19,6 @@ import io.tallystick.node.RecoverOptions;
 import io.tallystick.node.RecoveryReport;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,15 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code recover}. */
 @Command(
@@ -105,7 +100,6 @@ public final class RecoverCommand extends ConsoleCommand {
 
   @Option(names = "--apply", description = "Carry out the plan.")
   boolean apply;
-
 
   private final Supplier<NodeLauncher> launcher;
 
@@ -191,5 +185,4 @@ public final class RecoverCommand extends ConsoleCommand {
     settings.putAll(chosen);
     return started.with(settings);
   }
-
 }

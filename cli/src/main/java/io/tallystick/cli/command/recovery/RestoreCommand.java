@@ -1,7 +1,7 @@
 package io.tallystick.cli.command.recovery;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.ConfigOption;
+import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.command.node.PlaceOption;
@@ -13,15 +13,10 @@ import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.RestoreReport;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.HelpOption;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code restore}. */
 @Command(
@@ -59,7 +54,6 @@ public final class RestoreCommand extends ConsoleCommand {
       names = "--discard-later",
       description = "Confirm that everything after --until is discarded.")
   boolean discardLater;
-
 
   private final Supplier<NodeLauncher> launcher;
 
@@ -103,5 +97,4 @@ public final class RestoreCommand extends ConsoleCommand {
     RebuildCommand.warn(console(), report.history());
     return report.isWritten() ? ExitCode.DONE : ExitCode.REFUSED;
   }
-
 }

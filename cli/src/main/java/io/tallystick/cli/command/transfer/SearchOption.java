@@ -1,17 +1,34 @@
 package io.tallystick.cli.command.transfer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.client.ApiClient;
+import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.client.Pages;
 import io.tallystick.client.TransferQuery;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The conditions of {@code transfers} and {@code sums}. */
+/** The conditions of {@code transfer list} and {@code transfer sum}. */
 final class SearchOption {
+  @Option(
+      names = "--account",
+      paramLabel = "NAME",
+      description = "Only transfers that debit or credit this account.")
+  String account;
+
+  @Option(
+      names = "--side",
+      paramLabel = "SIDE",
+      description = "Only one side of --account: debit or credit.")
+  String side;
+
   @Option(
       names = "--submitter",
       paramLabel = "CODE",
@@ -76,16 +93,54 @@ final class SearchOption {
       description = "Only transfers of at most this amount; requires --ledger.")
   String amountMax;
 
-  /** The conditions; a usage error of the command if one is malformed. */
+  /** All conditions; a usage error of the command if one is malformed. */
   TransferQuery query(ClientCommand command, ApiClient api) {
+    Map<String, String> conditions = submitterAndUserData();
+    conditions.put("account", command.optionalId("--account", account).orElse(null));
+    conditions.put("ledger", ledger);
+    conditions.put("code", code);
+    return withRanges(conditions, command, api);
+  }
+
+  /**
+   * The transfers of {@code --account}, newest first. The server selects an account's history by
+   * side, time and amount, so ledger and code are compared here.
+   */
+  Stream<JsonNode> ofAccount(ClientCommand command, ApiClient api) {
+    if (submitterAndUserData().values().stream().anyMatch(Objects::nonNull)) {
+      throw command.usage(
+          "--account cannot be used with --submitter, --signed-by or --user-data-…");
+    }
+    if (code != null && !code.matches("[0-9]{1,5}")) {
+      throw command.usage("--code " + code + ": expected a number from 1 to 65535");
+    }
+    String path = "/v1/accounts/" + ApiClient.encode(command.id("--account", account));
+    String history = withRanges(new HashMap<>(), command, api).on(path + "/transfers");
+    if (ledger != null
+        && !Ledgers.read(api).get(ledger).code().equals(Json.text(api.get(path), "ledger"))) {
+      return Stream.empty();
+    }
+    return Pages.rows(api, history, "transfers")
+        .filter(row -> code == null || Json.number(row, "code") == Integer.parseInt(code));
+  }
+
+  private Map<String, String> submitterAndUserData() {
     Map<String, String> conditions = new HashMap<>();
     conditions.put("submitter", submitter);
     conditions.put("key", signedBy);
-    conditions.put("ledger", ledger);
-    conditions.put("code", code);
     conditions.put("user_data_128", userData128);
     conditions.put("user_data_64", userData64);
     conditions.put("user_data_32", userData32);
+    return conditions;
+  }
+
+  /** Adds side, period and amounts to the conditions, and drops those that were not given. */
+  private TransferQuery withRanges(
+      Map<String, String> conditions, ClientCommand command, ApiClient api) {
+    if (side != null && (account == null || !List.of("debit", "credit").contains(side))) {
+      throw command.usage("--side takes debit or credit, and requires --account");
+    }
+    conditions.put("side", side);
     conditions.values().removeIf(Objects::isNull);
     TransferQuery query = TransferQuery.ofParameters(conditions);
     query = from == null ? query : query.from(command.nanos("--since", from));

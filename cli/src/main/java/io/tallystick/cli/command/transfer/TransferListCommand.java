@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  ./tallystick transfer list --limit 50",
+      "  ./tallystick transfer list --account shop:7 --side credit --code 2",
       "  ./tallystick transfer list --submitter bank-a --since 2026-11-24",
       "  ./tallystick transfer list --signed-by 7532bb0ecd5f7e3af54caa15c43253cf \\",
       "      --limit 10000 --json"
@@ -49,7 +50,9 @@ public final class TransferListCommand extends ClientCommand {
       throw usage("--limit takes 1 or more");
     }
     List<JsonNode> transfers =
-        Pages.first(api, search.query(this, api).on("/v1/transfers"), "transfers", limit);
+        search.account == null
+            ? Pages.first(api, search.query(this, api).on("/v1/transfers"), "transfers", limit)
+            : search.ofAccount(this, api).limit(limit).toList();
     if (output.json) {
       ObjectNode answer = JsonNodeFactory.instance.objectNode();
       answer.putArray("transfers").addAll(transfers);

@@ -3,6 +3,7 @@ package io.tallystick.cli.command.transfer;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.ReferenceOptions;
+import io.tallystick.cli.command.common.Seconds;
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.cli.command.common.UserData;
 import io.tallystick.client.ApiClient;
@@ -59,9 +60,11 @@ final class TransferOptions {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      paramLabel = "DURATION",
+      converter = Seconds.class,
       defaultValue = "0",
-      description = "When a pending transfer expires, in seconds (default: never).")
+      description =
+          "A pending transfer expires after this time: " + Seconds.FORMS + " (default: never).")
   long timeout;
 
   @Mixin final ReferenceOptions references = new ReferenceOptions();

@@ -48,18 +48,6 @@ public final class TransferSumCommand extends ClientCommand {
       description = "Time zone of days and months, such as Europe/Prague (default: UTC).")
   ZoneId zone;
 
-  @Option(
-      names = "--account",
-      paramLabel = "NAME",
-      description = "Only transfers that debit or credit this account.")
-  String account;
-
-  @Option(
-      names = "--side",
-      paramLabel = "SIDE",
-      description = "Only one side of --account: debit or credit.")
-  String side;
-
   public TransferSumCommand(Console console) {
     super(console);
   }
@@ -86,17 +74,9 @@ public final class TransferSumCommand extends ClientCommand {
   }
 
   private SumQuery query(ApiClient api) {
-    if (side != null && (account == null || !List.of("debit", "credit").contains(side))) {
-      throw usage("--side takes debit or credit, and requires --account");
-    }
     SumQuery query = SumQuery.of(search.query(this, api));
     query = groupBy == null ? query : query.groupBy(groupBy);
-    query = zone == null ? query : query.zone(zone);
-    query = account == null ? query : query.account(id("--account", account));
-    if (side == null) {
-      return query;
-    }
-    return side.equals("debit") ? query.debits() : query.credits();
+    return zone == null ? query : query.zone(zone);
   }
 
   private JsonNode json(List<Sum> sums) {
