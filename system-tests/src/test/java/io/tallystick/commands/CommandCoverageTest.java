@@ -1,6 +1,9 @@
 package io.tallystick.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
+import java.util.Collections;
+import java.util.Map;
 
 import io.tallystick.commands.Transcript.Kind;
 import io.tallystick.commands.Transcript.Step;
@@ -57,6 +60,28 @@ final class CommandCoverageTest {
     assertThat(missing).hasSizeGreaterThan(20);
     steps().filter(step -> step.kind() == Kind.SECTION).map(Step::title).forEach(missing::remove);
     assertThat(missing).as("add \"@ SECTION\" to a file in %s", Transcript.FOLDER).isEmpty();
+  }
+
+  /** A step that the page lacks could hide that the tutorial fails for its reader. */
+  @Test
+  void everyTutorialIsRunFromAnEmptyFolderWithNothingInBetween() throws IOException {
+    Map<String, List<String>> tutorials =
+        CodeBlock.ofAllPages().stream()
+            .filter(CodeBlock::isRun)
+            .map(CodeBlock::section)
+            .filter(section -> section.startsWith("docs/tutorial/"))
+            .distinct()
+            .collect(Collectors.groupingBy(section -> section.replaceFirst("#.*", "")));
+    List<List<String>> sessions =
+        Transcript.all().stream()
+            .map(one -> one.steps().stream().filter(step -> step.kind() != Kind.STOP).map(Step::title).toList())
+            .toList();
+
+    assertThat(tutorials).hasSizeGreaterThanOrEqualTo(3);
+    assertThat(tutorials.values())
+        .filteredOn(sections -> sessions.stream().noneMatch(steps -> Collections.indexOfSubList(steps, sections) == 0))
+        .as("begin a file in %s with these sections, and only ^C between them", Transcript.FOLDER)
+        .isEmpty();
   }
 
   @Test

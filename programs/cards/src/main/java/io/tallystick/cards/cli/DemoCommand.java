@@ -75,7 +75,7 @@ final class DemoCommand extends ServerDemo {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "data",
+      defaultValue = "data/cards-demo",
       description = "The server's folder; files are in DIR/cards (default: ${DEFAULT-VALUE}).")
   Path data;
 

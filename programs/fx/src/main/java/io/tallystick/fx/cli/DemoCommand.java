@@ -67,7 +67,7 @@ final class DemoCommand extends ServerDemo {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "data",
+      defaultValue = "data/fx-demo",
       description = "The server's folder; the desk's is DIR/fx (default: ${DEFAULT-VALUE}).")
   Path data;
 
