@@ -132,6 +132,7 @@
         <include>load-tests/README.md</include>
         <include>gatling/README.md</include>
         <include>gatling/report.png</include>
+        <include>gatling/examples/**</include>
       </includes>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>

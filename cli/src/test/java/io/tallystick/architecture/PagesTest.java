@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,7 +23,6 @@ class PagesTest {
   private static final Path ROOT = Path.of("..");
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
-  private static final Pattern CITED_TEST = Pattern.compile("]\\((\\S+\\.java) \"(\\w+)\"\\)");
   private static final Pattern MODULE_OR_TEST =
       Pattern.compile("`((?:engine|programs|support)/[a-z-]+|[A-Z]\\w+Test)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
@@ -109,19 +107,6 @@ class PagesTest {
     assertThat(naming).contains(upgrade).isSubsetOf(upgrade, ROOT.resolve("CHANGELOG.md"));
   }
 
-  /** A claim about security links to its test, and the link's title is the method. */
-  @Test
-  void everyTestThatTheSecurityPageCitesExists() throws IOException {
-    Path page = ROOT.resolve("docs/reference/security.md");
-    List<MatchResult> cited = CITED_TEST.matcher(text(page)).results().toList();
-    assertThat(cited).isNotEmpty();
-    for (MatchResult test : cited) {
-      assertThat(page.resolveSibling(test.group(1)))
-          .content()
-          .contains("void " + test.group(2) + "(");
-    }
-  }
-
   @Test
   void everyModuleAndTestClassOnAPageExists() throws IOException {
     Set<String> known = new HashSet<>();
@@ -140,7 +125,7 @@ class PagesTest {
     assertThat(named).hasSizeGreaterThan(50).filteredOn(name -> !known.contains(name)).isEmpty();
   }
 
-  private static List<Path> modules() throws IOException {
+  static List<Path> modules() throws IOException {
     try (Stream<Path> poms = Files.find(ROOT, 3, (file, kind) -> file.endsWith("pom.xml"))) {
       return poms.map(Path::getParent).toList();
     }

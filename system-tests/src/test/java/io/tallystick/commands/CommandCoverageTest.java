@@ -1,18 +1,18 @@
 package io.tallystick.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import java.util.Map;
 
 import io.tallystick.commands.Transcript.Kind;
 import io.tallystick.commands.Transcript.Step;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,12 +74,20 @@ final class CommandCoverageTest {
             .collect(Collectors.groupingBy(section -> section.replaceFirst("#.*", "")));
     List<List<String>> sessions =
         Transcript.all().stream()
-            .map(one -> one.steps().stream().filter(step -> step.kind() != Kind.STOP).map(Step::title).toList())
+            .map(
+                one ->
+                    one.steps().stream()
+                        .filter(step -> step.kind() != Kind.STOP)
+                        .map(Step::title)
+                        .toList())
             .toList();
 
     assertThat(tutorials).hasSizeGreaterThanOrEqualTo(3);
     assertThat(tutorials.values())
-        .filteredOn(sections -> sessions.stream().noneMatch(steps -> Collections.indexOfSubList(steps, sections) == 0))
+        .filteredOn(
+            sections ->
+                sessions.stream()
+                    .noneMatch(steps -> Collections.indexOfSubList(steps, sections) == 0))
         .as("begin a file in %s with these sections, and only ^C between them", Transcript.FOLDER)
         .isEmpty();
   }

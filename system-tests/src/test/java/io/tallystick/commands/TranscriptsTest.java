@@ -26,7 +26,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 public class TranscriptsTest {
   protected static final Set<String> OF_PROGRAMS =
-      Set.of("authorisation", "banks", "card-day", "cards", "disputes", "fx", "fx-day", "fx-default", "queue");
+      Set.of(
+          "authorisation",
+          "banks",
+          "card-day",
+          "cards",
+          "disputes",
+          "fx",
+          "fx-day",
+          "fx-default",
+          "queue");
 
   static final Path LOGS = Path.of("target", "transcripts");
 

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +29,8 @@ final class PackageTest {
 
   /** Last line of {@code demo}, after everything was settled, verified and proved. */
   private static final String SERVING = "Ctrl-C";
+
+  private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]+)");
 
   @TempDir static Path unpacked;
   private static Path home;
@@ -168,6 +172,23 @@ final class PackageTest {
         .content(StandardCharsets.UTF_8)
         .contains("Howard Chu", "The OpenLDAP Public License\nVersion 2.8, 17 August 2003")
         .contains("COIN-OR Cbc: EPL-2.0", "Eclipse Public License - v 2.0");
+  }
+
+  @Test
+  void everyLinkOfItsPagesLeadsToAFileOfThePackage() throws IOException {
+    List<String> links = new ArrayList<>();
+    List<String> dead = new ArrayList<>();
+    for (Path page : files().stream().filter(file -> file.toString().endsWith(".md")).toList()) {
+      Matcher link = RELATIVE_LINK.matcher(Files.readString(page));
+      while (link.find()) {
+        links.add(link.group(1));
+        if (!Files.exists(page.resolveSibling(link.group(1)))) {
+          dead.add(home.relativize(page) + ": " + link.group(1));
+        }
+      }
+    }
+    assertThat(links).hasSizeGreaterThan(300);
+    assertThat(dead).as("ship these files, or name them without a link").isEmpty();
   }
 
   @Test
