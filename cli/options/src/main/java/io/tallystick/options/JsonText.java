@@ -18,18 +18,21 @@ import java.util.Optional;
  * the field {@code exit_code}, and an empty {@link Optional} is left out.
  */
 public final class JsonText {
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder()
-          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .addModule(new SimpleModule().addSerializer(new OptionalValue()))
-          .withConfigOverride(
-              Optional.class,
-              type ->
-                  type.setIncludeAsProperty(
-                      JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null)))
-          .build();
+  private static final ObjectMapper MAPPER = builder().build();
 
   private JsonText() {}
+
+  /** For a mapper with these rules and further ones. */
+  public static JsonMapper.Builder builder() {
+    return JsonMapper.builder()
+        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+        .addModule(new SimpleModule().addSerializer(new OptionalValue()))
+        .withConfigOverride(
+            Optional.class,
+            type ->
+                type.setIncludeAsProperty(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null)));
+  }
 
   public static String pretty(Object record) {
     try {

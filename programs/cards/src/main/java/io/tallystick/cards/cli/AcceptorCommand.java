@@ -7,7 +7,6 @@ import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.health.HealthOption;
@@ -51,23 +50,17 @@ final class AcceptorCommand extends LedgerCommand {
           "Open holds that the acquirers share (default: the limit that the node reports).")
   Long holdsMax;
 
-  AcceptorCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   protected int run(Ledger ledger) throws IOException, InterruptedException {
-    if (echoSeconds < 1 || echoSeconds > ECHO_SECONDS_MAX) {
-      throw usage("--echo-every takes 1 to " + ECHO_SECONDS_MAX);
-    }
-    if (holdsMax != null && (holdsMax < 1 || holdsMax > Integer.MAX_VALUE)) {
-      throw usage("--holds-max takes 1 to " + Integer.MAX_VALUE);
+    within("--echo-every", echoSeconds, 1, ECHO_SECONDS_MAX);
+    if (holdsMax != null) {
+      within("--holds-max", holdsMax, 1, Integer.MAX_VALUE);
     }
     Acceptor.Settings settings =
         new Acceptor.Settings(
             link.address(), link.serverTls(), Duration.ofSeconds(echoSeconds), Acceptor.DEADLINE);
     CardKeys keys = cardKeys.keys(context, ledger);
-    ServerLog log = new ServerLog(context, "cards", connection.isJson());
+    ServerLog log = new ServerLog(context, "cards", isJson());
     ProgramHealth health = new ProgramHealth("acceptor", log.counts(), context.clock());
     try (HealthPort probes = healthOption.open(health, ledger, log)) {
       return serve(ledger, keys, settings, log, health);

@@ -1,14 +1,11 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.acceptor.AcceptorKey;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.key.KeyFile;
@@ -33,9 +30,7 @@ final class AcceptorKeyCommand extends LedgerCommand {
       description = "The file that key create wrote, or its public key.")
   Path file;
 
-  AcceptorKeyCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(String result, List<String> limits) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
@@ -63,17 +58,10 @@ final class AcceptorKeyCommand extends LedgerCommand {
           "This key can also hold funds in favour of other participants' accounts. Rotate it: register a new key with this command, restart the acceptors with it, and revoke this one.");
     }
     List<String> limits = registered.stream().map(KeyLimit::text).toList();
-    if (connection.isJson()) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode().put("result", result.result());
-      limits.forEach(answer.putArray("limits")::add);
-      print(answer);
-    } else {
-      print(
-          (result.isCreated() ? "registered" : "was registered before")
-              + ", limited to "
-              + String.join(", ", limits));
-      print("Start each acceptor with: ./tallystick cards acceptor serve --key " + file);
-    }
+    printJson(new Answer(result.result(), limits));
+    String state = result.isCreated() ? "registered" : "was registered before";
+    print(state + ", limited to " + String.join(", ", limits));
+    print("Start each acceptor with: ./tallystick cards acceptor serve --key " + file);
     return DONE;
   }
 }

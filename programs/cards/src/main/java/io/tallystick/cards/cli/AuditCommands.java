@@ -1,15 +1,13 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cards.audit.Audit;
 import io.tallystick.cards.audit.Target;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.program.cli.CheckCommand;
+import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignTransfer;
@@ -18,9 +16,8 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.protocol.Id;
-import io.tallystick.tables.TextTable;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,47 +28,45 @@ import picocli.CommandLine.Parameters;
 final class AuditCommands {
   private AuditCommands() {}
 
-  static CheckCommand check(ProgramContext context) {
-    return new CheckCommand(context, Program.CARDS, Optional.of(AuditCommands::unbacked));
+  static CheckCommand check() {
+    return new CheckCommand(Program.CARDS, Optional.of(AuditCommands::unbacked));
+  }
+
+  private record Credit(ForeignTransfer transfer, Movement moved, String kind, String lacks) {
+    static Credit of(ForeignTransfer credit, boolean isHold) {
+      Target target = Target.of(credit.movement()).orElseThrow();
+      return isHold
+          ? new Credit(credit, credit.movement(), "hold", "an authorisation")
+          : new Credit(credit, credit.movement(), target.credit(), target.backing());
+    }
+
+    Optional<String> submitter() {
+      return Optional.of(transfer.submitter()).filter(code -> !code.isEmpty());
+    }
   }
 
   private static CheckCommand.Unbacked unbacked(Ledger ledger) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    TextTable table =
-        new TextTable(
-            "unbacked", "amount", "from", "to", "code", "submitter", "time", "id", "lacks");
     Audit audit = new Audit(ledger);
-    for (ForeignTransfer credit : audit.unbacked()) {
-      Movement moved = credit.movement();
-      Target target = Target.of(moved).orElseThrow();
-      boolean isHold = audit.isHold(credit);
-      String kind = isHold ? "hold" : target.credit();
-      String backing = isHold ? "an authorisation" : target.backing();
-      Instant time = Instant.ofEpochSecond(0, credit.timestampNs());
-      table.row(
-          kind,
-          Money.format(moved.amount(), moved.ledger()) + ' ' + moved.ledger(),
-          moved.debit(),
-          moved.credit(),
-          Integer.toString(credit.code()),
-          credit.submitter().isEmpty() ? "(unsigned)" : credit.submitter(),
-          time.truncatedTo(ChronoUnit.SECONDS).toString(),
-          credit.id().toReference(),
-          backing);
-      all.addObject()
-          .put("id", credit.id().toReference())
-          .put("kind", kind)
-          .put("debit_account_id", moved.debit())
-          .put("credit_account_id", moved.credit())
-          .put("amount", Long.toString(moved.amount()))
-          .put("ledger", moved.ledger())
-          .put("code", credit.code())
-          .put("submitter", credit.submitter().isEmpty() ? null : credit.submitter())
-          .put("time", time.toString())
-          .put("lacks", backing);
-    }
+    List<Credit> all =
+        audit.unbacked().stream().map(one -> Credit.of(one, audit.isHold(one))).toList();
     return new CheckCommand.Unbacked(
-        new Listing(all, table),
+        Listing.of(all, (one, amount) -> Money.named(amount, one.moved.ledger()))
+            .field("id", one -> one.transfer.id().toReference())
+            .text("unbacked", Credit::kind)
+            .field("kind", Credit::kind)
+            .field("debit_account_id", one -> one.moved.debit())
+            .field("credit_account_id", one -> one.moved.credit())
+            .amount("amount", one -> one.moved.amount())
+            .text("from", one -> one.moved.debit())
+            .text("to", one -> one.moved.credit())
+            .field("ledger", one -> one.moved.ledger())
+            .column("code", one -> one.transfer.code())
+            .text("submitter", one -> one.submitter().orElse("(unsigned)"))
+            .field("submitter", one -> one.submitter().orElse(null))
+            .text("time", one -> ForeignView.time(one.transfer).truncatedTo(ChronoUnit.SECONDS))
+            .field("time", one -> ForeignView.time(one.transfer))
+            .text("id", one -> one.transfer.id().toReference())
+            .column("lacks", Credit::lacks),
         all.isEmpty()
             ? "every pay-in, correction and credit to a card is backed"
             : "Unbacked credits: "
@@ -92,9 +87,7 @@ final class AuditCommands {
 
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    Resolve(ProgramContext context) {
-      super(context);
-    }
+    private record Answer(String id, String outcome) {}
 
     @Override
     protected int run(Ledger ledger) {
@@ -104,13 +97,8 @@ final class AuditCommands {
       }
       PaymentOutcome outcome =
           new Audit(ledger).resolve(new PublicId(Id.parse(id, Id.OPERATOR)), keeps, who());
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("id", id)
-                .put("outcome", WireNames.of(outcome)));
-      } else if (outcome == PaymentOutcome.DONE_BEFORE) {
+      printJson(new Answer(id, WireNames.of(outcome)));
+      if (outcome == PaymentOutcome.DONE_BEFORE) {
         print("was resolved before; nothing moved again");
       } else {
         print(sentence(outcome, id + (keeps ? " is kept" : " is reversed")));

@@ -1,7 +1,5 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.AuthorisationEvent;
@@ -9,10 +7,8 @@ import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.card.References;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.tables.TextTable;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -28,15 +24,12 @@ final class AuthorisationCommand extends LedgerCommand {
   @Parameters(paramLabel = "NETWORK-ID", description = "The 15 digits of element 63.")
   String networkId;
 
-  AuthorisationCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(
+      String networkId, List<String> tokens, Listing<?> authorisations, Listing<?> events) {}
 
   @Override
   protected int run(Ledger ledger) {
-    if (!References.isNetworkId(networkId) || Long.parseLong(networkId) == 0) {
-      throw usage(NETWORK_ID_RULE);
-    }
+    require(References.isNetworkId(networkId) && Long.parseLong(networkId) != 0, NETWORK_ID_RULE);
     CardHistories.Trace trace = new CardHistories(ledger).trace(Long.parseLong(networkId));
     List<AuthorisationEvent> events =
         trace.transfers().stream().flatMap(row -> AuthorisationEvent.of(row).stream()).toList();
@@ -50,29 +43,14 @@ final class AuthorisationCommand extends LedgerCommand {
             .map(MessageNote::token)
             .distinct()
             .toList();
-    if (connection.isJson()) {
-      ObjectNode json = JsonNodeFactory.instance.objectNode().put("network_id", networkId);
-      tokens.forEach(json.putArray("tokens")::add);
-      json.putArray("authorisations")
-          .addAll(trace.authorisations().stream().map(AuthorisationView::json).toList());
-      json.putArray("events").addAll(events.stream().map(AuthorisationView::json).toList());
-      print(json);
-      return DONE;
-    }
+    Listing<?> authorisations = AuthorisationView.of(trace.authorisations());
+    printJson(new Answer(networkId, tokens, authorisations, AuthorisationView.events(events)));
     tokens.forEach(token -> print("card " + token));
-    if (!trace.authorisations().isEmpty()) {
-      AuthorisationView.table(trace.authorisations()).print(context.out());
+    if (!authorisations.isEmpty()) {
+      print(authorisations.table());
     }
     print("");
-    TextTable table = new TextTable("time", "event", "amount", "detail");
-    events.forEach(
-        event ->
-            table.row(
-                event.transfer().time().truncatedTo(ChronoUnit.SECONDS),
-                event.name(),
-                AuthorisationView.money(event),
-                event.detail()));
-    table.print(context.out());
+    print(AuthorisationView.events(events).table());
     return DONE;
   }
 }

@@ -1,14 +1,13 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.HoldRelease;
 import io.tallystick.cards.card.References;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Minor;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import java.util.Optional;
@@ -36,9 +35,8 @@ final class AuthorisationReleaseCommand extends LedgerCommand {
 
   @Mixin final RequestOptions waiting = new RequestOptions();
 
-  AuthorisationReleaseCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(
+      String networkId, String token, @Minor long amount, String currency, String outcome) {}
 
   @Override
   protected int run(Ledger ledger) {
@@ -55,24 +53,15 @@ final class AuthorisationReleaseCommand extends LedgerCommand {
     Authorisation one = released.authorisation();
     long amount = one.hold().movement().amount();
     String currency = one.accounts().currency();
-    if (connection.isJson()) {
-      print(
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("network_id", networkId)
-              .put("token", one.accounts().token())
-              .put("amount", Long.toString(amount))
-              .put("currency", currency)
-              .put("outcome", WireNames.of(released.outcome())));
-    } else {
-      String money = Money.format(amount, currency) + ' ' + currency;
-      print(
-          switch (released.outcome()) {
-            case DONE -> "released " + money + " on card " + one.accounts().token();
-            case DONE_BEFORE -> "the hold of " + money + " was released before";
-            case WAITING -> "the release of " + money + " waits for a second person: " + APPROVALS;
-          });
-    }
+    String card = one.accounts().token();
+    printJson(new Answer(networkId, card, amount, currency, WireNames.of(released.outcome())));
+    String money = Money.named(amount, currency);
+    print(
+        switch (released.outcome()) {
+          case DONE -> "released " + money + " on card " + card;
+          case DONE_BEFORE -> "the hold of " + money + " was released before";
+          case WAITING -> "the release of " + money + ' ' + WAITS;
+        });
     return waiting.exitCode(released.outcome().isWaiting());
   }
 }

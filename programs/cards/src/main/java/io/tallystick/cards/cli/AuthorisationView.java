@@ -1,14 +1,11 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.AuthorisationEvent;
-import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.file.WireNames;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.PublicId;
-import io.tallystick.tables.TextTable;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
@@ -16,70 +13,43 @@ import java.util.List;
 final class AuthorisationView {
   private AuthorisationView() {}
 
-  static ObjectNode json(AuthorisationEvent event) {
-    PublicId transfer = event.transfer().id();
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("time", event.transfer().time().toString())
-        .put("event", event.name())
-        .put("amount", Long.toString(event.amount()))
-        .put("currency", event.currency())
-        .put("detail", event.detail())
-        .put("transfer", transfer.equals(PublicId.NONE) ? null : transfer.toReference());
+  static Listing<Authorisation> of(List<Authorisation> all) {
+    return Listing.of(all, (one, amount) -> Money.format(amount, one.accounts().currency()))
+        .column("network id", one -> Long.toString(one.networkId()))
+        .field("token", one -> one.request().token())
+        .field("acquirer", one -> one.request().acquirer())
+        .field("authorisation_code", one -> one.request().authorisationCode())
+        .field("rrn", one -> one.request().rrn())
+        .field("merchant", one -> one.request().merchant())
+        .column("status", one -> one.isDeclined() ? "declined" : WireNames.of(one.status()))
+        .field("currency", one -> one.request().currency())
+        .amount("authorised", Authorisation::authorised)
+        .amount("held", Authorisation::held)
+        .amount("presented", Authorisation::presented)
+        .column("expires", one -> one.expires().truncatedTo(ChronoUnit.SECONDS))
+        .text("acquirer", one -> one.request().acquirer())
+        .text("merchant", one -> one.request().merchant());
+  }
+
+  static Listing<AuthorisationEvent> events(List<AuthorisationEvent> events) {
+    return Listing.of(events, AuthorisationView::money)
+        .text("time", event -> event.transfer().time().truncatedTo(ChronoUnit.SECONDS))
+        .field("time", event -> event.transfer().time())
+        .column("event", AuthorisationEvent::name)
+        .amount("amount", AuthorisationEvent::amount)
+        .field("currency", AuthorisationEvent::currency)
+        .column("detail", AuthorisationEvent::detail)
+        .field("transfer", event -> reference(event.transfer().id()));
+  }
+
+  private static String reference(PublicId transfer) {
+    return transfer.equals(PublicId.NONE) ? null : transfer.toReference();
   }
 
   /** An unknown currency has no decimal places. */
-  static String money(AuthorisationEvent event) {
+  private static String money(AuthorisationEvent event, long amount) {
     return event.currency().isEmpty()
-        ? Long.toString(event.amount())
-        : Money.format(event.amount(), event.currency()) + ' ' + event.currency();
-  }
-
-  static ObjectNode json(Authorisation one) {
-    MessageNote request = one.request();
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("network_id", Long.toString(one.networkId()))
-        .put("token", request.token())
-        .put("acquirer", request.acquirer())
-        .put("authorisation_code", request.authorisationCode())
-        .put("rrn", request.rrn())
-        .put("merchant", request.merchant())
-        .put("status", status(one))
-        .put("currency", request.currency())
-        .put("authorised", Long.toString(one.authorised()))
-        .put("held", Long.toString(one.held()))
-        .put("presented", Long.toString(one.presented()))
-        .put("expires", one.expires().truncatedTo(ChronoUnit.SECONDS).toString());
-  }
-
-  private static String status(Authorisation one) {
-    return one.isDeclined() ? "declined" : WireNames.of(one.status());
-  }
-
-  static TextTable table(List<Authorisation> all) {
-    TextTable table =
-        new TextTable(
-            "network id",
-            "status",
-            "authorised",
-            "held",
-            "presented",
-            "expires",
-            "acquirer",
-            "merchant");
-    for (Authorisation one : all) {
-      String currency = one.accounts().currency();
-      table.row(
-          Long.toString(one.networkId()),
-          status(one),
-          Money.format(one.authorised(), currency),
-          Money.format(one.held(), currency),
-          Money.format(one.presented(), currency),
-          one.expires().truncatedTo(ChronoUnit.SECONDS),
-          one.request().acquirer(),
-          one.request().merchant());
-    }
-    return table;
+        ? Long.toString(amount)
+        : Money.named(amount, event.currency());
   }
 }

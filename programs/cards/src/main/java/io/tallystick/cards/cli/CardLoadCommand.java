@@ -1,8 +1,5 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cards.card.CardEntry;
 import io.tallystick.cards.card.CardFile;
 import io.tallystick.cards.card.CardLoading;
@@ -10,15 +7,15 @@ import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -40,9 +37,7 @@ final class CardLoadCommand extends LedgerCommand {
   @Mixin final ReadingOption form = new ReadingOption();
   @Mixin final RequestOptions waiting = new RequestOptions();
 
-  CardLoadCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(String digest, int opened, Listing<?> cards, boolean waiting) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
@@ -51,21 +46,17 @@ final class CardLoadCommand extends LedgerCommand {
     CardLoading.Loaded loaded =
         new CardLoading(ledger, context.err()::println).load(entries, who());
     boolean isWaiting = loaded.funding().contains(CardLoading.Funding.WAITING);
-    if (connection.isJson()) {
-      print(json(entries, loaded).put("waiting", isWaiting));
+    Listing<?> rows = rows(entries, loaded);
+    String digest = KeyedIds.hex(loaded.digest());
+    if (isJson()) {
+      printJson(new Answer(digest, loaded.opened(), rows, isWaiting));
     } else {
-      table(entries, loaded).print(context.out());
-      print(
-          "rows: "
-              + entries.size()
-              + ", new cards: "
-              + loaded.opened()
-              + ", digest "
-              + KeyedIds.hex(loaded.digest()));
-      if (isWaiting) {
-        print("funding waits for a second person: " + APPROVALS);
-        print("once it is approved, run this command again");
-      }
+      print(rows);
+    }
+    print("rows: " + entries.size() + ", new cards: " + loaded.opened() + ", digest " + digest);
+    if (isWaiting) {
+      print("funding " + WAITS);
+      print("once it is approved, run this command again");
     }
     long refused = loaded.funding().stream().filter(CardLoading.Funding::isRefused).count();
     if (refused > 0) {
@@ -75,37 +66,14 @@ final class CardLoadCommand extends LedgerCommand {
     return waiting.exitCode(isWaiting);
   }
 
-  private static TextTable table(List<CardEntry> entries, CardLoading.Loaded loaded) {
-    TextTable table = new TextTable("line", "token", "amount", "currency", "funding");
-    for (int at = 0; at < entries.size(); at++) {
-      CardEntry entry = entries.get(at);
-      table.row(
-          entry.line(),
-          entry.token(),
-          Money.format(entry.amount(), entry.currency()),
-          entry.currency(),
-          WireNames.of(loaded.funding().get(at)));
-    }
-    return table;
-  }
-
-  private static ObjectNode json(List<CardEntry> entries, CardLoading.Loaded loaded) {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("digest", KeyedIds.hex(loaded.digest()))
-            .put("opened", loaded.opened());
-    ArrayNode rows = json.putArray("cards");
-    for (int at = 0; at < entries.size(); at++) {
-      CardEntry entry = entries.get(at);
-      rows.addObject()
-          .put("line", entry.line())
-          .put("token", entry.token())
-          .put("amount", Long.toString(entry.amount()))
-          .put("currency", entry.currency())
-          .put("reference", entry.shownReference(loaded.ranges()))
-          .put("funding", WireNames.of(loaded.funding().get(at)));
-    }
-    return json;
+  private static Listing<Integer> rows(List<CardEntry> entries, CardLoading.Loaded loaded) {
+    List<Integer> indexes = IntStream.range(0, entries.size()).boxed().toList();
+    return Listing.of(indexes, (at, amount) -> Money.format(amount, entries.get(at).currency()))
+        .column("line", at -> entries.get(at).line())
+        .column("token", at -> entries.get(at).token())
+        .amount("amount", at -> entries.get(at).amount())
+        .column("currency", at -> entries.get(at).currency())
+        .field("reference", at -> entries.get(at).shownReference(loaded.ranges()))
+        .column("funding", at -> WireNames.of(loaded.funding().get(at)));
   }
 }

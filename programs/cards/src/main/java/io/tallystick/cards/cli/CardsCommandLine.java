@@ -2,7 +2,6 @@ package io.tallystick.cards.cli;
 
 import static io.tallystick.options.grammar.Grammar.Task.task;
 import static io.tallystick.options.grammar.Noun.noun;
-import static io.tallystick.options.grammar.Verb.verb;
 
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.nostro.cli.BankCommands;
@@ -43,18 +42,18 @@ public final class CardsCommandLine {
         List.of(
             task(
                 "Get started",
-                verb("demo", () -> new DemoCommand(context)),
+                context.verb("demo", DemoCommand::new),
                 table(),
-                verb("serve", () -> new ServeCommand(context))),
+                context.verb("serve", ServeCommand::new)),
             task("Authorise", card(), authorisation(), acceptor(), issuer()),
             task("Clear", file(), dispute()),
             task("Settle", window(), position(), member()),
             task(
                 "Reconcile",
-                BankCommands.create(
-                    context, CardBank::new, context.invocation().path("data/cards")),
+                new BankCommands(context, CardBank::new)
+                    .create(context.invocation().path("data/cards")),
                 posting()),
-            task("Test", verb("load-test", () -> new DriveCommand(context)).alias("drive"))),
+            task("Test", context.verb("load-test", DriveCommand::new).alias("drive"))),
         List.of("demo", "file import a-1.tcf", "help window settle"));
   }
 
@@ -62,41 +61,39 @@ public final class CardsCommandLine {
     return noun(
         "table",
         "Load and show reference data: members, BIN ranges, fees and schedules.",
-        verb("import", () -> new LoadCommand(context)).alias("load"),
-        verb("list", () -> new TableCommands.ListAll(context)).alias("tables"),
-        verb("show", () -> new TableCommands.Show(context)).alias("tables"));
+        context.verb("import", LoadCommand::new).alias("load"),
+        context.verb("list", TableCommands.ListAll::new).alias("tables"),
+        context.verb("show", TableCommands.Show::new).alias("tables"));
   }
 
   private Noun card() {
     return noun(
         "card",
         "Open, fund, show and block cards.",
-        verb("import", () -> new CardLoadCommand(context)).alias("card load"),
-        verb("show", () -> new CardCommands.Show(context)),
-        verb("block", () -> new CardCommands.Block(context)),
-        verb("unblock", () -> new CardCommands.Unblock(context)));
+        context.verb("import", CardLoadCommand::new).alias("card load"),
+        context.verb("show", CardCommands.Show::new),
+        context.verb("block", CardCommands.Block::new),
+        context.verb("unblock", CardCommands.Unblock::new));
   }
 
   private Noun authorisation() {
     return noun(
         "authorisation",
         "Show an authorisation, or release its hold.",
-        verb("show", () -> new AuthorisationCommand(context))
-            .alias("authorisation")
-            .releasedAsParent(),
-        verb("release", () -> new AuthorisationReleaseCommand(context)),
-        verb("sample", () -> new SampleCommands.Purchase(context)));
+        context.verb("show", AuthorisationCommand::new).alias("authorisation").releasedAsParent(),
+        context.verb("release", AuthorisationReleaseCommand::new),
+        context.verb("sample", SampleCommands.Purchase::new));
   }
 
   private Noun acceptor() {
     return noun(
         "acceptor",
         "Authorise cards over ISO 8583.",
-        verb("serve", () -> new AcceptorCommand(context)).alias("acceptor"),
+        context.verb("serve", AcceptorCommand::new).alias("acceptor"),
         noun(
             "key",
             "Register the limited keys of acceptors.",
-            verb("add", () -> new AcceptorKeyCommand(context)).alias("acceptor-key")));
+            context.verb("add", AcceptorKeyCommand::new).alias("acceptor-key")));
   }
 
   private Noun issuer() {
@@ -106,44 +103,46 @@ public final class CardsCommandLine {
         noun(
             "key",
             "Store the keys that issuers have chosen for their tokens.",
-            verb("add", () -> new IssuerKeyCommand(context)).alias("issuer-key")));
+            context.verb("add", IssuerKeyCommand::new).alias("issuer-key")));
   }
 
   private Noun file() {
     return noun(
         "file",
         "Clear, list and show clearing files.",
-        verb("import", () -> new FileCommands.Submit(context))
+        context
+            .verb("import", FileCommands.Submit::new)
             .alias("file submit")
             .optionAlias("--keep", "--keep-file"),
-        verb("list", () -> new FileListCommand(context)),
-        verb("show", () -> new FileShowCommand(context)),
-        verb("abandon", () -> new FileCommands.Abandon(context)),
-        verb("sample", () -> new SampleCommands.Sales(context)));
+        context.verb("list", FileListCommand::new),
+        context.verb("show", FileShowCommand::new),
+        context.verb("abandon", FileCommands.Abandon::new),
+        context.verb("sample", SampleCommands.Sales::new));
   }
 
   private Noun dispute() {
     return noun(
         "dispute",
         "List and show disputes, and decide arbitrations.",
-        verb("list", () -> new DisputeCommands.ListOpen(context)).alias("disputes"),
-        verb("show", () -> new DisputeCommands.Show(context)).alias("dispute").releasedAsParent(),
-        verb("decide", () -> new DisputeCommands.Decide(context)),
-        verb("sample", () -> new SampleCommands.Dispute(context)));
+        context.verb("list", DisputeCommands.ListOpen::new).alias("disputes"),
+        context.verb("show", DisputeCommands.Show::new).alias("dispute").releasedAsParent(),
+        context.verb("decide", DisputeCommands.Decide::new),
+        context.verb("sample", SampleCommands.Dispute::new));
   }
 
   private Noun window() {
     return noun(
         "window",
         "Close, settle and report settlement windows.",
-        verb("list", () -> new WindowCommands.ListAll(context)),
-        verb("show", () -> new WindowCommands.Show(context)),
-        verb("close", () -> new WindowCommands.Close(context)),
-        verb("settle", () -> new WindowCommands.Settle(context)),
-        verb("draw", () -> new WindowCommands.Draw(context)),
-        verb("cover", () -> new WindowCommands.Cover(context)),
-        verb("carry", () -> new WindowCommands.Carry(context)),
-        verb("report", () -> new ReportCommand(context))
+        context.verb("list", WindowCommands.ListAll::new),
+        context.verb("show", WindowCommands.Show::new),
+        context.verb("close", WindowCommands.Close::new),
+        context.verb("settle", WindowCommands.Settle::new),
+        context.verb("draw", WindowCommands.Draw::new),
+        context.verb("cover", WindowCommands.Cover::new),
+        context.verb("carry", WindowCommands.Carry::new),
+        context
+            .verb("report", ReportCommand::new)
             .alias("report")
             .optionAlias("--reports", "--report"));
   }
@@ -152,8 +151,9 @@ public final class CardsCommandLine {
     return noun(
         "position",
         "List and correct the members' positions.",
-        verb("list", () -> new PositionCommand(context)).alias("position"),
-        verb("correct", () -> new MoneyCommands.Correct(context))
+        context.verb("list", PositionCommand::new).alias("position"),
+        context
+            .verb("correct", MoneyCommands.Correct::new)
             .alias("correct")
             .optionAlias("--to", "--credit"));
   }
@@ -162,22 +162,24 @@ public final class CardsCommandLine {
     return noun(
         "member",
         "Record a member's funding, pay it out, and handle its default.",
-        verb("pay-in", () -> new MoneyCommands.PayIn(context)).alias("pay-in"),
-        verb("pay-out", () -> new MoneyCommands.PayOut(context))
+        context.verb("pay-in", MoneyCommands.PayIn::new).alias("pay-in"),
+        context
+            .verb("pay-out", MoneyCommands.PayOut::new)
             .alias("pay-out")
             .optionAlias("--payments", "--out"),
-        verb("suspend", () -> new MemberCommands.Suspend(context)),
-        verb("reinstate", () -> new MemberCommands.Reinstate(context)),
-        verb("draw", () -> new MemberCommands.Draw(context)),
-        verb("write-off", () -> new MemberCommands.WriteOff(context)));
+        context.verb("suspend", MemberCommands.Suspend::new),
+        context.verb("reinstate", MemberCommands.Reinstate::new),
+        context.verb("draw", MemberCommands.Draw::new),
+        context.verb("write-off", MemberCommands.WriteOff::new));
   }
 
   private Noun posting() {
     return PostingCommands.create(
         context,
         AccountKind.Program.CARDS,
-        () -> AuditCommands.check(context),
-        verb("resolve", () -> new AuditCommands.Resolve(context))
+        AuditCommands::check,
+        context
+            .verb("resolve", AuditCommands.Resolve::new)
             .alias("resolve")
             .optionAlias("--keep", "--accept"));
   }

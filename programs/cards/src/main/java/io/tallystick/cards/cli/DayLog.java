@@ -64,11 +64,10 @@ final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
   }
 
   private static String text(Payment payment) {
-    return "pay-out %s of %s %s"
-        .formatted(
-            payment.reference(),
-            Money.format(payment.amount(), payment.currency()),
-            payment.currency());
+    return "pay-out "
+        + payment.reference()
+        + " of "
+        + Money.named(payment.amount(), payment.currency());
   }
 
   private ObjectNode event(Payment payment) {

@@ -12,7 +12,6 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsoleAddress;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.demo.LivingDemo;
@@ -31,7 +30,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code demo}. */
 @Command(
@@ -89,23 +87,14 @@ final class DemoCommand extends ServerDemo {
   /** A temporary key suffices for tokens of generated cards. */
   private CardKeys keys;
 
-  DemoCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (presentments < 1 || presentments > PRESENTMENTS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--presentments takes 1 to " + PRESENTMENTS_MAX);
-    }
+    within("--presentments", presentments, 1, PRESENTMENTS_MAX);
     Map<String, String> parameters =
         new TreeMap<>(
             Map.of("presentments", Integer.toString(presentments), "seed", Long.toString(seed)));
     if (disputes != null) {
-      if (disputes < 1 || disputes > DISPUTES_MAX) {
-        throw new ParameterException(spec.commandLine(), "--disputes takes 1 to " + DISPUTES_MAX);
-      }
+      within("--disputes", disputes, 1, DISPUTES_MAX);
       parameters.put("disputes", disputes.toString());
     }
     if (authorise) {

@@ -1,7 +1,6 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.dispute.Arbitrations;
@@ -17,10 +16,10 @@ import io.tallystick.cards.table.Catalogue;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -59,15 +58,9 @@ final class DisputeCommands {
             "Only cases whose last day is at most this many days ahead; 0 is today, in UTC.")
     Integer dueWithinDays;
 
-    ListOpen(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
-      if (dueWithinDays != null && dueWithinDays < 0) {
-        throw usage("--due-within takes 0 or more days");
-      }
+      require(dueWithinDays == null || dueWithinDays >= 0, "--due-within takes 0 or more days");
       LocalDate today = CaseState.day(context.clock().instant());
       Predicate<CaseState> isWanted = isOfMember(ledger).and(state -> isDue(state, today));
       print(DisputeView.cases(new DisputeReads(ledger).open(today, isWanted), today));
@@ -103,10 +96,6 @@ final class DisputeCommands {
     @Parameters(paramLabel = "ARN", description = "The sale's 23 digits, or ARN/CASE.")
     String arn;
 
-    Show(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
       Matcher ofCase = CASE.matcher(arn);
@@ -116,20 +105,19 @@ final class DisputeCommands {
             "name a sale by the 23 digits of its ARN; cards dispute list lists the open cases");
       }
       Sale sale = new DisputeReads(ledger).sale(digits);
-      Listing cases =
+      Listing<?> cases =
           DisputeView.cases(sale.cases().values(), CaseState.day(context.clock().instant()));
-      Listing steps = DisputeView.steps(sale);
-      if (connection.isJson()) {
-        ObjectNode json = json(digits, sale);
-        json.set("cases", cases.json());
-        print(json.set("steps", steps.json()));
-        return DONE;
-      }
+      Listing<?> steps = DisputeView.steps(sale);
+      printJson(
+          describe(digits, sale)
+              .field("cases", one -> cases)
+              .field("steps", one -> steps)
+              .single());
       print(headline(sale));
-      if (!sale.steps().isEmpty()) {
-        print(cases);
+      if (!steps.isEmpty()) {
+        print(cases.table());
         print("");
-        print(steps);
+        print(steps.table());
       }
       return DONE;
     }
@@ -140,30 +128,27 @@ final class DisputeCommands {
           sale.isReversed()
               ? "reversed"
               : Money.format(sale.remainder(), sale.currency()) + " not disputed";
-      return "%s of %s %s, issuer %s, acquirer %s, cleared %s: %s"
+      return "%s of %s, issuer %s, acquirer %s, cleared %s: %s"
           .formatted(
               WireNames.of(original.kind()),
-              Money.format(sale.amount(), sale.currency()),
-              sale.currency(),
+              Money.named(sale.amount(), sale.currency()),
               original.issuer(),
               original.acquirer(),
               CaseState.day(original.principal().time()),
               state);
     }
 
-    private static ObjectNode json(String arn, Sale sale) {
-      Original original = sale.original();
-      return JsonNodeFactory.instance
-          .objectNode()
-          .put("arn", arn)
-          .put("kind", WireNames.of(original.kind()))
-          .put("issuer", original.issuer())
-          .put("acquirer", original.acquirer())
-          .put("cleared", CaseState.day(original.principal().time()).toString())
-          .put("currency", sale.currency())
-          .put("amount", Long.toString(sale.amount()))
-          .put("remainder", Long.toString(sale.remainder()))
-          .put("reversed", sale.isReversed());
+    private static Listing<Sale> describe(String arn, Sale sale) {
+      return Listing.of(List.of(sale))
+          .field("arn", one -> arn)
+          .field("kind", one -> WireNames.of(one.original().kind()))
+          .field("issuer", one -> one.original().issuer())
+          .field("acquirer", one -> one.original().acquirer())
+          .field("cleared", one -> CaseState.day(one.original().principal().time()))
+          .field("currency", Sale::currency)
+          .amountField("amount", Sale::amount)
+          .amountField("remainder", Sale::remainder)
+          .field("reversed", Sale::isReversed);
     }
   }
 
@@ -185,9 +170,8 @@ final class DisputeCommands {
 
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    Decide(ProgramContext context) {
-      super(context);
-    }
+    private record Answer(
+        String arn, @JsonProperty("case") String reference, String winner, String outcome) {}
 
     @Override
     protected int run(Ledger ledger) {
@@ -200,23 +184,13 @@ final class DisputeCommands {
           new Arbitrations(ledger)
               .decide(parts.group(1), parts.group(2), winner.toUpperCase(Locale.ROOT), who());
       DisputeStep step = decided.step();
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("arn", step.record().arn())
-                .put("case", step.record().reference())
-                .put("winner", step.party())
-                .put("outcome", WireNames.of(decided.outcome())));
-      } else {
-        print(
-            sentence(
-                decided.outcome(),
-                "%s gets %s; %s pays a fee of %s"
-                    .formatted(
-                        step.party(), DisputeView.amount(step.record().amount(), step.record()),
-                        step.otherParty(), DisputeView.amount(step.fee(), step.record()))));
-      }
+      DisputeRecord record = step.record();
+      String outcome = WireNames.of(decided.outcome());
+      printJson(new Answer(record.arn(), record.reference(), step.party(), outcome));
+      String award = step.party() + " gets " + Money.named(record.amount(), record.currency());
+      String fee =
+          step.otherParty() + " pays a fee of " + Money.named(step.fee(), record.currency());
+      print(sentence(decided.outcome(), award + "; " + fee));
       return waiting.exitCode(decided.outcome().isWaiting());
     }
   }

@@ -1,6 +1,5 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.base.TerminalText;
 import io.tallystick.baseline.ComparisonOptions;
 import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
@@ -14,8 +13,7 @@ import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.ConnectionOptions;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.traffic.card.CardTraffic;
 import io.tallystick.traffic.card.TestCard;
 import java.io.IOException;
@@ -27,13 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code load-test}. */
 @Command(
@@ -43,7 +37,7 @@ import picocli.CommandLine.Spec;
       "The exit code is 1 if nothing was approved, or a measured request got 30, 58, 91, 96 or no response."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --links 32 --rate 4000 --report run.html"})
-final class DriveCommand implements Callable<Integer> {
+final class DriveCommand extends ProgramCommand {
   private static final int LINKS_MAX = 256;
   private static final int RATE_MAX = 100_000;
   private static final int SECONDS_MAX = 86_400;
@@ -105,14 +99,6 @@ final class DriveCommand implements Callable<Integer> {
   @Option(names = "--report", paramLabel = "FILE.html", description = "Write a page with charts.")
   Path report;
 
-  @Spec CommandSpec spec;
-
-  private final ProgramContext context;
-
-  DriveCommand(ProgramContext context) {
-    this.context = context;
-  }
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     Schedule schedule =
@@ -145,7 +131,7 @@ final class DriveCommand implements Callable<Integer> {
     String bin = bin(all.get(0));
     return comparison.run(
         kind,
-        connection.isJson() ? context.err() : context.out(),
+        isJson() ? context.err() : context.out(),
         metrics -> run(schedule, address, all, bin, metrics));
   }
 
@@ -161,26 +147,21 @@ final class DriveCommand implements Callable<Integer> {
     DriveFigures figures =
         new Driver(schedule, traffic, System::nanoTime, context.err()::println)
             .run(address, link.clientTls(), now);
-    if (connection.isJson()) {
-      context.out().println(figures.json().toPrettyString());
-    } else {
-      figures.lines().forEach(line -> context.out().println(TerminalText.of(line)));
-    }
+    printJson(figures.json());
+    figures.lines().forEach(this::print);
     if (report != null) {
       Files.writeString(report, figures.html());
     }
     metrics.put(Metric.rate("responses_per_s", false), figures.responsesPerSecond());
     metrics.put(Metric.time("p50_ms", RESOLUTION_MS), figures.latencyMs(50));
     metrics.put(Metric.time("p99_ms", RESOLUTION_MS), figures.latencyMs(99));
-    return figures.isSound() ? LedgerCommand.DONE : LedgerCommand.REFUSED;
+    return figures.isSound() ? DONE : REFUSED;
   }
 
   /** An acquirer other than the card's issuer, since on-us requests are declined. */
   private String bin(TestCard card) {
     if (acquirer != null) {
-      if (!acquirer.matches("[0-9]{6,8}")) {
-        throw usage("--acquirer takes a BIN of 6 to 8 digits");
-      }
+      require(acquirer.matches("[0-9]{6,8}"), "--acquirer takes a BIN of 6 to 8 digits");
       return acquirer;
     }
     Tables tables =
@@ -202,16 +183,5 @@ final class DriveCommand implements Callable<Integer> {
             () ->
                 usage(
                     "the table links admits no acquirer for these cards: load it, or use --acquirer"));
-  }
-
-  private int within(String option, int value, int low, int high) {
-    if (value < low || value > high) {
-      throw usage(option + " takes " + low + " to " + high);
-    }
-    return value;
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), TerminalText.of(message));
   }
 }

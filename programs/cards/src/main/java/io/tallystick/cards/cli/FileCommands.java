@@ -1,7 +1,6 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.clearing.FileIntake;
@@ -9,11 +8,11 @@ import io.tallystick.cards.mailbox.ClearedFile;
 import io.tallystick.cards.mailbox.Exchange;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,10 +49,6 @@ final class FileCommands {
 
     @Mixin final CardKeyOptions cardKeys = new CardKeyOptions();
 
-    Submit(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) throws IOException {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
@@ -67,33 +62,32 @@ final class FileCommands {
       if (!keep) {
         Files.delete(file);
       }
-      if (connection.isJson()) {
-        print(json(cleared));
-      } else {
-        text(cleared).lines().forEach(this::print);
-        print("result in " + out.resolve(cleared.member()));
-      }
+      printJson(Summary.of(cleared));
+      text(cleared).lines().forEach(this::print);
+      print("result in " + out.resolve(cleared.member()));
       return cleared.rejected() > 0 ? REFUSED : DONE;
     }
   }
 
-  static ObjectNode json(ClearedFile cleared) {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("member", cleared.member())
-            .put("sequence", cleared.sequence())
-            .put("accepted", cleared.accepted())
-            .put("rejected", cleared.rejected());
-    if (!cleared.refused().isEmpty()) {
-      json.put("refused", cleared.refused());
+  /** A cleared file, for {@code --json} and the log. */
+  record Summary(
+      String member,
+      long sequence,
+      long accepted,
+      long rejected,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String refused,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean repeated,
+      Map<String, Long> rejects) {
+    static Summary of(ClearedFile file) {
+      return new Summary(
+          file.member(),
+          file.sequence(),
+          file.accepted(),
+          file.rejected(),
+          file.refused(),
+          file.repeated(),
+          file.rejects());
     }
-    if (cleared.repeated()) {
-      json.put("repeated", true);
-    }
-    ObjectNode rejects = json.putObject("rejects");
-    cleared.rejects().forEach(rejects::put);
-    return json;
   }
 
   static String text(ClearedFile cleared) {
@@ -127,9 +121,7 @@ final class FileCommands {
     @Parameters(paramLabel = "MEMBER/SEQUENCE", description = "As file list names it, such as A/1.")
     String name;
 
-    Abandon(ProgramContext context) {
-      super(context);
-    }
+    private record Answer(String file, boolean abandoned) {}
 
     @Override
     protected int run(Ledger ledger) {
@@ -137,15 +129,8 @@ final class FileCommands {
       boolean abandoned =
           new FileIntake(ledger, new Catalogue(ledger))
               .abandon(file.member(), file.sequence(), who());
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("file", file.toString())
-                .put("abandoned", abandoned));
-      } else {
-        print("file " + file + (abandoned ? ": abandoned" : ": no later file waits for it"));
-      }
+      printJson(new Answer(file.toString(), abandoned));
+      print("file " + file + (abandoned ? ": abandoned" : ": no later file waits for it"));
       return DONE;
     }
   }

@@ -1,24 +1,21 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
-import io.tallystick.tables.TextTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,20 +45,10 @@ final class FileShowCommand extends LedgerCommand {
   @Parameters(paramLabel = "MEMBER/SEQUENCE", description = "As file list names it, such as A/1.")
   String name;
 
-  FileShowCommand(ProgramContext context) {
-    super(context);
-  }
-
   /** Transfers of one kind in one currency. */
-  private static final class Sum {
-    private long count;
-    private long amount;
+  private record Sum(String kind, String currency, LongSummaryStatistics amounts) {}
 
-    private void add(Movement movement) {
-      count++;
-      amount += movement.amount();
-    }
-  }
+  private record Answer(String file, Listing<Sum> moved) {}
 
   @Override
   protected int run(Ledger ledger) {
@@ -74,35 +61,27 @@ final class FileShowCommand extends LedgerCommand {
                 () ->
                     TallystickException.of(
                         ErrorKind.NOT_FOUND, "file_not_found", "no file " + file + " was taken"));
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("file", taken.note());
-    ArrayNode moved = json.putArray("moved");
-    TextTable table = new TextTable("kind", "currency", "transfers", "amount");
+    List<Sum> sums = new ArrayList<>();
     for (int code : CODES) {
-      Map<String, Sum> sums = new TreeMap<>();
+      Map<String, LongSummaryStatistics> byCurrency = new TreeMap<>();
       ledger.forEach(
           Query.of(code).with(id).between(taken.timestampNs(), Long.MAX_VALUE),
-          settled -> {
-            Movement movement = settled.movement();
-            sums.computeIfAbsent(movement.ledger(), currency -> new Sum()).add(movement);
-          });
-      String text = Code.name(code).toLowerCase(Locale.ROOT);
-      sums.forEach(
-          (currency, sum) -> {
-            table.row(text, currency, Long.toString(sum.count), Money.format(sum.amount, currency));
-            moved
-                .addObject()
-                .put("kind", text)
-                .put("currency", currency)
-                .put("transfers", sum.count)
-                .put("amount", Long.toString(sum.amount));
-          });
+          row ->
+              byCurrency
+                  .computeIfAbsent(row.movement().ledger(), any -> new LongSummaryStatistics())
+                  .accept(row.movement().amount()));
+      String kind = Code.name(code).toLowerCase(Locale.ROOT);
+      byCurrency.forEach((currency, amounts) -> sums.add(new Sum(kind, currency, amounts)));
     }
-    if (connection.isJson()) {
-      print(json);
-    } else {
-      print(taken.note());
-      table.print(context.out());
-    }
+    Listing<Sum> moved =
+        Listing.of(sums, (sum, amount) -> Money.format(amount, sum.currency))
+            .column("kind", Sum::kind)
+            .column("currency", Sum::currency)
+            .column("transfers", sum -> sum.amounts.getCount())
+            .amount("amount", sum -> sum.amounts.getSum());
+    printJson(new Answer(taken.note(), moved));
+    print(taken.note());
+    print(moved.table());
     return DONE;
   }
 }

@@ -1,21 +1,16 @@
 package io.tallystick.cards.cli;
 
 import io.tallystick.cards.token.CardKeys;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.options.HelpOption;
+import io.tallystick.program.cli.ProgramCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code issuer key add}. */
 @Command(
@@ -24,39 +19,27 @@ import picocli.CommandLine.Spec;
       "Files cleared from now on use it; cards serve uses it after its next start."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B issuer-b.key"})
-final class IssuerKeyCommand implements Callable<Integer> {
+final class IssuerKeyCommand extends ProgramCommand {
   @Parameters(index = "0", paramLabel = "MEMBER", description = "The issuer's short name.")
   String member;
 
   @Parameters(index = "1", paramLabel = "FILE", description = "Contains the key: 64 hex digits.")
   Path file;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Print this help.")
-  boolean help;
+  @Mixin final HelpOption help = new HelpOption();
 
   @Mixin final CardKeyOptions cardKeys = new CardKeyOptions();
-  @Spec CommandSpec spec;
-
-  private final ProgramContext context;
-
-  IssuerKeyCommand(ProgramContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException {
     String digits = Files.readString(file).strip();
     if (!digits.matches("[0-9a-fA-F]{" + 2 * CardKeys.KEY_BYTES + "}")) {
       // The message does not quote the key.
-      throw new ParameterException(
-          spec.commandLine(), file + " holds no key of " + 2 * CardKeys.KEY_BYTES + " hex digits");
+      throw usage(file + " holds no key of " + 2 * CardKeys.KEY_BYTES + " hex digits");
     }
     String issuer = member.toUpperCase(Locale.ROOT);
     cardKeys.keep(context, keys -> keys.with(issuer, HexFormat.of().parseHex(digits)));
-    context.out().println("the key of " + issuer + " is kept in " + cardKeys.file);
-    return LedgerCommand.DONE;
+    print("the key of " + issuer + " is kept in " + cardKeys.file);
+    return DONE;
   }
 }

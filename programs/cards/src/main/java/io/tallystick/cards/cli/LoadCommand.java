@@ -1,8 +1,6 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.table.BankRows;
@@ -12,7 +10,6 @@ import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TableSummary;
@@ -48,9 +45,8 @@ final class LoadCommand extends LedgerCommand {
   @Mixin final ReadingOption form = new ReadingOption();
   @Mixin final RequestOptions waiting = new RequestOptions();
 
-  LoadCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(
+      List<String> changed, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nostrosWaiting) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
@@ -104,26 +100,25 @@ final class LoadCommand extends LedgerCommand {
   }
 
   private void report(Map<TableName, List<Row>> files, Optional<List<TableName>> changed) {
-    if (connection.isJson()) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode();
-      ArrayNode names = answer.putArray("changed");
-      changed.orElse(List.of()).forEach(table -> names.add(table.wireName()));
-      print(changed.isEmpty() ? answer.put("nostros_waiting", true) : answer);
-    } else if (changed.isEmpty()) {
+    List<String> names = changed.orElse(List.of()).stream().map(TableName::wireName).toList();
+    printJson(new Answer(names, changed.isEmpty()));
+    if (changed.isEmpty()) {
       print(
           "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
               + APPROVALS);
       print("once it is approved, run this command again");
-    } else {
-      files.forEach(
-          (table, rows) ->
-              print(
-                  table.wireName()
-                      + ": "
-                      + rows.size()
-                      + (rows.size() == 1 ? " row, " : " rows, ")
-                      + (changed.get().contains(table) ? "loaded now" : "as before")));
+      return;
     }
+    files.forEach(
+        (table, rows) -> {
+          String state = changed.get().contains(table) ? "loaded now" : "as before";
+          print(
+              table.wireName()
+                  + ": "
+                  + rows.size()
+                  + (rows.size() == 1 ? " row, " : " rows, ")
+                  + state);
+        });
   }
 
   private List<Path> files() throws IOException {

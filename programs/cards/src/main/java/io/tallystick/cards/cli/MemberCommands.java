@@ -1,6 +1,5 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.payment.CardPayments.Payment;
@@ -9,7 +8,7 @@ import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.window.Suspensions;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PaymentReport;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -44,35 +43,28 @@ final class MemberCommands {
     /**
      * @param state what the member is afterwards
      */
-    Change(ProgramContext context, String state) {
-      super(context);
+    Change(String state) {
       this.state = state;
     }
+
+    private record Answer(String member, String outcome) {}
 
     abstract PaymentOutcome change(Suspensions suspensions, String code);
 
     @Override
     protected final int run(Ledger ledger) {
       String code = new Catalogue(ledger).member(member.toUpperCase(Locale.ROOT)).code();
-      if (code.equals(MemberName.NETWORK)) {
-        throw usage("the network itself is never suspended");
-      }
+      require(!code.equals(MemberName.NETWORK), "the network itself is never suspended");
       if (reason.isBlank() || reason.length() > REASON_CHARACTERS_MAX) {
         throw usage("--reason takes 1 to " + REASON_CHARACTERS_MAX + " characters");
       }
       PaymentOutcome outcome = change(new Suspensions(ledger), code);
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("member", code)
-                .put("outcome", outcome.name().toLowerCase(Locale.ROOT)));
-      } else {
-        print(
-            outcome == PaymentOutcome.DONE_BEFORE
-                ? "nothing changed: " + code + " is " + state
-                : sentence(outcome, code + " is " + state));
-      }
+      printJson(new Answer(code, ProgramJson.code(outcome)));
+      String result = code + " is " + state;
+      print(
+          outcome == PaymentOutcome.DONE_BEFORE
+              ? "nothing changed: " + result
+              : sentence(outcome, result));
       return waiting.exitCode(outcome.isWaiting());
     }
   }
@@ -84,8 +76,8 @@ final class MemberCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B --reason 'window 7 is unpaid'"})
   static final class Suspend extends Change {
-    Suspend(ProgramContext context) {
-      super(context, "suspended");
+    Suspend() {
+      super("suspended");
     }
 
     @Override
@@ -98,8 +90,8 @@ final class MemberCommands {
       description = "End a member's suspension. A second person approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B --reason 'has paid its debt'"})
   static final class Reinstate extends Change {
-    Reinstate(ProgramContext context) {
-      super(context, "in good standing");
+    Reinstate() {
+      super("in good standing");
     }
 
     @Override
@@ -112,10 +104,6 @@ final class MemberCommands {
       description = "Repay a member's debt from its collateral. A second person approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B EUR 200 --reference default-1"})
   static final class Draw extends MoneyCommands.Move {
-    Draw(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentReport move(Ledger ledger, Payment payment) {
       return collected(ledger, new MemberDebts(ledger).draw(payment, who()));
@@ -127,10 +115,6 @@ final class MemberCommands {
           "Write off a member's debt at the network's expense. A second person approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B EUR 50 --reference default-1"})
   static final class WriteOff extends MoneyCommands.Move {
-    WriteOff(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     void requireMembers(Catalogue catalogue, Payment payment) {
       super.requireMembers(catalogue, payment);

@@ -19,7 +19,6 @@ import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.forgotten.Due;
@@ -48,10 +47,6 @@ final class MoneyCommands {
 
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    Move(ProgramContext context) {
-      super(context);
-    }
-
     /** Refuses unknown members before money moves. */
     void requireMembers(Catalogue catalogue, Payment payment) {
       catalogue.requireMember(payment.member(), payment.currency());
@@ -66,7 +61,7 @@ final class MoneyCommands {
           new Payment(member.toUpperCase(Locale.ROOT), code, amount(amount, code), reference);
       requireMembers(new Catalogue(ledger), payment);
       PaymentReport report = move(ledger, payment);
-      print(report, Money.format(payment.amount(), code) + ' ' + code);
+      print(report, Money.named(payment.amount(), code));
       return waiting.exitCode(report.outcome().isWaiting());
     }
   }
@@ -77,10 +72,6 @@ final class MoneyCommands {
   static final class PayIn extends Move {
     @Option(names = "--collateral", description = "The payment is collateral, not for settlement.")
     boolean collateral;
-
-    PayIn(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     PaymentReport move(Ledger ledger, Payment payment) {
@@ -124,10 +115,6 @@ final class MoneyCommands {
         names = "--collateral",
         description = "Return collateral that nothing needs. A second person approves it.")
     boolean collateral;
-
-    PayOut(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     PaymentReport move(Ledger ledger, Payment payment) throws IOException {
@@ -195,10 +182,6 @@ final class MoneyCommands {
         paramLabel = "M",
         description = "The member to credit.")
     String to;
-
-    Correct(ProgramContext context) {
-      super(context);
-    }
 
     private String credited() {
       return to.toUpperCase(Locale.ROOT);

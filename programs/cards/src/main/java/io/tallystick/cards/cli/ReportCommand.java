@@ -1,13 +1,9 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cards.mailbox.ReportPage;
 import io.tallystick.cards.mailbox.Statements;
 import io.tallystick.cards.mailbox.Statements.Written;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,23 +42,15 @@ final class ReportCommand extends LedgerCommand {
       description = "Write CSV for a spreadsheet: texts that look like formulas remain texts.")
   boolean spreadsheet;
 
-  ReportCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(Path page, List<Path> files) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
     List<Written> statements = new Statements(ledger, out, spreadsheet).write(window);
     Path page = new ReportPage(ledger, out).write(window, statements, reports);
     List<Path> files = statements.stream().flatMap(one -> one.files().stream()).toList();
-    if (connection.isJson()) {
-      ArrayNode names = JsonNodeFactory.instance.arrayNode();
-      files.forEach(file -> names.add(file.toString()));
-      ObjectNode answer = JsonNodeFactory.instance.objectNode().put("page", page.toString());
-      print(answer.set("files", names));
-    } else {
-      print(files.size() + " files in " + out + ", charts in " + page);
-    }
+    printJson(new Answer(page, files));
+    print(files.size() + " files in " + out + ", charts in " + page);
     return DONE;
   }
 }

@@ -17,8 +17,7 @@ import io.tallystick.cards.file.Tcf;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.options.HelpOption;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.traffic.card.AcquirerLink;
 import io.tallystick.traffic.card.SamplePurchase;
@@ -36,15 +35,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Commands that play a member of the network in {@code examples/cards}. They use no ledger. */
 final class SampleCommands {
@@ -55,15 +50,8 @@ final class SampleCommands {
 
   private SampleCommands() {}
 
-  abstract static class Sample implements Callable<Integer> {
+  abstract static class Sample extends ProgramCommand {
     @Mixin final HelpOption help = new HelpOption();
-    @Spec CommandSpec spec;
-
-    final ProgramContext context;
-
-    Sample(ProgramContext context) {
-      this.context = context;
-    }
 
     long minorUnits(String amount) {
       long minor = MinorUnits.parse(amount, SCALE, "amount");
@@ -71,10 +59,6 @@ final class SampleCommands {
         throw usage("an amount is 0.01 to " + MinorUnits.format(Tcf.AMOUNT_MAX, SCALE));
       }
       return minor;
-    }
-
-    ParameterException usage(String message) {
-      return new ParameterException(spec.commandLine(), message);
     }
   }
 
@@ -91,10 +75,6 @@ final class SampleCommands {
         description = "The new file (default: such as a-1.tcf for A/1).")
     Path out;
 
-    SampleFile(ProgramContext context) {
-      super(context);
-    }
-
     abstract void addRecords(FileWriter writer, FileHeader header) throws IOException;
 
     @Override
@@ -105,9 +85,8 @@ final class SampleCommands {
               .orElseThrow(() -> usage(FileName.RULE));
       String usual = sent.member().toLowerCase(Locale.ROOT) + '-' + sent.sequence() + ".tcf";
       Path file = out == null ? Path.of(usual) : out;
-      if (Files.exists(file)) {
-        throw usage("the file exists already: delete it, or name another with --out");
-      }
+      require(
+          !Files.exists(file), "the file exists already: delete it, or name another with --out");
       Instant now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
       FileHeader header = new FileHeader(sent.member(), sent.sequence(), now);
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -115,8 +94,8 @@ final class SampleCommands {
         addRecords(writer, header);
       }
       WholeFile.write(file, bytes::writeTo);
-      context.out().println("wrote " + file);
-      return LedgerCommand.DONE;
+      print("wrote " + file);
+      return DONE;
     }
   }
 
@@ -143,15 +122,9 @@ final class SampleCommands {
         description = "The authorisation that the sales present.")
     String networkId = "";
 
-    Sales(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     void addRecords(FileWriter writer, FileHeader header) throws IOException {
-      if (amounts.size() > SALES_MAX) {
-        throw usage("a sample has up to " + SALES_MAX + " sales");
-      }
+      require(amounts.size() <= SALES_MAX, "a sample has up to " + SALES_MAX + " sales");
       if (!networkId.isEmpty() && !References.isNetworkId(networkId)) {
         throw usage(AuthorisationCommand.NETWORK_ID_RULE);
       }
@@ -200,10 +173,6 @@ final class SampleCommands {
         description = "Of each step: " + Stage.CHOICES + ".")
     List<String> stages;
 
-    Dispute(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     void addRecords(FileWriter writer, FileHeader header) throws IOException {
       if (!arn.matches("[0-9]{" + Tcf.ARN_DIGITS + "}")) {
@@ -232,10 +201,6 @@ final class SampleCommands {
 
     @Mixin final LinkOptions link = new LinkOptions();
 
-    Purchase(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     public Integer call() {
       Instant now = context.clock().instant();
@@ -244,11 +209,11 @@ final class SampleCommands {
       String code = response.text(Elements.RESPONSE_CODE);
       String text = ResponseCode.of(code).map(ResponseCode::text).orElse("an unknown response");
       if (!code.equals(AcquirerLink.APPROVED)) {
-        context.out().println(text);
-        return LedgerCommand.REFUSED;
+        print(text);
+        return REFUSED;
       }
-      context.out().println(text + ", network id " + response.text(Elements.NETWORK_ID));
-      return LedgerCommand.DONE;
+      print(text + ", network id " + response.text(Elements.NETWORK_ID));
+      return DONE;
     }
 
     private ReceivedMessage send(SamplePurchase purchase, InetSocketAddress acceptor) {

@@ -26,7 +26,6 @@ import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PolicyWatch;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.ConsoleOption;
@@ -92,16 +91,12 @@ final class ServeCommand extends LedgerCommand {
   private Instant latestClose = Instant.EPOCH;
   private Instant nextRound = Instant.EPOCH;
 
-  ServeCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   protected int run(Ledger ledger) throws IOException, InterruptedException {
     if (closeEverySeconds != null && closeEverySeconds < 1) {
       throw usage("--close-every must be at least 1 second");
     }
-    log = new ServerLog(context, "cards", connection.isJson());
+    log = new ServerLog(context, "cards", isJson());
     health = new ProgramHealth("cards", log.counts(), context.clock());
     CardsPages pages = new CardsPages(ledger, bank, folder, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
@@ -232,7 +227,7 @@ final class ServeCommand extends LedgerCommand {
   private void log(ClearedFile cleared) {
 
     String text = FileCommands.text(cleared).lines().map(String::strip).collect(joining("; "));
-    log.log(text, log.event("file").setAll(FileCommands.json(cleared)));
+    log.log(text, log.event("file", FileCommands.Summary.of(cleared)));
   }
 
   private void log(Step step) {

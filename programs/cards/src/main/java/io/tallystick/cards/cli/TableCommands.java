@@ -1,21 +1,18 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.base.TerminalText;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.tables.TextTable;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,41 +25,25 @@ final class TableCommands {
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
   static final class ListAll extends LedgerCommand {
 
-    ListAll(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
       Catalogue catalogue = new Catalogue(ledger);
-      list(catalogue, catalogue.inForce(Long.MAX_VALUE));
+      Map<TableName, Settled> inForce = catalogue.inForce(Long.MAX_VALUE);
+      print(
+          Listing.of(inForce.keySet())
+              .column("table", TableName::wireName)
+              // The first line contains the column names; no cell contains a line break.
+              .column("rows", one -> catalogue.text(inForce.get(one)).lines().count() - 1)
+              .text("loaded at", one -> inForce.get(one).time().truncatedTo(ChronoUnit.SECONDS))
+              .field("since", one -> inForce.get(one).time().truncatedTo(ChronoUnit.SECONDS))
+              .column("loaded by", one -> words(inForce.get(one))[4])
+              .column("sha256", one -> words(inForce.get(one))[1]));
       return DONE;
     }
 
-    private void list(Catalogue catalogue, Map<TableName, Settled> inForce) {
-      ArrayNode all = JsonNodeFactory.instance.arrayNode();
-      TextTable table = new TextTable("table", "rows", "loaded at", "loaded by", "sha256");
-      inForce.forEach(
-          (one, change) -> {
-            // TABLE VERSION loaded by WHO
-            String[] words = change.note().split(" ", 5);
-            // The first line contains the column names; no cell contains a line break.
-            long rows = catalogue.text(change).lines().count() - 1;
-            String since = change.time().truncatedTo(ChronoUnit.SECONDS).toString();
-            table.row(
-                one.wireName(), Long.toString(rows), since, TerminalText.of(words[4]), words[1]);
-            all.addObject()
-                .put("table", one.wireName())
-                .put("rows", rows)
-                .put("since", since)
-                .put("loaded_by", words[4])
-                .put("sha256", words[1]);
-          });
-      if (connection.isJson()) {
-        print(all);
-      } else {
-        table.print(context.out());
-      }
+    /** The note is {@code TABLE VERSION loaded by WHO}. */
+    private static String[] words(Settled change) {
+      return change.note().split(" ", 5);
     }
   }
 
@@ -76,10 +57,6 @@ final class TableCommands {
     @Parameters(paramLabel = "TABLE", description = "Such as members.")
     String name;
 
-    Show(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
       Catalogue catalogue = new Catalogue(ledger);
@@ -90,30 +67,15 @@ final class TableCommands {
             "table_not_loaded",
             "no table " + table().wireName() + " is loaded: see cards table import");
       }
-      String text = catalogue.text(change);
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("table", table().wireName())
-                .put("csv", text));
-      } else {
-        context.out().print(text);
-      }
+      printCsv(table().wireName(), catalogue.text(change));
       return DONE;
     }
 
     private TableName table() {
-      return Arrays.stream(TableName.values())
-          .filter(table -> name.equalsIgnoreCase(table.wireName()))
-          .findFirst()
-          .orElseThrow(
-              () ->
-                  usage(
-                      "the tables are "
-                          + Arrays.stream(TableName.values())
-                              .map(TableName::wireName)
-                              .collect(Collectors.joining(", "))));
+      List<String> names = Arrays.stream(TableName.values()).map(TableName::wireName).toList();
+      int at = names.indexOf(name.toLowerCase(Locale.ROOT));
+      require(at >= 0, "the tables are " + String.join(", ", names));
+      return TableName.values()[at];
     }
   }
 }

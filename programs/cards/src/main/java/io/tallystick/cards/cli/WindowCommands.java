@@ -2,8 +2,6 @@ package io.tallystick.cards.cli;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
@@ -18,12 +16,12 @@ import io.tallystick.cards.window.WindowState;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TextTable;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -41,20 +39,13 @@ final class WindowCommands {
       description = "Close the open window and net it in every currency.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
   static final class Close extends LedgerCommand {
-    Close(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
       ForeignView.warnings(ledger, Program.CARDS).forEach(this::warn);
       int window = new WindowClosing(ledger).close(who());
-      WindowView view = new WindowView(window, new WindowReads(ledger));
-      if (connection.isJson()) {
-        print(view.toJson());
-      } else {
-        view.print(context.out());
-      }
+      WindowView view = WindowView.of(window, new WindowReads(ledger));
+      printJson(view);
+      view.print(this::print, this::print);
       return DONE;
     }
   }
@@ -66,22 +57,15 @@ final class WindowCommands {
     @Parameters(paramLabel = "K", description = "The window's number.")
     int window;
 
-    Show(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
       WindowReads reads = new WindowReads(ledger);
       if (reads.mark(window).isEmpty()) {
         throw notClosed(window);
       }
-      WindowView view = new WindowView(window, reads);
-      if (connection.isJson()) {
-        print(view.toJson());
-      } else {
-        view.print(context.out());
-      }
+      WindowView view = WindowView.of(window, reads);
+      printJson(view);
+      view.print(this::print, this::print);
       return DONE;
     }
   }
@@ -97,41 +81,25 @@ final class WindowCommands {
         description = "Maximum number of windows (default: ${DEFAULT-VALUE}).")
     int limit;
 
-    ListAll(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) {
-      print(list(ledger, limit));
+      WindowReads reads = new WindowReads(ledger);
+      List<WindowView> views = new ArrayList<>();
+      reads
+          .statesFrom(Math.max(1, reads.latestClosed() - limit + 1))
+          .forEach((window, states) -> views.add(WindowView.of(window, states, reads)));
+      TextTable table = new TextTable("window", "currency", "state", "why", "to settle", "closed");
+      for (WindowView view : views) {
+        Instant closed = reads.mark(view.window()).orElseThrow().time().truncatedTo(SECONDS);
+        for (WindowView.Part part : view.parts()) {
+          table.row(
+              view.window(), part.currency(), part.state(), part.why(), part.toSettle(), closed);
+        }
+      }
+      printJson(views);
+      print(table);
       return DONE;
     }
-  }
-
-  /** The latest windows with their states. */
-  static Listing list(Ledger ledger, int limit) {
-    WindowReads reads = new WindowReads(ledger);
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    TextTable table = new TextTable("window", "currency", "state", "why", "to settle", "closed");
-    reads
-        .statesFrom(Math.max(1, reads.latestClosed() - limit + 1))
-        .forEach(
-            (window, states) -> {
-              WindowView view = new WindowView(window, states, reads);
-              all.add(view.toJson());
-              String closed =
-                  reads.mark(window).orElseThrow().time().truncatedTo(SECONDS).toString();
-              states.forEach(
-                  (currency, change) ->
-                      table.row(
-                          Integer.toString(window),
-                          currency,
-                          change.state().name(),
-                          view.why(currency),
-                          view.toSettle(currency),
-                          closed));
-            });
-    return new Listing(all, table);
   }
 
   /** A step in one currency of a window, or in all currencies where it is possible. */
@@ -146,10 +114,6 @@ final class WindowCommands {
     String only;
 
     @Mixin final RequestOptions waiting = new RequestOptions();
-
-    Change(ProgramContext context) {
-      super(context);
-    }
 
     abstract Step step(WindowDesk desk, String currency);
 
@@ -178,13 +142,11 @@ final class WindowCommands {
         Step step = step(desk, currency);
         refused |= isRefused(step);
         isWaiting |= step.progress() == Progress.WAITING;
-        if (!connection.isJson()) {
-          tell(currency, step);
-        }
+        tell(currency, step);
       }
       bank.collectDebts(ledger);
-      if (connection.isJson()) {
-        print(new WindowView(window, reads).toJson());
+      if (isJson()) {
+        printJson(WindowView.of(window, reads));
       }
       return refused ? REFUSED : waiting.exitCode(isWaiting);
     }
@@ -201,7 +163,7 @@ final class WindowCommands {
 
     private void tell(String currency, Step step) {
       if (step.progress() == Progress.WAITING) {
-        print("window " + window + ' ' + currency + " waits for a second person: " + APPROVALS);
+        print("window " + window + ' ' + currency + ' ' + WAITS);
         return;
       }
       print(text(step));
@@ -212,27 +174,15 @@ final class WindowCommands {
   /** The state after a step, as text. */
   static String text(Step step) {
     StateChange state = step.state();
-    return "window "
-        + state.window()
-        + ' '
-        + state.currency()
-        + ' '
-        + state.state()
-        + (step.changed() ? "" : " (as before)")
-        + ": "
-        + (step.changed()
-            ? TerminalText.of(state.reason())
-            : WindowView.reason(state, step.shortfalls()));
+    return step.changed()
+        ? WindowView.title(state) + ": " + TerminalText.of(state.reason())
+        : WindowView.title(state) + " (as before): " + WindowView.reason(state, step.shortfalls());
   }
 
   @Command(
       description = "Settle a window, or hold it where a member is short (exit code 1).",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} 1"})
   static final class Settle extends Change {
-    Settle(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step(WindowDesk desk, String currency) {
       return desk.settle(window, currency, who());
@@ -260,10 +210,6 @@ final class WindowCommands {
         description = "The member that is short.")
     String member;
 
-    Draw(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step(WindowDesk desk, String currency) {
       return desk.draw(window, currency, member.toUpperCase(Locale.ROOT), who());
@@ -282,10 +228,6 @@ final class WindowCommands {
           "Request network cover for shortfalls. A second person approves it; then settle.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} 1 --currency EUR"})
   static final class Cover extends Change {
-    Cover(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step(WindowDesk desk, String currency) {
       return desk.cover(window, currency, who());
@@ -303,10 +245,6 @@ final class WindowCommands {
               + " it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} 1 --currency EUR"})
   static final class Carry extends Change {
-    Carry(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step(WindowDesk desk, String currency) {
       return desk.carry(window, currency, who());

@@ -1,37 +1,66 @@
 package io.tallystick.cards.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowState;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
 import io.tallystick.tables.TextTable;
-import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * A window with its states and nets, and who is short by the present balances. Programs rely on the
  * form of its JSON.
  */
-final class WindowView {
-  private final int window;
-  private final SortedMap<String, StateChange> states;
-  private final Map<String, Nets> nets;
+record WindowView(int window, List<Part> parts) {
+  /**
+   * One currency.
+   *
+   * @param shortfalls the members that are short now; empty unless funding has begun
+   */
+  record Part(StateChange change, Nets nets, Optional<List<Shortfall>> shortfalls) {
+    String currency() {
+      return change.currency();
+    }
 
-  /** Members that are short now, by currency; only for those whose funding has begun. */
-  private final Map<String, List<Shortfall>> shortfalls = new TreeMap<>();
+    WindowState state() {
+      return change.state();
+    }
 
-  WindowView(int window, WindowReads reads) {
-    this(window, reads.states(window), reads);
+    String toSettle() {
+      return Money.format(nets.toSettle(), currency());
+    }
+
+    /** Why it is in its state: by the present balances where it waits for funds. */
+    String why() {
+      List<Shortfall> now = shortfalls.orElse(List.of());
+      return state() != WindowState.HELD || now.isEmpty()
+          ? change.reason()
+          : now.stream().map(one -> one.text(currency())).collect(Collectors.joining("; "));
+    }
+
+    /** Positive to receive. */
+    private Listing<String> members() {
+      return Listing.of(nets.byMember().keySet(), (member, net) -> Money.format(net, currency()))
+          .column("member", member -> member)
+          .amount("net", nets::of);
+    }
+  }
+
+  private record Shown(int window, Listing<Part> currencies) {}
+
+  static WindowView of(int window, WindowReads reads) {
+    return of(window, reads.states(window), reads);
   }
 
   /**
@@ -39,72 +68,44 @@ final class WindowView {
    *
    * @param states the latest of each currency
    */
-  WindowView(int window, SortedMap<String, StateChange> states, WindowReads reads) {
-    this.window = window;
-    this.states = states;
-    this.nets = reads.nets(window, states.keySet());
-    states.forEach(
-        (currency, change) -> {
-          if (change.state() == WindowState.FUNDING || change.state() == WindowState.HELD) {
-            Nets own = nets.get(currency);
-            shortfalls.put(currency, Shortfall.unpaid(change, own, reads.funds(own, currency)));
-          }
-        });
-  }
-
-  /** Nets are in minor units, positive to receive. */
-  ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("window", window);
-    ArrayNode currencies = json.putArray("currencies");
-    states.forEach(
-        (currency, change) -> {
-          ObjectNode one = currencies.addObject();
-          one.put("currency", currency).put("state", change.state().name());
-          ArrayNode all = one.putArray("nets");
-          nets.get(currency)
-              .byMember()
-              .forEach(
-                  (member, net) ->
-                      all.addObject().put("member", member).put("net", Long.toString(net)));
-          if (shortfalls.containsKey(currency)) {
-            one.set("short", toJson(shortfalls.get(currency)));
-          }
-        });
-    return json;
-  }
-
-  private static ArrayNode toJson(List<Shortfall> shortfalls) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    for (Shortfall one : shortfalls) {
-      all.addObject()
-          .put("member", one.member())
-          .put("missing", Long.toString(one.missing()))
-          .put("owes", Long.toString(one.owes()))
-          .put("has", Long.toString(one.has()))
-          .put("on_hold", Long.toString(one.onHold()))
-          .put("collateral", Long.toString(one.collateral()));
+  static WindowView of(int window, SortedMap<String, StateChange> states, WindowReads reads) {
+    Map<String, Nets> nets = reads.nets(window, states.keySet());
+    List<Part> parts = new ArrayList<>();
+    for (StateChange change : states.values()) {
+      Nets own = nets.get(change.currency());
+      Optional<List<Shortfall>> shortfalls =
+          change.state() == WindowState.FUNDING || change.state() == WindowState.HELD
+              ? Optional.of(Shortfall.unpaid(change, own, reads.funds(own, change.currency())))
+              : Optional.empty();
+      parts.add(new Part(change, own, shortfalls));
     }
-    return all;
+    return new WindowView(window, parts);
   }
 
-  /** Members that are short now in a currency. */
-  List<Shortfall> shortfalls(String currency) {
-    return shortfalls.getOrDefault(currency, List.of());
+  @JsonValue
+  Object json() {
+    return new Shown(
+        window,
+        Listing.of(parts)
+            .field("currency", Part::currency)
+            .field("state", Part::state)
+            .field("nets", Part::members)
+            .field("short", part -> part.shortfalls.map(WindowView::json)));
   }
 
-  /** Sum that the window moves, for people. */
-  String toSettle(String currency) {
-    return Money.format(nets.get(currency).toSettle(), currency);
+  private static Listing<Shortfall> json(List<Shortfall> shortfalls) {
+    return Listing.of(shortfalls)
+        .field("member", Shortfall::member)
+        .amountField("missing", Shortfall::missing)
+        .amountField("owes", Shortfall::owes)
+        .amountField("has", Shortfall::has)
+        .amountField("on_hold", Shortfall::onHold)
+        .amountField("collateral", Shortfall::collateral);
   }
 
-  /** Why a currency is in its state: by the present balances where it waits for funds. */
-  String why(String currency) {
-    StateChange change = states.get(currency);
-    List<Shortfall> now = shortfalls.getOrDefault(currency, List.of());
-    if (change.state() != WindowState.HELD || now.isEmpty()) {
-      return TerminalText.of(change.reason());
-    }
-    return now.stream().map(one -> one.text(currency)).collect(Collectors.joining("; "));
+  /** Such as {@code window 7 EUR HELD}. */
+  static String title(StateChange state) {
+    return "window " + state.window() + ' ' + state.currency() + ' ' + state.state();
   }
 
   /**
@@ -120,41 +121,24 @@ final class WindowView {
   /** The line that names a member that is short, for people. */
   static String line(Shortfall one, String currency) {
     String hold = one.onHold() == 0 ? "" : ", " + Money.format(one.onHold(), currency) + " on hold";
-    return "  "
-        + one.member()
-        + " is short by "
-        + Money.format(one.missing(), currency)
-        + ": owes "
-        + Money.format(one.owes(), currency)
-        + ", has "
-        + Money.format(one.has(), currency)
-        + hold
-        + " and "
-        + Money.format(one.collateral(), currency)
-        + " of collateral";
+    return "  %s is short by %s: owes %s, has %s%s and %s of collateral"
+        .formatted(
+            one.member(),
+            Money.format(one.missing(), currency),
+            Money.format(one.owes(), currency),
+            Money.format(one.has(), currency),
+            hold,
+            Money.format(one.collateral(), currency));
   }
 
-  void print(PrintWriter out) {
-    states.forEach(
-        (currency, change) -> {
-          out.println(
-              "window "
-                  + window
-                  + " "
-                  + currency
-                  + " "
-                  + change.state()
-                  + ": "
-                  + reason(change, shortfalls.getOrDefault(currency, List.of())));
-          Nets own = nets.get(currency);
-          if (!own.byMember().isEmpty()) {
-            TextTable table = new TextTable("member", "net");
-            own.byMember().forEach((member, net) -> table.row(member, Money.format(net, currency)));
-            table.print(out);
-          }
-          shortfalls
-              .getOrDefault(currency, List.of())
-              .forEach(one -> out.println(line(one, currency)));
-        });
+  void print(Consumer<String> lines, Consumer<TextTable> tables) {
+    for (Part part : parts) {
+      List<Shortfall> now = part.shortfalls.orElse(List.of());
+      lines.accept(title(part.change) + ": " + reason(part.change, now));
+      if (!part.members().isEmpty()) {
+        tables.accept(part.members().table());
+      }
+      now.forEach(one -> lines.accept(line(one, part.currency())));
+    }
   }
 }

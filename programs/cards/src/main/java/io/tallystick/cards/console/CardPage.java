@@ -10,7 +10,6 @@ import io.tallystick.cards.card.CardStatus;
 import io.tallystick.cards.card.PresentmentNote;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.client.Balances;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
@@ -99,15 +98,13 @@ record CardPage(ClearingDay day) {
   }
 
   private Facts tiles(CardAccounts card) {
-    Map<String, Balances> balances =
-        day.ledger().cardholderBalances(List.of(card.token(), card.debtAccount()));
-    Balances own = balances.get(card.token());
-    long owed = -balances.get(card.debtAccount()).net();
+    CardFunds funds = CardFunds.read(day.ledger(), card);
+    Tone debt = funds.owed() > 0 ? Tone.BAD : Tone.PLAIN;
     return Facts.tiles()
-        .add("Balance", Cell.money(own.net(), card.currency()))
-        .add("Held", Cell.money(own.debitsPending(), card.currency()))
-        .add("Owed", Cell.money(owed, card.currency()).in(owed > 0 ? Tone.BAD : Tone.PLAIN))
-        .add("Available", Cell.money(Math.max(0, own.available() - owed), card.currency()));
+        .add("Balance", Cell.money(funds.balance(), card.currency()))
+        .add("Held", Cell.money(funds.held(), card.currency()))
+        .add("Owed", Cell.money(funds.owed(), card.currency()).in(debt))
+        .add("Available", Cell.money(funds.available(), card.currency()));
   }
 
   private Table<Settled> bookings(Stream<Settled> rows) {

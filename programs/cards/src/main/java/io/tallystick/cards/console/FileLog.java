@@ -4,7 +4,6 @@ import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.mailbox.ResultFiles;
-import io.tallystick.cards.presentment.FinishedFile;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Lookup;
@@ -18,12 +17,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Accepted files, and the rejects in their results. It keeps the {@link RecentRecords}, and reads
@@ -39,36 +36,13 @@ final class FileLog {
   private final Ledger ledger;
   private final KeptTransfers records;
   private final ResultFiles results;
-  private final Map<String, File> files = new LinkedHashMap<>();
+
   private final Map<String, Map<String, Long>> reasons = new HashMap<>();
   private Map<String, List<Reject>> kept = Map.of();
   private List<Settled> known = List.of();
+  private Map<String, AcceptedFile> files = Map.of();
 
-  /**
-   * An accepted file.
-   *
-   * @param end its last transfer; empty while it is being cleared
-   */
-  record File(String name, Settled taken, Optional<Settled> end) {
-    String member() {
-      return name.substring(0, name.indexOf('/'));
-    }
-
-    long records() {
-      // file M/SEQUENCE records N sha256 DIGEST
-      return Long.parseLong(taken.note().split(" ", -1)[3]);
-    }
-
-    Optional<FinishedFile> result() {
-      return end.flatMap(FinishedFile::of);
-    }
-
-    long rejected() {
-      return result().map(FinishedFile::rejected).orElse(0L);
-    }
-  }
-
-  record Reject(File file, Rejection rejection) {}
+  record Reject(AcceptedFile file, Rejection rejection) {}
 
   FileLog(Ledger ledger, Path out) {
     this.ledger = ledger;
@@ -87,21 +61,12 @@ final class FileLog {
       return;
     }
     known = now;
-    files.clear();
-    for (Settled record : RecentRecords.ofFiles(now)) {
-      String name = RecentRecords.fileName(record);
-      if (record.code() == Code.FILE_TAKEN) {
-        files.put(name, new File(name, record, Optional.empty()));
-      } else {
-        files.computeIfPresent(
-            name, (same, file) -> new File(name, file.taken(), Optional.of(record)));
-      }
-    }
+    files = AcceptedFile.byName(RecentRecords.ofFiles(now));
     reasons.keySet().retainAll(files.keySet());
   }
 
   /** A file of any age by its name, {@code MEMBER/SEQUENCE}. */
-  Optional<File> find(String name) {
+  Optional<AcceptedFile> find(String name) {
     if (files.containsKey(name) || !name.matches("[^/]+/[1-9][0-9]{0,8}")) {
       return Optional.ofNullable(files.get(name));
     }
@@ -111,7 +76,7 @@ final class FileLog {
   }
 
   /** The files of any age that were accepted from a time on and before another, newest first. */
-  List<File> between(Instant from, Instant before) {
+  List<AcceptedFile> between(Instant from, Instant before) {
     if (known.isEmpty()
         || !from.isBefore(known.get(known.size() - 1).time().minus(RecentRecords.KEPT))) {
       return since(from).stream().filter(file -> file.taken().time().isBefore(before)).toList();
@@ -126,34 +91,34 @@ final class FileLog {
     return Duration.between(Instant.EPOCH, time).toNanos();
   }
 
-  private List<File> withEnds(List<Settled> taken) {
+  private List<AcceptedFile> withEnds(List<Settled> taken) {
     Ids ids = new Ids();
     List<Lookup> ends =
         ledger.findAll(taken.stream().map(one -> TakenFile.finishedId(one, ids)).toList());
-    return IntStream.range(0, taken.size())
-        .mapToObj(
-            at ->
-                new File(
-                    RecentRecords.fileName(taken.get(at)), taken.get(at), ends.get(at).transfer()))
-        .toList();
+    List<AcceptedFile> found = new ArrayList<>();
+    for (int at = 0; at < taken.size(); at++) {
+      Settled first = taken.get(at);
+      found.add(new AcceptedFile(RecentRecords.fileName(first), first, ends.get(at).transfer()));
+    }
+    return found;
   }
 
   /** The recent and the unfinished ones, newest first. */
-  List<File> all() {
-    List<File> all = new ArrayList<>(files.values());
+  List<AcceptedFile> all() {
+    List<AcceptedFile> all = new ArrayList<>(files.values());
     Collections.reverse(all);
     return all;
   }
 
   /** Newest first. */
-  List<File> since(Instant time) {
+  List<AcceptedFile> since(Instant time) {
     return all().stream().takeWhile(file -> !file.taken().time().isBefore(time)).toList();
   }
 
   /** Numbers of rejects by code. They add up to those on the ledger. */
-  Map<String, Long> reasons(List<File> some) {
+  Map<String, Long> reasons(List<AcceptedFile> some) {
     Map<String, Long> all = new TreeMap<>();
-    for (File file : some) {
+    for (AcceptedFile file : some) {
       if (file.rejected() > 0) {
         if (!reasons.containsKey(file.name())) {
           read(file, 0);
@@ -167,10 +132,10 @@ final class FileLog {
   }
 
   /** The first {@link #REJECTS_MAX} rejects of some files. Those of the last call are kept. */
-  List<Reject> rejects(List<File> some) {
+  List<Reject> rejects(List<AcceptedFile> some) {
     Map<String, List<Reject>> now = new HashMap<>();
     List<Reject> all = new ArrayList<>();
-    for (File file : some) {
+    for (AcceptedFile file : some) {
       if (file.rejected() > 0 && all.size() < REJECTS_MAX) {
         List<Reject> known = kept.getOrDefault(file.name(), List.of());
         now.put(file.name(), known.isEmpty() ? read(file, REJECTS_MAX) : known);
@@ -182,7 +147,7 @@ final class FileLog {
   }
 
   /** A result whose count differs from the ledger's was changed by its member, and is ignored. */
-  private List<Reject> read(File file, int rejectsMax) {
+  private List<Reject> read(AcceptedFile file, int rejectsMax) {
     List<Reject> rejects = new ArrayList<>();
     Map<String, Long> codes =
         results.rejects(

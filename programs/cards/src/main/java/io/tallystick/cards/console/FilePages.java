@@ -1,8 +1,6 @@
 package io.tallystick.cards.console;
 
 import io.tallystick.cards.file.CurrencyTotal;
-import io.tallystick.cards.presentment.FinishedFile;
-import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.window.WindowClock;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
@@ -33,7 +31,7 @@ record FilePages(ClearingDay day) {
     return page.row(table("Accepted files", day.files().all()));
   }
 
-  Table<FileLog.File> table(String title, List<FileLog.File> files) {
+  Table<AcceptedFile> table(String title, List<AcceptedFile> files) {
     return new Table<>("files", title, files)
         .text("File", file -> Links.file(file.name()))
         .text("Member", file -> Links.member(file.member()))
@@ -52,8 +50,8 @@ record FilePages(ClearingDay day) {
     return Cell.count(count).in(count > 0 ? Tone.WARN : Tone.PLAIN);
   }
 
-  private static Cell total(FileLog.File file, ToLongFunction<CurrencyTotal> side) {
-    List<CurrencyTotal> totals = file.result().map(FinishedFile::cleared).orElse(List.of());
+  private static Cell total(AcceptedFile file, ToLongFunction<CurrencyTotal> side) {
+    List<CurrencyTotal> totals = file.cleared();
     return switch (totals.size()) {
       case 0 -> Cell.EMPTY;
       case 1 -> Cell.money(side.applyAsLong(totals.get(0)), totals.get(0).currency());
@@ -61,21 +59,21 @@ record FilePages(ClearingDay day) {
     };
   }
 
-  private static Cell state(FileLog.File file) {
-    if (file.end().isPresent()) {
-      return file.result().isPresent()
-          ? Cell.badge("finished", Tone.GOOD)
-          : Cell.badge("abandoned", Tone.BAD);
-    }
-    return TakenFile.isMarkedWhenFinished(file.taken())
-        ? Cell.badge("unfinished", Tone.INFO)
-        : Cell.badge("unknown", Tone.PLAIN);
+  private static Cell state(AcceptedFile file) {
+    Tone tone =
+        switch (file.state()) {
+          case FINISHED -> Tone.GOOD;
+          case ABANDONED -> Tone.BAD;
+          case UNFINISHED -> Tone.INFO;
+          case UNKNOWN -> Tone.PLAIN;
+        };
+    return Cell.badge(file.state().name(), tone);
   }
 
   PageContent one(String name) {
-    FileLog.File file =
+    AcceptedFile file =
         day.files().find(name).orElseThrow(() -> ConsolePage.notFound("accepted file " + name));
-    List<FileLog.File> alone = List.of(file);
+    List<AcceptedFile> alone = List.of(file);
     Cell unknown = Cell.text("Unknown");
     boolean isFinished = file.result().isPresent();
     PageContent page =
@@ -106,10 +104,7 @@ record FilePages(ClearingDay day) {
                     ? reasons(alone, "")
                     : new Bars("Rejects by reason", "", "Unknown: the file has no result."))
             .rowIfAny(
-                new Table<>(
-                        "cleared",
-                        "Cleared amounts",
-                        file.result().map(FinishedFile::cleared).orElse(List.of()))
+                new Table<>("cleared", "Cleared amounts", file.cleared())
                     .text("Currency", total -> Cell.text(total.currency()))
                     .number("Records", total -> Cell.count(total.count()))
                     .number("Debits", total -> Cell.money(total.debits(), total.currency()))
@@ -118,12 +113,12 @@ record FilePages(ClearingDay day) {
   }
 
   /** The files whose rejects are listed and searched. */
-  List<FileLog.File> recent() {
+  List<AcceptedFile> recent() {
     return day.files().since(day.clock().now().minus(Duration.ofDays(REJECT_DAYS)));
   }
 
   PageContent rejects() {
-    List<FileLog.File> files = recent();
+    List<AcceptedFile> files = recent();
     return new PageContent("Rejects", day.clock())
         .subtitle(
             "Records that were not cleared, from the files of the last " + REJECT_DAYS + " days.")
@@ -131,9 +126,9 @@ record FilePages(ClearingDay day) {
         .row(rejects(files));
   }
 
-  private Table<FileLog.Reject> rejects(List<FileLog.File> files) {
+  private Table<FileLog.Reject> rejects(List<AcceptedFile> files) {
     List<FileLog.Reject> rejects = day.files().rejects(files);
-    long all = files.stream().mapToLong(FileLog.File::rejected).sum();
+    long all = files.stream().mapToLong(AcceptedFile::rejected).sum();
     return rejectTable(rejects)
         .orElse(
             all == 0
@@ -159,7 +154,7 @@ record FilePages(ClearingDay day) {
         .state("Reason", one -> Cell.badge(one.rejection().code(), Tone.WARN));
   }
 
-  Bars reasons(List<FileLog.File> files, String note) {
+  Bars reasons(List<AcceptedFile> files, String note) {
     List<Map.Entry<String, Long>> reasons =
         day.files().reasons(files).entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())

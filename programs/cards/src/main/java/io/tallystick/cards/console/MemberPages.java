@@ -1,10 +1,7 @@
 package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.CaseState;
-import io.tallystick.cards.table.Cap;
 import io.tallystick.cards.table.Member;
-import io.tallystick.cards.window.Funds;
-import io.tallystick.cards.window.WindowReads;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
@@ -14,14 +11,10 @@ import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Tone;
-import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** Members: positions against caps, and each one's funding, files, statements and disputes. */
 record MemberPages(ClearingDay day) {
@@ -33,50 +26,16 @@ record MemberPages(ClearingDay day) {
 
   private static final int BAD_PERCENT = 95;
 
-  /**
-   * A member in one currency.
-   *
-   * @param amount minor units, negative if it owes
-   */
-  private record Position(
-      Member member, String currency, long amount, Funds funds, Optional<Cap> cap) {
-    long used() {
-      return Math.max(0, -amount);
-    }
-
-    Cell capUsed() {
-      return cap.map(
-              one -> {
-                int alarm = one.alarm(amount);
-                return Cell.meter(used(), one.cap())
-                    .in(
-                        alarm >= BAD_PERCENT
-                            ? Tone.BAD
-                            : alarm >= WARN_PERCENT ? Tone.WARN : Tone.PLAIN);
-              })
-          .orElse(Cell.EMPTY);
-    }
+  private List<MemberPosition> read(Collection<Member> members) {
+    return MemberPosition.read(day.windows().reads(), day.tables(), members);
   }
 
-  private List<Position> read(Collection<Member> members) {
-    WindowReads reads = day.windows().reads();
-    List<Position> all = new ArrayList<>();
-    reads
-        .positions(members, Ledger.NOW)
-        .forEach(
-            (currency, positions) -> {
-              Map<String, Funds> funds = reads.funds(positions.keySet(), currency);
-              positions.forEach(
-                  (code, balance) ->
-                      all.add(
-                          new Position(
-                              day.tables().members().get(code),
-                              currency,
-                              balance.net(),
-                              funds.get(code),
-                              day.tables().cap(code, currency))));
-            });
-    return all;
+  private static Cell capUsed(MemberPosition one) {
+    Tone tone =
+        one.alarm() >= BAD_PERCENT
+            ? Tone.BAD
+            : one.alarm() >= WARN_PERCENT ? Tone.WARN : Tone.PLAIN;
+    return one.cap().map(cap -> Cell.meter(one.used(), cap.cap()).in(tone)).orElse(Cell.EMPTY);
   }
 
   PageContent all() {
@@ -101,15 +60,15 @@ record MemberPages(ClearingDay day) {
         .number(
             "Cap",
             one -> one.cap().map(cap -> Cell.money(cap.cap(), one.currency())).orElse(Cell.EMPTY))
-        .number("Cap in use", Position::capUsed);
+        .number("Cap in use", MemberPages::capUsed);
   }
 
   /** The most used caps. */
   Bars caps() {
-    List<Position> capped =
+    List<MemberPosition> capped =
         read(day.tables().members().values()).stream()
             .filter(one -> one.cap().isPresent())
-            .sorted(Comparator.comparing((Position one) -> one.capUsed().number()).reversed())
+            .sorted(Comparator.comparing((MemberPosition one) -> capUsed(one).number()).reversed())
             .toList();
     String note =
         capped.size() > BARS_MAX
@@ -120,14 +79,14 @@ record MemberPages(ClearingDay day) {
             .means(Tone.PLAIN, "below " + WARN_PERCENT + " %")
             .means(Tone.WARN, "from " + WARN_PERCENT + " %")
             .means(Tone.BAD, "from " + BAD_PERCENT + " %");
-    for (Position one : capped.subList(0, Math.min(BARS_MAX, capped.size()))) {
+    for (MemberPosition one : capped.subList(0, Math.min(BARS_MAX, capped.size()))) {
       long cap = one.cap().orElseThrow().cap();
       bars.share(
           Links.member(one.member().code()),
-          Cell.text(one.capUsed().text() + " of " + Cell.money(cap, one.currency()).phrase()),
+          Cell.text(capUsed(one).text() + " of " + Cell.money(cap, one.currency()).phrase()),
           one.used(),
           cap,
-          one.capUsed().tone());
+          capUsed(one).tone());
     }
     return bars;
   }
@@ -148,7 +107,7 @@ record MemberPages(ClearingDay day) {
             .tasks(tasks.debts(debts))
             .tasks(tasks.members().of(member));
     read(List.of(member)).forEach(position -> page.row(tiles(position, debts)));
-    List<FileLog.File> files =
+    List<AcceptedFile> files =
         day.files().all().stream().filter(file -> file.member().equals(code)).toList();
     List<CaseState> cases =
         day.openCases().stream()
@@ -160,7 +119,7 @@ record MemberPages(ClearingDay day) {
         .row(new Downloads(day.out()).table(code, day.clock()));
   }
 
-  private static Facts tiles(Position one, List<Debts.Debt> debts) {
+  private static Facts tiles(MemberPosition one, List<Debts.Debt> debts) {
     String currency = one.currency();
     String cap =
         one.cap().map(limit -> "Of " + Cell.money(limit.cap(), currency).phrase()).orElse("");
@@ -174,7 +133,7 @@ record MemberPages(ClearingDay day) {
         .add("Paid in", Cell.money(one.funds().paidIn(), currency))
         .add("Collateral", Cell.money(one.funds().collateral().net(), currency))
         .add("Debt", Cell.money(debt, currency).in(debt > 0 ? Tone.BAD : Tone.PLAIN))
-        .add("Cap in use", one.capUsed().over(cap));
+        .add("Cap in use", capUsed(one).over(cap));
   }
 
   private Table<WindowLog.Window> windows(Member member) {

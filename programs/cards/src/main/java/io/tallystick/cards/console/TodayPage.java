@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
   PageContent read() {
     Instant midnight = day.clock().today().atStartOfDay(day.clock().zone()).toInstant();
-    List<FileLog.File> files = day.files().since(midnight);
+    List<AcceptedFile> files = day.files().since(midnight);
     WindowPages windows = new WindowPages(day);
     PageContent page =
         new PageContent("Now", day.clock())
@@ -37,7 +37,7 @@ record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
   }
 
   /** Sales and cash less refunds. The currency with the most records comes first. */
-  private static Cell cleared(List<FileLog.File> files) {
+  private static Cell cleared(List<AcceptedFile> files) {
     List<FinishedFile> results = files.stream().flatMap(file -> file.result().stream()).toList();
     Map<String, CurrencyTotal> totals = new TreeMap<>();
     results.stream()
@@ -60,7 +60,7 @@ record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
     return amounts.get(0).over(others + Cell.counted(records, "record") + ", net of refunds");
   }
 
-  private Facts tiles(List<FileLog.File> files) {
+  private Facts tiles(List<AcceptedFile> files) {
     PageClock clock = day.clock();
     int open = day.windows().open();
     String closes =
@@ -70,7 +70,7 @@ record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
             .orElse("No close is scheduled");
     List<WindowLog.Window> unsettled = day.windows().unsettled();
     long held = unsettled.stream().filter(one -> one.state() == WindowState.HELD).count();
-    long rejected = files.stream().mapToLong(FileLog.File::rejected).sum();
+    long rejected = files.stream().mapToLong(AcceptedFile::rejected).sum();
     List<CaseState> cases = day.openCases();
     long arbitrations = cases.stream().filter(CaseState::isInArbitration).count();
     return Facts.tiles()

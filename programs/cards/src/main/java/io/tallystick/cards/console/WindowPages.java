@@ -177,7 +177,7 @@ record WindowPages(ClearingDay day) {
       page.state(badge(currencies.get(0).state()));
     }
     currencies.forEach(window -> addCurrency(page, window));
-    List<FileLog.File> files = day.files().between(began, ended);
+    List<AcceptedFile> files = day.files().between(began, ended);
     return page.row(
         new FilePages(day).table("Files accepted while it was open", files).rowsPerPage(10));
   }

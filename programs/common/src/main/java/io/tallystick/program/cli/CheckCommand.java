@@ -1,7 +1,5 @@
 package io.tallystick.program.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.Ledger;
@@ -23,16 +21,14 @@ public final class CheckCommand extends LedgerCommand {
    *
    * @param summary their number, and the remedy
    */
-  public record Unbacked(Listing rows, String summary) {}
+  public record Unbacked(Listing<?> rows, String summary) {}
 
-  public CheckCommand(ProgramContext context, Program program) {
-    this(context, program, Optional.empty());
-  }
+  private record Answer(Listing<?> foreign, Optional<Listing<?>> unbacked) {}
 
-  /** For a program that also checks its own transfers. */
-  public CheckCommand(
-      ProgramContext context, Program program, Optional<Function<Ledger, Unbacked>> audit) {
-    super(context);
+  /**
+   * @param audit empty unless the program also checks its own transfers
+   */
+  public CheckCommand(Program program, Optional<Function<Ledger, Unbacked>> audit) {
     this.program = program;
     this.audit = audit;
   }
@@ -41,17 +37,11 @@ public final class CheckCommand extends LedgerCommand {
   protected int run(Ledger ledger) {
     ForeignView view = new ForeignView(ledger, program, Ledger.Search.COMPLETE);
     Optional<Unbacked> unbacked = audit.map(search -> search.apply(ledger));
-    if (connection.isJson()) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode();
-      answer.set("foreign", view.json());
-      unbacked.ifPresent(found -> answer.set("unbacked", found.rows().json()));
-      print(answer);
-    } else {
-      print(view);
-      unbacked.ifPresent(this::print);
-    }
+    printJson(new Answer(view.accounts(), unbacked.map(Unbacked::rows)));
+    print(view);
+    unbacked.ifPresent(this::print);
     view.fullAccounts().forEach(this::warn);
-    boolean isBacked = unbacked.stream().allMatch(found -> found.rows().json().isEmpty());
+    boolean isBacked = unbacked.stream().allMatch(found -> found.rows().isEmpty());
     return view.found().isEmpty() && isBacked ? DONE : REFUSED;
   }
 
@@ -60,7 +50,7 @@ public final class CheckCommand extends LedgerCommand {
       print("no unauthorised postings or holds");
       return;
     }
-    view.table().print(context.out());
+    print(view.table());
     print("");
     for (ForeignActivity activity : view.found()) {
       int unlisted = activity.count() - activity.transfers().size();
@@ -72,9 +62,9 @@ public final class CheckCommand extends LedgerCommand {
   }
 
   private void print(Unbacked found) {
-    if (!found.rows().json().isEmpty()) {
+    if (!found.rows().isEmpty()) {
       print("");
-      print(found.rows());
+      print(found.rows().table());
       print("");
     }
     print(found.summary());

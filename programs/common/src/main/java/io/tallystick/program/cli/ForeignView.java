@@ -1,8 +1,5 @@
 package io.tallystick.program.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.ForeignTransfer;
@@ -10,7 +7,6 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Turnover;
 import io.tallystick.tables.TextTable;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -109,9 +105,7 @@ public final class ForeignView {
 
   /** Minor units with their currency. */
   String amount(long minorUnits, String ledger) {
-    int scale = scales.getOrDefault(ledger, 0);
-    return String.format(
-        Locale.ROOT, "%,." + scale + "f %s", BigDecimal.valueOf(minorUnits, scale), ledger);
+    return Money.format(minorUnits, scales.getOrDefault(ledger, 0)) + ' ' + ledger;
   }
 
   TextTable table() {
@@ -139,38 +133,30 @@ public final class ForeignView {
   }
 
   /** One object for each account. */
-  ArrayNode json() {
-    ArrayNode accounts = JsonNodeFactory.instance.arrayNode();
-    for (ForeignActivity activity : found) {
-      ObjectNode account =
-          accounts
-              .addObject()
-              .put("account", activity.account())
-              .put("ledger", activity.ledger())
-              .put("amount", Long.toString(activity.amount()))
-              .put("count", activity.count())
-              .put("held", activity.isHeld())
-              .put("closed", activity.isClosed());
-      addAll(account.putArray("transfers"), activity.transfers());
-      addAll(account.putArray("holds"), activity.holds());
-    }
-    return accounts;
+  Listing<?> accounts() {
+    return Listing.of(found)
+        .field("account", ForeignActivity::account)
+        .field("ledger", ForeignActivity::ledger)
+        .amountField("amount", ForeignActivity::amount)
+        .field("count", ForeignActivity::count)
+        .field("held", ForeignActivity::isHeld)
+        .field("closed", ForeignActivity::isClosed)
+        .field("transfers", one -> transfers(one.transfers()))
+        .field("holds", one -> transfers(one.holds()));
   }
 
-  private static void addAll(ArrayNode list, List<ForeignTransfer> transfers) {
-    for (ForeignTransfer transfer : transfers) {
-      list.addObject()
-          .put("id", transfer.id().toReference())
-          .put("debit_account_id", transfer.movement().debit())
-          .put("credit_account_id", transfer.movement().credit())
-          .put("amount", Long.toString(transfer.movement().amount()))
-          .put("code", transfer.code())
-          .put("submitter", transfer.submitter().isEmpty() ? null : transfer.submitter())
-          .put("time", time(transfer).toString());
-    }
+  private static Listing<?> transfers(List<ForeignTransfer> transfers) {
+    return Listing.of(transfers)
+        .field("id", one -> one.id().toReference())
+        .field("debit_account_id", one -> one.movement().debit())
+        .field("credit_account_id", one -> one.movement().credit())
+        .amountField("amount", one -> one.movement().amount())
+        .field("code", ForeignTransfer::code)
+        .field("submitter", one -> one.submitter().isEmpty() ? null : one.submitter())
+        .field("time", ForeignView::time);
   }
 
-  private static Instant time(ForeignTransfer transfer) {
+  public static Instant time(ForeignTransfer transfer) {
     return Instant.ofEpochSecond(0, transfer.timestampNs());
   }
 }

@@ -1,46 +1,26 @@
 package io.tallystick.program.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.tallystick.base.TallystickException;
-import io.tallystick.base.TerminalText;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.RequestingLedger;
 import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.tables.TypedAmount;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A command that uses the ledger. */
-public abstract class LedgerCommand implements Callable<Integer> {
-  public static final int DONE = 0;
-  public static final int REFUSED = 1;
-
+public abstract class LedgerCommand extends ProgramCommand {
   /** Shows a second person what is waiting. */
   protected static final String APPROVALS = "./tallystick approval list control";
 
-  private static final ObjectMapper JSON =
-      new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+  protected static final String WAITS = "waits for a second person: " + APPROVALS;
 
   @Mixin protected final ConnectionOptions connection = new ConnectionOptions();
-  @Spec protected CommandSpec spec;
-
-  protected final ProgramContext context;
-
-  protected LedgerCommand(ProgramContext context) {
-    this.context = context;
-  }
 
   @Override
   public final Integer call() throws Exception {
@@ -79,31 +59,12 @@ public abstract class LedgerCommand implements Callable<Integer> {
     return connection.by().orElse(context.environment().getOrDefault("USER", "operator"));
   }
 
-  protected final void print(JsonNode answer) {
-    try {
-      context.out().println(JSON.writeValueAsString(answer));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
+  private record Csv(String table, String csv) {}
 
-  /** Prints rows as a table or JSON. */
-  protected final void print(Listing listing) {
-    if (connection.isJson()) {
-      print(listing.json());
-    } else {
-      listing.table().print(context.out());
-    }
-  }
-
-  /** Prints one line, with control characters escaped. */
-  protected final void print(String line) {
-    context.out().println(TerminalText.of(line));
-  }
-
-  /** Prints a warning apart from the results, with control characters escaped. */
-  protected final void warn(String line) {
-    context.err().println("warning: " + TerminalText.of(line));
+  /** Prints a table of reference data as it can be imported again. */
+  protected final void printCsv(String table, String csv) {
+    printJson(new Csv(table, csv));
+    context.out().print(isJson() ? "" : csv);
   }
 
   /**
@@ -115,13 +76,8 @@ public abstract class LedgerCommand implements Callable<Integer> {
     return switch (outcome) {
       case DONE -> "done: " + amount;
       case DONE_BEFORE -> "was done before under this reference; nothing moved again";
-      case WAITING -> "waits for a second person: " + APPROVALS;
+      case WAITING -> WAITS;
     };
-  }
-
-  /** A usage error of this command. */
-  protected final ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), TerminalText.of(message));
   }
 
   /** The currency code in an argument, in capitals. */
@@ -144,15 +100,12 @@ public abstract class LedgerCommand implements Callable<Integer> {
    * @param scale decimal places of the ledger
    */
   protected final long amount(String text, String currency, int scale) {
-    long amount;
     try {
-      amount = TypedAmount.minorUnits(text, currency, scale);
+      long amount = TypedAmount.minorUnits(text, currency, scale);
+      require(amount != 0, "an amount is more than 0");
+      return amount;
     } catch (TallystickException e) {
       throw usage(Failures.text(e));
     }
-    if (amount == 0) {
-      throw usage("an amount is more than 0");
-    }
-    return amount;
   }
 }

@@ -12,10 +12,19 @@ public final class Money {
     return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
   }
 
+  /** Such as {@code 1,250.00 EUR}. */
+  public static String named(long minorUnits, String currency) {
+    return format(minorUnits, currency) + ' ' + currency;
+  }
+
   public static String format(long minorUnits, String currency) {
-    return String.format(
-        Locale.ROOT,
-        "%,." + scale(currency) + "f",
-        BigDecimal.valueOf(minorUnits, scale(currency)));
+    return format(minorUnits, scale(currency));
+  }
+
+  /**
+   * @param scale decimal places of the amount's ledger
+   */
+  public static String format(long minorUnits, int scale) {
+    return String.format(Locale.ROOT, "%,." + scale + "f", BigDecimal.valueOf(minorUnits, scale));
   }
 }

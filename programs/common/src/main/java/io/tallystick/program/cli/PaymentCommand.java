@@ -1,8 +1,7 @@
 package io.tallystick.program.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Locale;
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,9 +24,12 @@ public abstract class PaymentCommand extends LedgerCommand {
           "The bank's reference, or your own. A repeat with the same reference has no effect.")
   protected String reference;
 
-  protected PaymentCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(
+      String reference,
+      String outcome,
+      Optional<String> transfer,
+      Optional<Path> file,
+      Optional<String> state) {}
 
   /** The words before the path of an order. */
   protected String fileLabel() {
@@ -40,21 +42,11 @@ public abstract class PaymentCommand extends LedgerCommand {
    * @param moved the amount with its currency
    */
   protected final void print(PaymentReport report, String moved) {
-    if (connection.isJson()) {
-      ObjectNode answer =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("reference", reference)
-              .put("outcome", report.outcome().name().toLowerCase(Locale.ROOT));
-      report.transfer().ifPresent(id -> answer.put("transfer", id));
-      report.file().ifPresent(path -> answer.put("file", path.toString()));
-      report.state().ifPresent(state -> answer.put("state", state));
-      print(answer);
-    } else {
-      print(sentence(report.outcome(), moved));
-      String label = report.state().isPresent() ? fileLabel() : "payment advice";
-      report.file().ifPresent(path -> print(label + ": " + path));
-      report.remark().ifPresent(this::print);
-    }
+    String outcome = ProgramJson.code(report.outcome());
+    printJson(new Answer(reference, outcome, report.transfer(), report.file(), report.state()));
+    print(sentence(report.outcome(), moved));
+    String label = report.state().isPresent() ? fileLabel() : "payment advice";
+    report.file().ifPresent(path -> print(label + ": " + path));
+    report.remark().ifPresent(this::print);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.program.cli;
 
 import static io.tallystick.options.grammar.Noun.noun;
-import static io.tallystick.options.grammar.Verb.verb;
 
 import io.tallystick.options.grammar.Noun;
 import io.tallystick.options.grammar.Verb;
@@ -21,11 +20,14 @@ public final class PostingCommands {
    * @param more further verbs of the program
    */
   public static Noun create(
-      ProgramContext context, AccountKind.Program program, Supplier<Object> check, Verb... more) {
+      ProgramContext context,
+      AccountKind.Program program,
+      Supplier<CheckCommand> check,
+      Verb... more) {
     Stream<Word> common =
         Stream.of(
-            verb("check", check).alias("check"),
-            verb("quarantine", () -> new QuarantineCommand(context, program)).alias("quarantine"));
+            context.verb("check", check).alias("check"),
+            context.verb("quarantine", () -> new QuarantineCommand(program)).alias("quarantine"));
     return noun(
         "posting",
         "Find and quarantine unauthorised postings on the program's accounts.",

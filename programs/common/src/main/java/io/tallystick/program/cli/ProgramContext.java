@@ -1,12 +1,14 @@
 package io.tallystick.program.cli;
 
 import io.tallystick.options.Invocation;
+import io.tallystick.options.grammar.Verb;
 import io.tallystick.program.ledger.Ledger;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Resources of a program's commands.
@@ -30,6 +32,17 @@ public record ProgramContext(
       InstantSource clock,
       Map<String, String> environment) {
     this(new Invocation(out, err, environment, Path.of(""), clock), connect);
+  }
+
+  /** A command that runs in this context. */
+  public Verb verb(String name, Supplier<? extends ProgramCommand> create) {
+    return Verb.verb(
+        name,
+        () -> {
+          ProgramCommand command = create.get();
+          command.context = this;
+          return command;
+        });
   }
 
   /** Returns a copy with another clock. */

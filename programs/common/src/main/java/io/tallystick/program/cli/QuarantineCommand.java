@@ -1,8 +1,5 @@
 package io.tallystick.program.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.ledger.AccountKind.Program;
@@ -12,12 +9,10 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Quarantine;
 import io.tallystick.program.ledger.Quarantine.Result;
 import io.tallystick.program.ledger.Quarantine.Step;
-import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +40,10 @@ public final class QuarantineCommand extends LedgerCommand {
 
   private final Program program;
 
-  public QuarantineCommand(ProgramContext context, Program program) {
-    super(context);
+  private record Answer(
+      String outcome, boolean complete, List<String> tooFull, Listing<?> accounts) {}
+
+  QuarantineCommand(Program program) {
     this.program = program;
   }
 
@@ -56,12 +53,18 @@ public final class QuarantineCommand extends LedgerCommand {
     List<ForeignActivity> chosen = chosen(view);
     int ofOthers = chosen.stream().mapToInt(one -> one.holdsOfOthers().size()).sum();
     Result result = request(ledger, chosen, ofOthers > 0);
-    if (connection.isJson()) {
-      print(json(result));
-    } else if (chosen.isEmpty()) {
+    Listing<Step> steps = steps(result, view);
+    printJson(
+        new Answer(
+            ProgramJson.code(result.outcome()), result.isComplete(), result.tooFull(), steps));
+    if (chosen.isEmpty()) {
       print("no unauthorised postings or holds");
     } else if (!result.steps().isEmpty()) {
-      print(result, view);
+      print(steps.table());
+      print(result.outcome().isWaiting() ? WAITS : "done");
+      if (!result.isComplete()) {
+        print("More remains: run this again once the request has settled.");
+      }
     }
     view.fullAccounts().forEach(this::warn);
     for (String account : result.tooFull()) {
@@ -115,45 +118,15 @@ public final class QuarantineCommand extends LedgerCommand {
         .toList();
   }
 
-  private void print(Result result, ForeignView view) {
-    TextTable table =
-        new TextTable("account", "holds voided", "to quarantine", "already spent", "owed on");
-    for (Step step : result.steps()) {
-      table.row(
-          step.account(),
-          Integer.toString(step.voided()),
-          view.amount(step.moved(), step.ledger()),
-          view.amount(step.spent(), step.ledger()),
-          step.owedOn());
-    }
-    table.print(context.out());
-    print(
-        result.outcome() == PaymentOutcome.WAITING
-            ? "waits for a second person: " + APPROVALS
-            : "done");
-    if (!result.isComplete()) {
-      print("More remains: run this again once the request has settled.");
-    }
-  }
-
-  private static ObjectNode json(Result result) {
-    ObjectNode answer =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("outcome", result.outcome().name().toLowerCase(Locale.ROOT))
-            .put("complete", result.isComplete());
-    result.tooFull().forEach(answer.putArray("too_full")::add);
-    ArrayNode steps = answer.putArray("accounts");
-    for (Step step : result.steps()) {
-      steps
-          .addObject()
-          .put("account", step.account())
-          .put("ledger", step.ledger())
-          .put("holds_voided", step.voided())
-          .put("amount", Long.toString(step.moved()))
-          .put("spent", Long.toString(step.spent()))
-          .put("owed_on", step.owedOn().isEmpty() ? null : step.owedOn());
-    }
-    return answer;
+  private static Listing<Step> steps(Result result, ForeignView view) {
+    return Listing.of(result.steps())
+        .column("account", Step::account)
+        .field("ledger", Step::ledger)
+        .column("holds voided", Step::voided)
+        .text("to quarantine", step -> view.amount(step.moved(), step.ledger()))
+        .text("already spent", step -> view.amount(step.spent(), step.ledger()))
+        .amountField("amount", Step::moved)
+        .amountField("spent", Step::spent)
+        .column("owed on", step -> step.owedOn().isEmpty() ? null : step.owedOn());
   }
 }

@@ -33,6 +33,11 @@ public final class ServerLog {
     return JsonNodeFactory.instance.objectNode().put("time", time()).put("event", kind);
   }
 
+  /** An event with the fields of a record. */
+  public ObjectNode event(String kind, Object record) {
+    return event(kind).setAll(ProgramJson.tree(record));
+  }
+
   public ServerCounts counts() {
     return counts;
   }

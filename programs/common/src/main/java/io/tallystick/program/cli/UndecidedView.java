@@ -1,12 +1,8 @@
 package io.tallystick.program.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.base.TerminalText;
 import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.forgotten.Undecided;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.tables.TextTable;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -26,35 +22,30 @@ public final class UndecidedView {
    *
    * @param remedy such as {@code bank order withdraw}
    */
-  public record Line(Undecided payOut, String remedy) {}
+  public record Line(Undecided payOut, String remedy) {
+    public PayOutTerms terms() {
+      return payOut.terms();
+    }
+  }
 
-  public static Listing of(Ledger ledger, List<Line> lines) {
+  /** A decision on a pay-out, as JSON. */
+  public record Decided(String payOut, String outcome) {}
+
+  public static Listing<Line> of(Ledger ledger, List<Line> lines) {
     Map<String, Integer> scales =
         ledger.scales(
-            lines.stream()
-                .map(line -> line.payOut().terms().currency())
-                .collect(Collectors.toSet()));
-    TextTable table = new TextTable("undecided pay-out", "amount", "why", "ends with");
-    ArrayNode json = JsonNodeFactory.instance.arrayNode();
-    for (Line line : lines) {
-      PayOutTerms terms = line.payOut().terms();
-      table.row(
-          TerminalText.of(terms.key()),
-          BigDecimal.valueOf(terms.amount(), scales.get(terms.currency())).toPlainString(),
-          line.payOut().reason().text(),
-          line.remedy());
-      terms
-          .names()
-          .forEach(
-              json.addObject()
-                      .put("pay_out", terms.key())
-                      .put("amount", Long.toString(terms.amount()))
-                      .put("currency", terms.currency())
-                      .put("reason", line.payOut().reason().code())
-                      .put("ends_with", line.remedy())
-                      .putArray("names")
-                  ::add);
-    }
-    return new Listing(json, table);
+            lines.stream().map(one -> one.terms().currency()).collect(Collectors.toSet()));
+    return Listing.of(
+            lines,
+            (line, amount) ->
+                BigDecimal.valueOf(amount, scales.get(line.terms().currency())).toPlainString())
+        .text("undecided pay-out", line -> line.terms().key())
+        .field("pay_out", line -> line.terms().key())
+        .amount("amount", line -> line.terms().amount())
+        .field("currency", line -> line.terms().currency())
+        .text("why", line -> line.payOut().reason().text())
+        .field("reason", line -> line.payOut().reason().code())
+        .column("ends with", Line::remedy)
+        .field("names", line -> line.terms().names());
   }
 }

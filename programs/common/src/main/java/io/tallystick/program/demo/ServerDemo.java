@@ -10,8 +10,7 @@ import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.program.cli.ConnectionOptions;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.remote.FirstAnswer;
 import java.io.IOException;
@@ -21,16 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A demonstration on a server of its own, unless {@code --url} names one. */
-public abstract class ServerDemo implements Callable<Integer> {
+public abstract class ServerDemo extends ProgramCommand {
   @Mixin protected final ConnectionOptions connection = new ConnectionOptions();
 
   @Option(
@@ -47,23 +42,13 @@ public abstract class ServerDemo implements Callable<Integer> {
 
   @Mixin final ComparisonOptions comparison = new ComparisonOptions();
 
-  @Spec protected CommandSpec spec;
-
-  protected final ProgramContext context;
-
-  protected ServerDemo(ProgramContext context) {
-    this.context = context;
-  }
-
   /**
    * Runs it, and verifies all batches of a server of its own. Returns the exit code.
    *
    * @param kind identifies comparable runs
    */
   protected final int runOn(Path data, Kind kind) throws IOException, InterruptedException {
-    if (connection.isJson()) {
-      throw new ParameterException(spec.commandLine(), "a demonstration does not support --json");
-    }
+    require(!isJson(), "a demonstration does not support --json");
     comparison.check(kind);
     if (connection.hasUrl()) {
       ClientOptions options = connection.client();
@@ -113,7 +98,7 @@ public abstract class ServerDemo implements Callable<Integer> {
   }
 
   private boolean isServing(int exitCode) {
-    return serve && exitCode == LedgerCommand.DONE;
+    return serve && exitCode == DONE;
   }
 
   private interface End {
@@ -141,7 +126,7 @@ public abstract class ServerDemo implements Callable<Integer> {
         context.out(),
         figures -> {
           run(options, figures);
-          return LedgerCommand.DONE;
+          return DONE;
         });
   }
 

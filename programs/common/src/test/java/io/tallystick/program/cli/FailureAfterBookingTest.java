@@ -1,7 +1,6 @@
 package io.tallystick.program.cli;
 
 import static io.tallystick.options.grammar.Grammar.Task.task;
-import static io.tallystick.options.grammar.Verb.verb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
@@ -99,7 +98,7 @@ class FailureAfterBookingTest {
             new Grammar(
                 "fx",
                 "",
-                List.of(task("", verb("pay", () -> new Paying(context, booking, fault)))),
+                List.of(task("", context.verb("pay", () -> new Paying(booking, fault)))),
                 List.of()),
             new ProgramFailures("fx"),
             context.invocation());
@@ -113,8 +112,7 @@ class FailureAfterBookingTest {
     private final Booking booking;
     private final Fault fault;
 
-    private Paying(ProgramContext context, Booking booking, Fault fault) {
-      super(context);
+    private Paying(Booking booking, Fault fault) {
       this.booking = booking;
       this.fault = fault;
     }

@@ -8,7 +8,7 @@ import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,10 +31,6 @@ final class AmendCommand extends TradeCommands.Change {
       paramLabel = "THEIRS",
       description = "The unmatched trade with the agreed terms, such as BRAVO/9.")
   String theirs;
-
-  AmendCommand(ProgramContext context) {
-    super(context);
-  }
 
   @Override
   int run(Desk desk, DeskRules rules) {
@@ -75,7 +71,10 @@ final class AmendCommand extends TradeCommands.Change {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "trade_not_alleged",
-          view.trade().label() + " is " + code(view.state()) + ": name two unmatched trades");
+          view.trade().label()
+              + " is "
+              + ProgramJson.code(view.state())
+              + ": name two unmatched trades");
     }
   }
 }

@@ -1,16 +1,13 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.risk.Exposure;
-import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.tables.TextTable;
+import io.tallystick.program.cli.Listing;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -30,9 +27,9 @@ final class BalancesCommand extends DeskCommand {
       description = "Such as ALPHA (default: all banks).")
   String bank;
 
-  BalancesCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Row(String member, String currency, long balance, long limit) {}
+
+  private record Answer(Listing<Row> balances) {}
 
   @Override
   int run(Desk desk, DeskRules rules) {
@@ -41,27 +38,22 @@ final class BalancesCommand extends DeskCommand {
     Collection<String> banks = bank == null ? rules.tables().members().keySet() : List.of(bank);
     List<String> currencies = rules.tables().instalments().keySet().stream().sorted().toList();
     Amounts amounts = new Amounts(rules.scales());
-    TextTable table = new TextTable("member", "currency", "balance", "short limit");
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
-    ArrayNode all = answer.putArray("balances");
+    List<Row> rows = new ArrayList<>();
     for (String member : banks) {
       Exposure exposure = positions.of(member);
       for (String currency : currencies) {
-        long balance = exposure.balance(currency);
         long limit = exposure.limits().shortByCurrency().getOrDefault(currency, 0L);
-        table.row(member, currency, amounts.of(balance, currency), amounts.of(limit, currency));
-        all.addObject()
-            .put("member", member)
-            .put("currency", currency)
-            .put("balance", Long.toString(balance))
-            .put("short_limit", Long.toString(limit));
+        rows.add(new Row(member, currency, exposure.balance(currency), limit));
       }
     }
-    if (connection.isJson()) {
-      print(answer);
-    } else {
-      table.print(context.out());
-    }
+    Listing<Row> balances =
+        Listing.of(rows, (row, amount) -> amounts.of(amount, row.currency))
+            .column("member", Row::member)
+            .column("currency", Row::currency)
+            .amount("balance", Row::balance)
+            .amount("short limit", Row::limit);
+    printJson(new Answer(balances));
+    print(balances.table());
     return DONE;
   }
 }

@@ -1,22 +1,20 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.calendar.DateMovers;
 import io.tallystick.fx.calendar.DateMovers.Holiday;
 import io.tallystick.fx.calendar.Tenor;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.options.HelpOption;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.ShippedCalendars;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = "Show the value dates for a trade date, and the holidays that moved them.",
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} 2026-11-09 EUR/JPY"})
-final class CalendarCommand implements Callable<Integer> {
+final class CalendarCommand extends ProgramCommand {
   private static final List<String> TENORS = List.of("SP", "1M");
 
   @Parameters(paramLabel = "DATE", description = "The trade date, such as 2026-11-09.")
@@ -46,30 +44,21 @@ final class CalendarCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print JSON.")
   boolean json;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Print this help.")
-  boolean help;
+  @Mixin final HelpOption help = new HelpOption();
 
   @Mixin final DeskFolder place = new DeskFolder();
 
-  private final ProgramContext context;
+  private record Answer(LocalDate tradeDate, String pair, List<Dated> dates) {}
 
-  CalendarCommand(ProgramContext context) {
-    this.context = context;
-  }
+  private record Dated(String tenor, LocalDate valueDate, List<Mover> movedBy) {}
+
+  private record Mover(LocalDate date, String currency) {}
 
   @Override
   public Integer call() throws IOException {
     CurrencyPair currencies = CurrencyPair.parse(pair.toUpperCase(Locale.ROOT));
     Calendars calendars = ShippedCalendars.read().with(place.holidays());
-    ObjectNode answer =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("trade_date", date.toString())
-            .put("pair", currencies.toString());
-    ArrayNode dates = answer.putArray("dates");
+    List<Dated> dates = new ArrayList<>();
     TextTable table = new TextTable("tenor", "value date", "moved by holidays");
     for (String text : tenors) {
       Tenor tenor = Tenor.parse(text);
@@ -78,24 +67,14 @@ final class CalendarCommand implements Callable<Integer> {
           new DateMovers(calendars)
               .of(currencies, date, valueDates -> valueDates.of(currencies, date, tenor));
       String name = text.toUpperCase(Locale.ROOT);
-      ObjectNode one = dates.addObject().put("tenor", name).put("value_date", value.toString());
-      ArrayNode holidays = one.putArray("moved_by");
-      movers.forEach(
-          holiday ->
-              holidays
-                  .addObject()
-                  .put("date", holiday.date().toString())
-                  .put("currency", holiday.currency()));
+      List<Mover> shown =
+          movers.stream().map(one -> new Mover(one.date(), one.currency())).toList();
+      dates.add(new Dated(name, value, shown));
       table.row(
-          name,
-          value.toString(),
-          movers.stream().map(Holiday::toString).collect(Collectors.joining(", ")));
+          name, value, movers.stream().map(Holiday::toString).collect(Collectors.joining(", ")));
     }
-    if (json) {
-      context.out().println(answer.toPrettyString());
-    } else {
-      table.print(context.out());
-    }
-    return 0;
+    printJson(new Answer(date, currencies.toString(), dates));
+    print(table);
+    return DONE;
   }
 }

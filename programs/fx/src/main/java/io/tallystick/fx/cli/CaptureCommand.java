@@ -1,9 +1,8 @@
 package io.tallystick.fx.cli;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.file.CapturedFile;
@@ -11,7 +10,7 @@ import io.tallystick.fx.file.CapturedFile.Counts;
 import io.tallystick.fx.file.CapturedFile.Row;
 import io.tallystick.fx.file.FileCapture;
 import io.tallystick.options.ReadingOption;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,16 +35,12 @@ final class CaptureCommand extends DeskCommand {
 
   @Mixin final ReadingOption form = new ReadingOption();
 
-  CaptureCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   int run(Desk desk, DeskRules rules) throws IOException {
     try (CapturedFile captured =
         new FileCapture(desk, rules).capture(file, Optional.empty(), form.get())) {
-      if (connection.isJson()) {
-        printJson(captured);
+      if (isJson()) {
+        stream(captured);
       } else {
         tell(captured);
       }
@@ -73,13 +68,9 @@ final class CaptureCommand extends DeskCommand {
 
   /** Summary of a file in one line. */
   static String text(Counts counts) {
-    return "trades captured: "
-        + counts.taken()
-        + "; of these matched: "
-        + counts.matched()
-        + "; refused: "
-        + counts.refused()
-        + (counts.isRepeated() ? repetition(counts) : "");
+    String repetition = counts.isRepeated() ? repetition(counts) : "";
+    return "trades captured: %s; of these matched: %s; refused: %s%s"
+        .formatted(counts.taken(), counts.matched(), counts.refused(), repetition);
   }
 
   /** Refused rows may be new, so such a file is not known to be a repeat. */
@@ -89,13 +80,21 @@ final class CaptureCommand extends DeskCommand {
         : "; no trade was added";
   }
 
-  /** The summary as JSON fields. */
-  static void addCounts(Counts counts, ObjectNode answer) {
-    answer
-        .put("captured", counts.taken())
-        .put("matched", counts.matched())
-        .put("refused", counts.refused())
-        .put("repeated", counts.isRepeated());
+  /** A file's counts, for {@code --json} and the log. */
+  record Summary(long captured, long matched, long refused, boolean repeated) {
+    static Summary of(Counts counts) {
+      return new Summary(counts.taken(), counts.matched(), counts.refused(), counts.isRepeated());
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  private record Line(
+      long line, String trade, String state, String match, String code, String message) {
+    static Line of(Row row) {
+      return row.isTaken()
+          ? new Line(row.number(), row.trade(), row.state().name(), row.match(), "", row.message())
+          : new Line(row.number(), row.trade(), "", "", row.code(), row.message());
+    }
   }
 
   /** Refusals of cells already name their line. */
@@ -106,41 +105,20 @@ final class CaptureCommand extends DeskCommand {
   }
 
   /** Streams the rows: a file may have millions. */
-  private void printJson(CapturedFile captured) throws IOException {
-    ObjectNode counts = JsonNodeFactory.instance.objectNode();
-    addCounts(captured.counts(), counts);
+  private void stream(CapturedFile captured) throws IOException {
     try (JsonGenerator out =
         JSON.createGenerator(context.out()).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
       out.useDefaultPrettyPrinter();
       out.writeStartObject();
-      for (var count : counts.properties()) {
+      for (var count : ProgramJson.tree(Summary.of(captured.counts())).properties()) {
         out.writeFieldName(count.getKey());
         out.writeTree(count.getValue());
       }
       out.writeArrayFieldStart("rows");
-      captured.forEach(row -> out.writeTree(json(row)));
+      captured.forEach(row -> out.writeObject(Line.of(row)));
       out.writeEndArray();
       out.writeEndObject();
     }
-    print("");
-  }
-
-  private static ObjectNode json(Row row) {
-    ObjectNode one = JsonNodeFactory.instance.objectNode().put("line", row.number());
-    if (!row.trade().isEmpty()) {
-      one.put("trade", row.trade());
-    }
-    if (row.isTaken()) {
-      one.put("state", row.state().name());
-      if (!row.match().isEmpty()) {
-        one.put("match", row.match());
-      }
-      if (!row.message().isEmpty()) {
-        one.put("message", row.message());
-      }
-    } else {
-      one.put("code", row.code()).put("message", row.message());
-    }
-    return one;
+    context.out().println();
   }
 }

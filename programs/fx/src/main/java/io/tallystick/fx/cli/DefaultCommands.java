@@ -1,7 +1,5 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.defaults.DefaultProcedure;
@@ -20,13 +18,15 @@ import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.report.NextSteps;
 import io.tallystick.fx.report.NextSteps.Step;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -48,6 +48,11 @@ final class DefaultCommands {
     return "./tallystick " + String.join(" ", step.words());
   }
 
+  private static ObjectNode withNextSteps(Defaulter bank, DeskRules rules) {
+    List<String> next = nextSteps(rules).of(bank).stream().map(DefaultCommands::line).toList();
+    return DefaultsView.json(bank).putPOJO("next", next);
+  }
+
   /** The state of a bank in default, then its next steps. */
   private static List<String> lines(Defaulter bank, DeskRules rules) {
     NextSteps next = nextSteps(rules);
@@ -62,9 +67,8 @@ final class DefaultCommands {
           "Show banks in default with the next step, loss shares, and what each bank can be paid.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
   static final class Show extends DeskCommand {
-    Show(ProgramContext context) {
-      super(context);
-    }
+    private record Answer(
+        List<?> defaulters, List<?> shares, List<?> balances, Map<String, String> missing) {}
 
     @Override
     int run(Desk desk, DeskRules rules) {
@@ -73,23 +77,14 @@ final class DefaultCommands {
       List<Claim> claims = defaults.book().claims();
       List<Payable> payable = defaults.payOuts().payable();
       SortedMap<String, Long> missing = defaults.payOuts().missing();
-      if (connection.isJson()) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        ArrayNode all = answer.putArray("defaulters");
-        for (Defaulter bank : banks) {
-          ObjectNode json = DefaultsView.json(bank);
-          nextSteps(rules).of(bank).stream()
-              .map(DefaultCommands::line)
-              .forEach(json.putArray("next")::add);
-          all.add(json);
-        }
-        claims.stream().map(DefaultsView::json).forEach(answer.putArray("shares")::add);
-        payable.stream().map(DefaultsView::json).forEach(answer.putArray("balances")::add);
-        ObjectNode lacking = answer.putObject("missing");
-        missing.forEach((currency, amount) -> lacking.put(currency, Long.toString(amount)));
-        print(answer);
-        return DONE;
-      }
+      Map<String, String> lacking = new TreeMap<>();
+      missing.forEach((currency, amount) -> lacking.put(currency, Long.toString(amount)));
+      printJson(
+          new Answer(
+              banks.stream().map(bank -> withNextSteps(bank, rules)).toList(),
+              claims.stream().map(DefaultsView::json).toList(),
+              payable.stream().map(DefaultsView::json).toList(),
+              lacking));
       if (banks.isEmpty()) {
         print("no bank is in default");
       }
@@ -98,17 +93,15 @@ final class DefaultCommands {
           .filter(date -> defaults.shortfalls(date).stream().noneMatch(Shortfall::keepsOpen))
           .forEach(date -> print("ready to close: ./tallystick fx value-date close " + date));
       Amounts amounts = new Amounts(rules.scales());
-      missing.forEach(
-          (currency, amount) ->
-              print(
-                  "the nostro account lacks "
-                      + amounts.named(amount, currency)
-                      + ", which the network has to pay in"));
+      for (String currency : missing.keySet()) {
+        String amount = amounts.named(missing.get(currency), currency);
+        print("the nostro account lacks " + amount + ", which the network has to pay in");
+      }
       if (!claims.isEmpty()) {
-        DefaultsView.claims(claims, amounts).print(context.out());
+        print(DefaultsView.claims(claims, amounts));
       }
       if (!payable.isEmpty()) {
-        DefaultsView.payable(payable, amounts).print(context.out());
+        print(DefaultsView.payable(payable, amounts));
       }
       return DONE;
     }
@@ -121,9 +114,7 @@ final class DefaultCommands {
 
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    OrderCommand(ProgramContext context) {
-      super(context);
-    }
+    private record Answer(String outcome, List<?> defaulters, List<?> shares) {}
 
     abstract PaymentOutcome request(DefaultProcedure defaults, DeskRules rules);
 
@@ -142,13 +133,13 @@ final class DefaultCommands {
           desk.defaults().book().claims().stream()
               .filter(claim -> claim.defaulter().equals(bank))
               .toList();
-      if (connection.isJson()) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode().put("outcome", code(outcome));
-        state.stream().map(DefaultsView::json).forEach(answer.putArray("defaulters")::add);
-        claims.stream().map(DefaultsView::json).forEach(answer.putArray("shares")::add);
-        print(answer);
-      } else if (outcome == PaymentOutcome.WAITING) {
-        print("waits for a second person: " + APPROVALS);
+      printJson(
+          new Answer(
+              ProgramJson.code(outcome),
+              state.stream().map(DefaultsView::json).toList(),
+              claims.stream().map(DefaultsView::json).toList()));
+      if (outcome.isWaiting()) {
+        print(WAITS);
         print("Once it is approved, fx serve carries it out; so does a repeat of this command.");
       } else {
         print(outcome == PaymentOutcome.DONE ? "done" : "was done before; nothing moved again");
@@ -157,7 +148,7 @@ final class DefaultCommands {
         }
         state.forEach(one -> lines(one, rules).forEach(this::print));
         if (!claims.isEmpty()) {
-          DefaultsView.claims(claims, new Amounts(rules.scales())).print(context.out());
+          print(DefaultsView.claims(claims, new Amounts(rules.scales())));
         }
       }
       return waiting.exitCode(outcome.isWaiting());
@@ -171,10 +162,6 @@ final class DefaultCommands {
         paramLabel = "TEXT",
         description = "Your own reference, for the note of the order.")
     String reference = "";
-
-    Repeatable(ProgramContext context) {
-      super(context);
-    }
 
     final void warnOfBalances(DefaultProcedure defaults, DeskRules rules) {
       Amounts amounts = new Amounts(rules.scales());
@@ -201,10 +188,6 @@ final class DefaultCommands {
               + " approval.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} D"})
   static final class Suspend extends Repeatable {
-    Suspend(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentOutcome request(DefaultProcedure defaults, DeskRules rules) {
       return defaults.suspend(bank, checkedReference());
@@ -215,10 +198,6 @@ final class DefaultCommands {
       description = "End the suspension of a bank that has paid its debts. Requires approval.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} D"})
   static final class Reinstate extends Repeatable {
-    Reinstate(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentOutcome request(DefaultProcedure defaults, DeskRules rules) {
       return defaults.reinstate(bank, checkedReference());
@@ -231,10 +210,6 @@ final class DefaultCommands {
   static final class ShareLoss extends Repeatable {
     @Parameters(index = "1", paramLabel = "CURRENCY", description = "The missing currency.")
     String currency;
-
-    ShareLoss(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     PaymentOutcome request(DefaultProcedure defaults, DeskRules rules) {
@@ -257,10 +232,6 @@ final class DefaultCommands {
         names = "--leave-balances",
         description = "Let the bank keep the long balances that no cover has sold.")
     boolean leavesBalances;
-
-    WriteOff(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     PaymentOutcome request(DefaultProcedure defaults, DeskRules rules) {
@@ -320,10 +291,6 @@ final class DefaultCommands {
         names = "--rates-checked",
         description = "Accept a rate that differs from the table's by more than the haircuts.")
     boolean isRateChecked;
-
-    Cover(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     PaymentOutcome request(DefaultProcedure defaults, DeskRules rules) {

@@ -17,7 +17,6 @@ import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.tables.SharedTables;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsoleAddress;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.console.ProgramConsole;
@@ -35,7 +34,6 @@ import java.util.Map;
 import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code demo}. */
 @Command(
@@ -84,15 +82,9 @@ final class DemoCommand extends ServerDemo {
           "Go on with two value dates on which a bank defaults and its debt is recovered.")
   boolean showsDefault;
 
-  DemoCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (trades < 2 || trades > TRADES_MAX) {
-      throw new ParameterException(spec.commandLine(), "--trades takes 2 to " + TRADES_MAX);
-    }
+    within("--trades", trades, 2, TRADES_MAX);
     return runOn(
         data,
         new Kind(

@@ -8,10 +8,8 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
@@ -20,10 +18,6 @@ abstract class DeskCommand extends LedgerCommand {
   @Mixin final DeskFolder place = new DeskFolder();
 
   private Ledger ledger;
-
-  DeskCommand(ProgramContext context) {
-    super(context);
-  }
 
   @Override
   protected int run(Ledger connected) throws IOException {
@@ -60,9 +54,5 @@ abstract class DeskCommand extends LedgerCommand {
     } catch (TallystickException e) {
       throw e.kind() == ErrorKind.INVALID ? usage(Failures.text(e)) : e;
     }
-  }
-
-  static String code(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT);
   }
 }

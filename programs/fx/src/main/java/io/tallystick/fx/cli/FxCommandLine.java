@@ -2,7 +2,6 @@ package io.tallystick.fx.cli;
 
 import static io.tallystick.options.grammar.Grammar.Task.task;
 import static io.tallystick.options.grammar.Noun.noun;
-import static io.tallystick.options.grammar.Verb.verb;
 
 import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.nostro.cli.BankCommands;
@@ -18,6 +17,7 @@ import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.queue.cli.QueueCommandLine;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The commands of {@code ./tallystick fx}, with the spellings of earlier releases. */
 public final class FxCommandLine {
@@ -59,38 +59,38 @@ public final class FxCommandLine {
         List.of(
             task(
                 "Get started",
-                verb("demo", () -> new DemoCommand(context)),
+                context.verb("demo", DemoCommand::new),
                 table(),
-                verb("serve", () -> new ServeCommand(context))),
+                context.verb("serve", ServeCommand::new)),
             task(
                 "Capture",
                 trade(),
                 noun(
                     "allegation",
                     "List the trades that a bank has not confirmed.",
-                    verb("list", () -> new TradeCommands.Alleged(context)).alias("alleged")),
+                    context.verb("list", TradeCommands.Alleged::new).alias("alleged")),
                 noun(
                     "calendar",
                     "Calculate value dates.",
-                    verb("show", () -> new CalendarCommand(context)).alias("calendar"))),
+                    context.verb("show", CalendarCommand::new).alias("calendar"))),
             task(
                 "Fund",
                 noun(
                     "schedule",
                     "Show the funding schedule.",
-                    verb("show", () -> new ScheduleCommand(context)).alias("schedule")),
+                    context.verb("show", ScheduleCommand::new).alias("schedule")),
                 member(),
                 noun(
                     "balance",
                     "List the banks' balances.",
-                    verb("list", () -> new BalancesCommand(context)).alias("balances"))),
+                    context.verb("list", BalancesCommand::new).alias("balances"))),
             task("Settle", valueDate(), QueueCommandLine.belowFx(queue)),
             task(
                 "Manage risk",
                 noun(
                     "risk",
                     "Show a bank's risk tests.",
-                    verb("show", () -> new RiskCommand(context)).alias("risk")),
+                    context.verb("show", RiskCommand::new).alias("risk")),
                 defaults()),
             task(
                 "Reconcile",
@@ -98,7 +98,7 @@ public final class FxCommandLine {
                 PostingCommands.create(
                     context,
                     AccountKind.Program.FX,
-                    () -> new CheckCommand(context, AccountKind.Program.FX)))),
+                    () -> new CheckCommand(AccountKind.Program.FX, Optional.empty())))),
         List.of("demo", "trade import trades.csv", "help value-date settle"));
   }
 
@@ -106,60 +106,59 @@ public final class FxCommandLine {
     return noun(
         "table",
         "Load and show reference data: members, limits, rates and calendars.",
-        verb("import", () -> new LoadCommand(context)).alias("load"),
-        verb("list", () -> new TableCommands.ListAll(context)).alias("tables"),
-        verb("show", () -> new TableCommands.Show(context)).alias("tables"));
+        context.verb("import", LoadCommand::new).alias("load"),
+        context.verb("list", TableCommands.ListAll::new).alias("tables"),
+        context.verb("show", TableCommands.Show::new).alias("tables"));
   }
 
   private Noun trade() {
     return noun(
         "trade",
         "Capture, list, match, amend and cancel trades.",
-        verb("import", () -> new CaptureCommand(context)).alias("capture"),
-        verb("list", () -> new TradeCommands.ListAll(context)).alias("trades"),
-        verb("match", () -> new TradeCommands.Match(context)).alias("match"),
-        verb("amend", () -> new AmendCommand(context)),
-        verb("cancel", () -> new TradeCommands.Cancel(context)).alias("cancel"),
-        verb("sample", () -> new SampleCommand(context)));
+        context.verb("import", CaptureCommand::new).alias("capture"),
+        context.verb("list", TradeCommands.ListAll::new).alias("trades"),
+        context.verb("match", TradeCommands.Match::new).alias("match"),
+        context.verb("amend", AmendCommand::new),
+        context.verb("cancel", TradeCommands.Cancel::new).alias("cancel"),
+        context.verb("sample", SampleCommand::new));
   }
 
   private Noun member() {
     return noun(
         "member",
         "Record a bank's funding, and pay out its long balances.",
-        verb("pay-in", () -> new PaymentCommands.PayIn(context)).alias("pay-in"),
-        verb("pay-out", () -> new PaymentCommands.PayOut(context)).alias("pay-out"));
+        context.verb("pay-in", PaymentCommands.PayIn::new).alias("pay-in"),
+        context.verb("pay-out", PaymentCommands.PayOut::new).alias("pay-out"));
   }
 
   private Noun valueDate() {
     return noun(
         "value-date",
         "Open, settle, close and report value dates.",
-        verb("open", () -> new SettlementCommands.Open(context)),
-        verb("settle", () -> new SettlementCommands.Settle(context)).alias("settle"),
-        verb("close", () -> new SettlementCommands.Close(context)),
-        verb("report", () -> new ReportCommand(context)).alias("report"));
+        context.verb("open", SettlementCommands.Open::new),
+        context.verb("settle", SettlementCommands.Settle::new).alias("settle"),
+        context.verb("close", SettlementCommands.Close::new),
+        context.verb("report", ReportCommand::new).alias("report"));
   }
 
   private Noun defaults() {
     return noun(
         "default",
         "Suspend a bank that fails to pay, and cover or share its debts.",
-        verb("list", () -> new DefaultCommands.Show(context)).alias("defaults"),
-        verb("suspend", () -> new DefaultCommands.Suspend(context)).alias("suspend"),
-        verb("cover", () -> new DefaultCommands.Cover(context))
+        context.verb("list", DefaultCommands.Show::new).alias("defaults"),
+        context.verb("suspend", DefaultCommands.Suspend::new).alias("suspend"),
+        context
+            .verb("cover", DefaultCommands.Cover::new)
             .alias("cover")
             .optionAlias("--rate", "--fx-rate")
             .optionAlias("--rate-checked", "--rates-checked"),
-        verb("share-loss", () -> new DefaultCommands.ShareLoss(context)).alias("share-loss"),
-        verb("write-off", () -> new DefaultCommands.WriteOff(context)).alias("write-off"),
-        verb("reinstate", () -> new DefaultCommands.Reinstate(context)).alias("reinstate"));
+        context.verb("share-loss", DefaultCommands.ShareLoss::new).alias("share-loss"),
+        context.verb("write-off", DefaultCommands.WriteOff::new).alias("write-off"),
+        context.verb("reinstate", DefaultCommands.Reinstate::new).alias("reinstate"));
   }
 
   private Noun bank() {
-    return BankCommands.create(
-        context,
-        () -> new DeskBank(new DeskOfFolder(new DeskFolder(folder), context.clock())),
-        folder);
+    DeskOfFolder desks = new DeskOfFolder(new DeskFolder(folder), context.clock());
+    return new BankCommands(context, () -> new DeskBank(desks)).create(folder);
   }
 }

@@ -1,8 +1,6 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.cli.DeskFolder.Loaded;
 import io.tallystick.fx.desk.Desk;
@@ -19,14 +17,13 @@ import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.tables.LimitChange;
 import io.tallystick.fx.tables.LimitResult;
 import io.tallystick.fx.tables.SharedTables;
-import io.tallystick.fx.trade.Trade;
 import io.tallystick.nostro.desk.NostroChanges;
 import io.tallystick.nostro.money.AccountClaims;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Minor;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
@@ -34,6 +31,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -67,15 +65,27 @@ final class LoadCommand extends LedgerCommand {
               + " outside the currency's customary range.")
   boolean ratesChecked;
 
-  LoadCommand(ProgramContext context) {
-    super(context);
+  private record Answer(
+      Collection<String> loaded,
+      boolean inForce,
+      List<Limit> limitsChanged,
+      List<Limit> limitsWaiting,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nostrosWaiting,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OnHoliday> tradesOnHolidays) {}
+
+  private record Limit(String member, String currency, @Minor long from, @Minor long to) {
+    static List<Limit> of(List<LimitChange> changes) {
+      return changes.stream()
+          .map(one -> new Limit(one.member(), one.currency(), one.from(), one.to()))
+          .toList();
+    }
   }
+
+  private record OnHoliday(String trade, LocalDate valueDate) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      throw usage("there is no folder " + folder);
-    }
+    require(Files.isDirectory(folder), "there is no folder " + folder);
     if (Files.isDirectory(place.tables()) && Files.isSameFile(folder, place.tables())) {
       throw usage(folder + " holds copies of the loaded tables: import another folder");
     }
@@ -127,43 +137,30 @@ final class LoadCommand extends LedgerCommand {
   }
 
   private int nostrosWait(Collection<String> names) {
-    if (connection.isJson()) {
-      print(
-          json(names, false, new LimitResult(List.of(), List.of(), null))
-              .put("nostros_waiting", true));
-    } else {
-      print(
-          "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
-              + APPROVALS);
-      print("once it is approved, run this command again");
-    }
+    printJson(new Answer(names, false, List.of(), List.of(), true, List.of()));
+    print(
+        "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
+            + APPROVALS);
+    print("once it is approved, run this command again");
     return waiting.exitCode(true);
   }
 
   private void report(
       Loaded loaded, boolean inForce, LimitResult limits, Rates before, HolidayTrades onHolidays)
       throws IOException {
-    if (connection.isJson()) {
-      ObjectNode answer = json(loaded.names(), inForce, limits);
-      for (Trade trade : onHolidays.trades()) {
-        answer
-            .withArray("trades_on_holidays")
-            .addObject()
-            .put("trade", trade.label())
-            .put("value_date", trade.terms().valueDate().toString());
-      }
-      print(answer);
-      return;
-    }
+    List<OnHoliday> moved =
+        onHolidays.trades().stream()
+            .map(trade -> new OnHoliday(trade.label(), trade.terms().valueDate()))
+            .toList();
+    List<Limit> changed = Limit.of(limits.changed());
+    printJson(
+        new Answer(loaded.names(), inForce, changed, Limit.of(limits.waiting()), false, moved));
     tell(loaded.names(), inForce, limits, new Amounts(loaded.rules().scales()));
     loaded.rules().tables().rates().changes(before).forEach(change -> print("  " + text(change)));
     onHolidays.warnings().forEach(this::print);
     if (!loaded.unusedRates().isEmpty()) {
-      print(
-          "unused rates, since "
-              + loaded.files().fileName("currencies")
-              + " lacks "
-              + String.join(", ", loaded.unusedRates()));
+      String unused = String.join(", ", loaded.unusedRates());
+      print("unused rates, since " + loaded.files().fileName("currencies") + " lacks " + unused);
     }
     List<String> others = TableFiles.passedOver(folder);
     if (!others.isEmpty()) {
@@ -209,25 +206,5 @@ final class LoadCommand extends LedgerCommand {
                 change.member(),
                 amounts.named(change.to(), change.currency()),
                 amounts.of(change.from(), change.currency()));
-  }
-
-  private static ObjectNode json(Collection<String> names, boolean inForce, LimitResult limits) {
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
-    ArrayNode tables = answer.putArray("loaded");
-    names.forEach(tables::add);
-    answer.put("in_force", inForce);
-    add(answer.putArray("limits_changed"), limits.changed());
-    add(answer.putArray("limits_waiting"), limits.waiting());
-    return answer;
-  }
-
-  private static void add(ArrayNode all, List<LimitChange> changes) {
-    for (LimitChange change : changes) {
-      all.addObject()
-          .put("member", change.member())
-          .put("currency", change.currency())
-          .put("from", Long.toString(change.from()))
-          .put("to", Long.toString(change.to()));
-    }
   }
 }

@@ -17,7 +17,6 @@ import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.ledger.Ledger;
@@ -43,10 +42,6 @@ final class PaymentCommands {
     @Mixin final DeskFolder place = new DeskFolder();
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    Move(ProgramContext context) {
-      super(context);
-    }
-
     abstract PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) throws IOException;
 
     @Override
@@ -71,7 +66,7 @@ final class PaymentCommands {
      * the ledger, so its id is known only if the client can derive it.
      */
     final PaymentReport withTransfer(PaymentReport report, Ledger ledger, PaymentResult result) {
-      if (!connection.isJson()) {
+      if (!isJson()) {
         return report;
       }
       try {
@@ -89,10 +84,6 @@ final class PaymentCommands {
       description = "Record a funding payment. The policy of control says who approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B SGD 100000.00 --reference in-1"})
   static final class PayIn extends Move {
-    PayIn(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) {
       DeskBank program = new DeskBank(open);
@@ -114,10 +105,6 @@ final class PaymentCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A SGD 100000.00 --reference out-1"})
   static final class PayOut extends Move {
-    PayOut(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) throws IOException {
       if (reference.length() > CreditTransfer.REFERENCE_MAX) {

@@ -1,21 +1,23 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.day.scheduled.CloseRecords;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.net.Saving;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DayFigures;
+import io.tallystick.fx.report.DayFigures.BankFunding;
 import io.tallystick.fx.report.DayPage;
 import io.tallystick.fx.report.DayReading;
 import io.tallystick.fx.report.LongBalance;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Listing;
+import io.tallystick.program.cli.MemberAmount;
+import io.tallystick.program.cli.ProgramJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,10 +37,6 @@ final class ReportCommand extends DeskCommand {
       description = "Such as 2026-11-12 (default: the earliest open value date, else today).")
   LocalDate date;
 
-  ReportCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   int run(Desk desk, DeskRules rules) throws IOException {
     PositionReader balances =
@@ -49,76 +47,55 @@ final class ReportCommand extends DeskCommand {
     Path page =
         new DayPage(new Amounts(rules.scales()), rules.matching().zone())
             .write(place.reports().resolve(valueDate + ".html"), figures, keptBack);
-    if (connection.isJson()) {
-      ObjectNode answer = json(figures).put("page", page.toString());
-      ArrayNode kept = answer.putArray("kept_back");
-      keptBack.forEach(
-          one ->
-              kept.addObject()
-                  .put("member", one.bank())
-                  .put("currency", one.currency())
-                  .put("amount", Long.toString(one.amount())));
-      print(answer);
-    } else {
-      print("the report of " + valueDate + " is " + page);
-    }
+    printJson(
+        describe(figures)
+            .field("page", any -> page)
+            .field("kept_back", any -> keptBack.stream().map(ReportCommand::amount).toList())
+            .single());
+    print("the report of " + valueDate + " is " + page);
     return DONE;
   }
 
-  private static ObjectNode json(DayFigures figures) {
-    ObjectNode answer =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("value_date", figures.valueDate().toString())
-            .put("over", figures.isOver())
-            .put("state", code(figures.state()))
-            .put("settled", figures.settled());
-    ArrayNode banks = answer.putArray("banks");
-    figures
-        .banks()
-        .forEach(
-            one ->
-                banks
-                    .addObject()
-                    .put("member", one.bank())
-                    .put("currency", one.currency())
-                    .put("due", Long.toString(one.due()))
-                    .put("paid", Long.toString(one.paid())));
-    ArrayNode failed = answer.putArray("failed");
-    figures.failed().forEach(one -> one.sides().forEach(side -> failed.add(side.id().toString())));
-    ArrayNode funding = answer.putArray("funding");
-    figures
-        .funding()
-        .forEach(
-            one ->
-                funding
-                    .addObject()
-                    .put("hour", one.hour())
-                    .put("paid_in_percent", one.paidInPercent())
-                    .put("settled_percent", one.settledPercent()));
-    ArrayNode savings = answer.putArray("savings");
-    figures
-        .savings()
-        .forEach(
-            one ->
-                savings
-                    .addObject()
-                    .put("currency", one.currency())
-                    .put("gross", Long.toString(one.gross()))
-                    .put("to_fund", Long.toString(one.toFund()))
-                    .put("saved_percent", one.savedPercent()));
-    ArrayNode waits = answer.putArray("waits");
-    figures
-        .waits()
-        .forEach(
-            (bank, others) ->
-                others.forEach(
-                    (other, trades) ->
-                        waits
-                            .addObject()
-                            .put("bank", bank)
-                            .put("waits_for", other)
-                            .put("trades", trades)));
-    return answer;
+  private static MemberAmount amount(LongBalance one) {
+    return new MemberAmount(one.bank(), one.currency(), one.amount());
+  }
+
+  private record Wait(String bank, String waitsFor, int trades) {}
+
+  private static Listing<DayFigures> describe(DayFigures figures) {
+    Listing<?> banks =
+        Listing.of(figures.banks())
+            .field("member", BankFunding::bank)
+            .field("currency", BankFunding::currency)
+            .amountField("due", BankFunding::due)
+            .amountField("paid", BankFunding::paid);
+    Listing<?> funding =
+        Listing.of(figures.funding())
+            .field("hour", one -> one.hour())
+            .field("paid_in_percent", one -> one.paidInPercent())
+            .field("settled_percent", one -> one.settledPercent());
+    Listing<?> savings =
+        Listing.of(figures.savings())
+            .field("currency", Saving::currency)
+            .amountField("gross", Saving::gross)
+            .amountField("to_fund", Saving::toFund)
+            .field("saved_percent", Saving::savedPercent);
+    List<Wait> waits = new ArrayList<>();
+    for (String bank : figures.waits().keySet()) {
+      figures
+          .waits()
+          .get(bank)
+          .forEach((other, trades) -> waits.add(new Wait(bank, other, trades)));
+    }
+    return Listing.of(List.of(figures))
+        .field("value_date", DayFigures::valueDate)
+        .field("over", DayFigures::isOver)
+        .field("state", day -> ProgramJson.code(day.state()))
+        .field("settled", DayFigures::settled)
+        .field("banks", day -> banks)
+        .field("failed", day -> SettlementCommands.ids(day.failed()))
+        .field("funding", day -> funding)
+        .field("savings", day -> savings)
+        .field("waits", day -> waits);
   }
 }

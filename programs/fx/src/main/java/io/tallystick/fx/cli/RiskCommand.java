@@ -5,7 +5,6 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.RiskView;
 import io.tallystick.fx.risk.RiskReport;
-import io.tallystick.program.cli.ProgramContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -17,19 +16,12 @@ final class RiskCommand extends DeskCommand {
   @Parameters(paramLabel = "BANK", description = "Such as ALPHA.")
   String bank;
 
-  RiskCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   int run(Desk desk, DeskRules rules) {
     RiskReport report = desk.risk(bank);
     RiskView view = new RiskView(new Amounts(rules.scales()));
-    if (connection.isJson()) {
-      print(view.json(bank, report));
-    } else {
-      view.table(report).print(context.out());
-    }
+    printJson(view.json(bank, report));
+    print(view.table(report));
     return DONE;
   }
 }

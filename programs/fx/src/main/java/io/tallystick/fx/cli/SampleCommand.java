@@ -2,8 +2,7 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.base.WholeFile;
 import io.tallystick.options.HelpOption;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.program.currency.MinorUnits;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -14,16 +13,12 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code trade sample}. Its currencies have no calendar, so the trade can settle on any day. */
 @Command(
@@ -31,7 +26,7 @@ import picocli.CommandLine.Spec;
         "Write a sample file with both sides of a trade in SGD/HKD for value today, as in"
             + " examples/fx.",
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17 B 100000.00"})
-final class SampleCommand implements Callable<Integer> {
+final class SampleCommand extends ProgramCommand {
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]{0,31}";
   private static final Pattern TRADE = Pattern.compile("(" + NAME + ")/(" + NAME + ")");
   private static final String HEADER =
@@ -58,13 +53,6 @@ final class SampleCommand implements Callable<Integer> {
   Path out;
 
   @Mixin final HelpOption help = new HelpOption();
-  @Spec CommandSpec spec;
-
-  private final ProgramContext context;
-
-  SampleCommand(ProgramContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException {
@@ -81,30 +69,20 @@ final class SampleCommand implements Callable<Integer> {
             + String.join(",", id, seller, buyer, "sell", terms);
     Path shown = out == null ? Path.of((buyer + '-' + id).toLowerCase(Locale.ROOT) + ".csv") : out;
     Path file = context.invocation().path(shown.toString());
-    if (Files.exists(file)) {
-      throw usage("the file exists already: delete it, or name another with --out");
-    }
+    require(!Files.exists(file), "the file exists already: delete it, or name another with --out");
     WholeFile.write(file, stream -> stream.write(text.getBytes(StandardCharsets.UTF_8)));
-    context.out().println("wrote " + shown);
-    return LedgerCommand.DONE;
+    print("wrote " + shown);
+    return DONE;
   }
 
   /** The end of each side's line. */
   private String terms() {
     BigDecimal base = BigDecimal.valueOf(MinorUnits.parse(amount, SCALE, "amount"), SCALE);
-    if (!rate.matches("[0-9]{1,6}(\\.[0-9]{1,8})?")) {
-      throw usage("write the rate as a decimal, such as 6.1");
-    }
+    require(rate.matches("[0-9]{1,6}(\\.[0-9]{1,8})?"), "write the rate as a decimal, such as 6.1");
     BigDecimal quote = base.multiply(new BigDecimal(rate)).setScale(SCALE, RoundingMode.HALF_UP);
-    if (quote.signum() <= 0) {
-      throw usage("both amounts must be at least 0.01: raise the amount or the rate");
-    }
+    require(quote.signum() > 0, "both amounts must be at least 0.01: raise the amount or the rate");
     LocalDate today = LocalDate.ofInstant(context.clock().instant(), ZoneOffset.UTC);
     return "SGD,HKD,%s,%s,%s,%s,%s\n"
         .formatted(base.toPlainString(), quote.toPlainString(), rate, today, today);
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

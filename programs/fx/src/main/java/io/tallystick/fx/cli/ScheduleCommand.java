@@ -6,7 +6,6 @@ import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.ScheduleView;
-import io.tallystick.program.cli.ProgramContext;
 import picocli.CommandLine.Command;
 
 /** {@code schedule show}. */
@@ -14,27 +13,17 @@ import picocli.CommandLine.Command;
     description = "Show net positions, the funding schedule and the savings from netting.",
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
 final class ScheduleCommand extends DeskCommand {
-  ScheduleCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   int run(Desk desk, DeskRules rules) {
     Schedule schedule = desk.schedule();
-    if (connection.isJson()) {
-      print(ScheduleJson.write(schedule.dues()));
-      return DONE;
-    }
+    printJson(ScheduleJson.write(schedule.dues()));
     ScheduleView view = new ScheduleView(new Amounts(rules.scales()));
-    view.dues(schedule.dues(), schedule).print(context.out());
-    schedule
-        .savings()
-        .forEach(
-            (valueDate, savings) -> {
-              print("");
-              print("value date " + valueDate);
-              view.savings(savings).print(context.out());
-            });
+    print(view.dues(schedule.dues(), schedule));
+    for (var savings : schedule.savings().entrySet()) {
+      print("");
+      print("value date " + savings.getKey());
+      print(view.savings(savings.getValue()));
+    }
     return DONE;
   }
 }

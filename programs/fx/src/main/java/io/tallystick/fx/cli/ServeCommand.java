@@ -22,7 +22,7 @@ import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PolicyWatch;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.ConsoleOption;
@@ -82,10 +82,6 @@ final class ServeCommand extends LedgerCommand {
   private ProgramHealth health;
   private String lastLogged = "";
 
-  ServeCommand(ProgramContext context) {
-    super(context);
-  }
-
   /** A desk with its banks' folders, for one version of the tables. */
   private record Service(
       Desk desk,
@@ -128,7 +124,7 @@ final class ServeCommand extends LedgerCommand {
   @Override
   protected int run(Ledger ledger) throws IOException, InterruptedException {
     Optional<FixSettings> fixSettings = fix.settings(place);
-    log = new ServerLog(context, "fx", connection.isJson());
+    log = new ServerLog(context, "fx", isJson());
     health = new ProgramHealth("fx", log.counts(), context.clock());
     bank = new DeskBank(new DeskOfFolder(place, context.clock()));
     service = open(ledger);
@@ -243,7 +239,7 @@ final class ServeCommand extends LedgerCommand {
       return;
     }
     Counts counts = taken.counts().get();
-    CaptureCommand.addCounts(counts, event);
+    event.setAll(ProgramJson.tree(CaptureCommand.Summary.of(counts)));
     log.log(taken.file() + ": " + CaptureCommand.text(counts), event);
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.TallystickException;
 import io.tallystick.fx.day.DayClose;
 import io.tallystick.fx.day.DayClose.ShortBank;
 import io.tallystick.fx.day.scheduled.CloseRecords;
@@ -19,12 +19,16 @@ import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.report.ScheduleView;
 import io.tallystick.fx.report.WaitingView;
 import io.tallystick.fx.settle.SettlementRun;
+import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.program.cli.ForeignView;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Listing;
+import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.ledger.AccountKind.Program;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,12 +36,29 @@ import picocli.CommandLine.Parameters;
 final class SettlementCommands {
   private SettlementCommands() {}
 
+  /** The ids of both sides of each trade. */
+  static List<String> ids(List<MatchedTrade> trades) {
+    return trades.stream()
+        .flatMap(one -> one.sides().stream())
+        .map(side -> side.id().toString())
+        .toList();
+  }
+
   @Command(
       description = "Run one settlement of open value dates. Exit code 1 if trades remain waiting.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
   static final class Settle extends DeskCommand {
-    Settle(ProgramContext context) {
-      super(context);
+    private record Answer(
+        int settled,
+        JsonNode waiting,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EndedOrder> orders) {}
+
+    private record EndedOrder(String order, String outcome, Optional<String> cause) {
+      static EndedOrder of(Ended ended) {
+        Optional<String> cause = ended.refusal().map(TallystickException::code);
+        return new EndedOrder(
+            ended.order().note(), cause.isEmpty() ? "done" : "order_lapsed", cause);
+      }
     }
 
     @Override
@@ -50,18 +71,15 @@ final class SettlementCommands {
       bank.collectDebts(ledger());
       WaitingView view = new WaitingView(new Amounts(rules.scales()));
       List<Due> dues = run.waiting().isEmpty() ? List.of() : openDues(desk);
-      if (connection.isJson()) {
-        ObjectNode answer =
-            JsonNodeFactory.instance.objectNode().put("settled", run.settled().size());
-        answer.set("waiting", view.json(run.waiting(), dues));
-        orders.forEach(one -> answer.withArrayProperty("orders").add(json(one)));
-        print(answer);
+      List<EndedOrder> ended = orders.stream().map(EndedOrder::of).toList();
+      if (isJson()) {
+        printJson(new Answer(run.settled().size(), view.json(run.waiting(), dues), ended));
       } else {
-        orders.stream()
-            .filter(one -> one.refusal().isEmpty())
-            .forEach(one -> print("carried out: " + one.order().note()));
+        ended.stream()
+            .filter(one -> one.cause.isEmpty())
+            .forEach(one -> print("carried out: " + one.order));
         print(view.text(run));
-        view.table(run.waiting(), dues).ifPresent(table -> table.print(context.out()));
+        view.table(run.waiting(), dues).ifPresent(this::print);
         if (run.waiting().stream().anyMatch(one -> one.reason().startsWith("overflows_"))) {
           print("An account is full: see ./tallystick fx posting check");
         }
@@ -73,16 +91,6 @@ final class SettlementCommands {
         }
       }
       return run.waiting().isEmpty() ? DONE : REFUSED;
-    }
-
-    private static ObjectNode json(Ended ended) {
-      ObjectNode json =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("order", ended.order().note())
-              .put("outcome", ended.refusal().isEmpty() ? "done" : "order_lapsed");
-      ended.refusal().ifPresent(cause -> json.put("cause", cause.code()));
-      return json;
     }
 
     private static List<Due> openDues(Desk desk) {
@@ -99,21 +107,11 @@ final class SettlementCommands {
     @Parameters(paramLabel = "DATE", description = "Today or earlier, such as 2026-11-12.")
     LocalDate date;
 
-    Open(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     int run(Desk desk, DeskRules rules) {
       desk.openDay(date);
-      if (connection.isJson()) {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        ArrayNode days = answer.putArray("open");
-        desk.openDays().forEach(day -> days.add(day.toString()));
-        print(answer);
-      } else {
-        print("value date " + date + " is open");
-      }
+      printJson(Map.of("open", desk.openDays()));
+      print("value date " + date + " is open");
       return DONE;
     }
   }
@@ -129,10 +127,6 @@ final class SettlementCommands {
     @Parameters(paramLabel = "DATE", description = "An open value date, such as 2026-11-12.")
     LocalDate date;
 
-    Close(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     int run(Desk desk, DeskRules rules) {
       ForeignView.warnings(ledger(), Program.FX).forEach(this::warn);
@@ -143,48 +137,33 @@ final class SettlementCommands {
       bank.collectDebts(ledger());
       List<Payable> keptBack =
           desk.defaults().payOuts().payable().stream().filter(one -> one.keptBack() > 0).toList();
-      if (connection.isJson()) {
-        ObjectNode answer = json(close);
-        keptBack.stream()
-            .map(DefaultsView::keptBackJson)
-            .forEach(answer.putArray("kept_back")::add);
-        print(answer);
-      } else {
-        Amounts amounts = new Amounts(rules.scales());
-        tell(close, amounts);
-        keptBack.forEach(one -> print(DefaultsView.keptBack(one, amounts)));
-        if (rules.hours().isPresent()) {
-          print(
-              records.hasPayOuts(desk, date)
-                  ? "fx serve makes the pay-outs of this close"
-                  : "no pay-outs follow this close: the next one pays long balances, or fx member pay-out does now");
-        }
-        if (!close.isClosed()) {
-          print(
-              "./tallystick fx default list shows what the others can be paid, and the next step");
-        }
+      printJson(json(close, keptBack));
+      Amounts amounts = new Amounts(rules.scales());
+      tell(close, amounts);
+      keptBack.forEach(one -> print(DefaultsView.keptBack(one, amounts)));
+      if (rules.hours().isPresent()) {
+        print(
+            records.hasPayOuts(desk, date)
+                ? "fx serve makes the pay-outs of this close"
+                : "no pay-outs follow this close: the next one pays long balances, or fx member pay-out does now");
+      }
+      if (!close.isClosed()) {
+        print("./tallystick fx default list shows what the others can be paid, and the next step");
       }
       return close.isClosed() ? DONE : REFUSED;
     }
 
     private void tell(DayClose close, Amounts amounts) {
+      String state = close.valueDate() + (close.isClosed() ? " is closed" : " stays open");
       print(
-          "value date "
-              + close.valueDate()
-              + (close.isClosed() ? " is closed: " : " stays open: ")
-              + close.lastRun().settled().size()
-              + " trades settled, "
-              + close.failed().size()
-              + " failed");
+          "value date %s: %s trades settled, %s failed"
+              .formatted(state, close.lastRun().settled().size(), close.failed().size()));
       close
           .failed()
           .forEach(one -> print("  failed: " + one.first().id() + " and " + one.second().id()));
       for (ShortBank bank : close.shorts()) {
-        print(
-            "  "
-                + bank.bank()
-                + " is short and has to pay in "
-                + amounts.named(bank.amount(), bank.currency()));
+        String amount = amounts.named(bank.amount(), bank.currency());
+        print("  " + bank.bank() + " is short and has to pay in " + amount);
       }
       for (ShortBank bank : close.debts()) {
         print("  " + bank.bank() + " still owes " + amounts.named(bank.amount(), bank.currency()));
@@ -195,32 +174,27 @@ final class SettlementCommands {
               .toList();
       if (!dues.isEmpty()) {
         print("to pay in for the remaining trades:");
-        new ScheduleView(amounts).dues(dues, close.schedule()).print(context.out());
+        print(new ScheduleView(amounts).dues(dues, close.schedule()));
       }
     }
 
-    private static ObjectNode json(DayClose close) {
-      ObjectNode answer =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("value_date", close.valueDate().toString())
-              .put("closed", close.isClosed())
-              .put("settled", close.lastRun().settled().size());
-      ArrayNode failed = answer.putArray("failed");
-      close.failed().forEach(one -> one.sides().forEach(side -> failed.add(side.id().toString())));
-      add(close.shorts(), answer.putArray("short"));
-      add(close.debts(), answer.putArray("debts"));
-      return answer.setAll(ScheduleJson.write(close.schedule().dues()));
+    private static Object json(DayClose close, List<Payable> keptBack) {
+      return Listing.of(List.of(close))
+          .field("value_date", DayClose::valueDate)
+          .field("closed", DayClose::isClosed)
+          .field("settled", one -> one.lastRun().settled().size())
+          .field("failed", one -> ids(one.failed()))
+          .field("short", one -> amounts(one.shorts()))
+          .field("debts", one -> amounts(one.debts()))
+          .field("nets", one -> ScheduleJson.write(one.schedule().dues()).get("nets"))
+          .field("kept_back", one -> keptBack.stream().map(DefaultsView::keptBackJson).toList())
+          .single();
     }
 
-    private static void add(List<ShortBank> banks, ArrayNode shorts) {
-      for (ShortBank bank : banks) {
-        shorts
-            .addObject()
-            .put("member", bank.bank())
-            .put("currency", bank.currency())
-            .put("amount", Long.toString(bank.amount()));
-      }
+    private static List<MemberAmount> amounts(List<ShortBank> banks) {
+      return banks.stream()
+          .map(one -> new MemberAmount(one.bank(), one.currency(), one.amount()))
+          .toList();
     }
   }
 }

@@ -1,20 +1,19 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -29,36 +28,27 @@ final class TableCommands {
   static final class ListAll extends LedgerCommand {
     @Mixin final DeskFolder place = new DeskFolder();
 
-    ListAll(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) throws IOException {
       DeskRules rules = place.rules(ledger);
-      list(place.copies(rules.versions()), rules, new SharedTables(ledger).since());
-      return DONE;
-    }
-
-    private void list(TableFiles files, DeskRules rules, Map<String, Instant> inForceSince)
-        throws IOException {
-      ArrayNode all = JsonNodeFactory.instance.arrayNode();
-      TextTable table = new TextTable("table", "rows", "loaded at");
-      for (String one : TableFiles.NAMES) {
-        if (files.names().contains(one)) {
+      TableFiles files = place.copies(rules.versions());
+      Map<String, Long> rows = new LinkedHashMap<>();
+      for (String name : TableFiles.NAMES) {
+        if (files.names().contains(name)) {
           // The first line is the header.
-          long rows = files.text(one, rules.scales()).lines().count() - 1;
-          Instant time = inForceSince.get(one);
-          String since = time == null ? "" : time.truncatedTo(ChronoUnit.SECONDS).toString();
-          table.row(one, Long.toString(rows), since);
-          all.addObject().put("table", one).put("rows", rows).put("since", since);
+          rows.put(name, files.text(name, rules.scales()).lines().count() - 1);
         }
       }
-      if (connection.isJson()) {
-        print(all);
-      } else {
-        table.print(context.out());
-      }
+      Map<String, Instant> since = new SharedTables(ledger).since();
+      Function<String, ?> loaded =
+          name -> since.containsKey(name) ? since.get(name).truncatedTo(ChronoUnit.SECONDS) : "";
+      print(
+          Listing.of(rows.keySet())
+              .column("table", name -> name)
+              .column("rows", rows::get)
+              .text("loaded at", loaded)
+              .field("since", loaded));
+      return DONE;
     }
   }
 
@@ -74,10 +64,6 @@ final class TableCommands {
 
     @Mixin final DeskFolder place = new DeskFolder();
 
-    Show(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     protected int run(Ledger ledger) throws IOException {
       if (!TableFiles.NAMES.contains(name)) {
@@ -91,16 +77,8 @@ final class TableCommands {
             "table_not_loaded",
             "no table " + name + " is loaded: see fx table import");
       }
-      show(files.text(name, rules.scales()));
+      printCsv(name, files.text(name, rules.scales()));
       return DONE;
-    }
-
-    private void show(String text) {
-      if (connection.isJson()) {
-        print(JsonNodeFactory.instance.objectNode().put("table", name).put("csv", text));
-      } else {
-        context.out().print(text);
-      }
     }
   }
 }

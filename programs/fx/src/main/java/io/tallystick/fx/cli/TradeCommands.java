@@ -14,7 +14,6 @@ import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.program.cli.ProgramContext;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,10 +47,6 @@ final class TradeCommands {
         description = "Only trades with this value date.")
     LocalDate valueDate;
 
-    ListAll(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     int run(Desk desk, DeskRules rules) {
       Stream<LocalDate> past =
@@ -72,10 +67,10 @@ final class TradeCommands {
                 .formatted(LISTED_MAX));
       }
       TradeList list = new TradeList(rules.scales());
-      if (connection.isJson()) {
-        print(list.json(views));
+      if (isJson()) {
+        printJson(list.json(views));
       } else {
-        list.table(views).print(context.out());
+        print(list.table(views));
       }
       return DONE;
     }
@@ -92,10 +87,6 @@ final class TradeCommands {
     @Parameters(paramLabel = "BANK", description = "Such as ALPHA.")
     String bank;
 
-    Alleged(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     int run(Desk desk, DeskRules rules) {
       List<TradeView> views =
@@ -104,13 +95,13 @@ final class TradeCommands {
       TradeList list = new TradeList(rules.scales());
       NearMissList near = new NearMissList(desk.book(), rules.scales());
       List<ChangeRequest> requests = desk.book().amendments().requestsTo(bank);
-      if (connection.isJson()) {
+      if (isJson()) {
         ObjectNode answer = list.json(views);
         answer.set("near_misses", near.json(misses));
         answer.putArray("requests").addAll(requests.stream().map(list::json).toList());
-        print(answer);
+        printJson(answer);
       } else {
-        list.table(views).print(context.out());
+        print(list.table(views));
         misses.forEach(miss -> print("nearly matches: " + near.text(miss)));
         requests.forEach(request -> print(ChangeText.of(request, new Amounts(rules.scales()))));
       }
@@ -120,17 +111,10 @@ final class TradeCommands {
 
   /** Changes one trade and shows the result. */
   abstract static class Change extends DeskCommand {
-    Change(ProgramContext context) {
-      super(context);
-    }
-
     final void show(TradeView view, DeskRules rules) {
       TradeList list = new TradeList(rules.scales());
-      if (connection.isJson()) {
-        print(list.json(view));
-      } else {
-        list.table(List.of(view)).print(context.out());
-      }
+      printJson(list.json(view));
+      print(list.table(List.of(view)));
     }
   }
 
@@ -143,10 +127,6 @@ final class TradeCommands {
 
     @Parameters(index = "1", paramLabel = "THEIRS", description = "Such as BRAVO/9.")
     String theirs;
-
-    Match(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     int run(Desk desk, DeskRules rules) {
@@ -161,10 +141,6 @@ final class TradeCommands {
   static final class Cancel extends Change {
     @Parameters(paramLabel = "ID", description = "Such as ALPHA/17.")
     String id;
-
-    Cancel(ProgramContext context) {
-      super(context);
-    }
 
     @Override
     int run(Desk desk, DeskRules rules) {

@@ -1,26 +1,24 @@
 package io.tallystick.nostro.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.booking.ForwardCredits;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.money.AccountClaims;
 import io.tallystick.nostro.money.Debts.Debt;
-import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -35,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "Pay-ins of members are booked from their value date. The same file again has no effect."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} statement-1.xml"})
-public final class BankLoadCommand extends LedgerCommand {
+final class BankLoadCommand extends BankCommand {
   private static final int ALARMS_MAX = 5;
 
   @Parameters(
@@ -47,12 +45,42 @@ public final class BankLoadCommand extends LedgerCommand {
 
   @Mixin final AfterRecovery recovery;
 
-  private final BankProgram program;
+  /** Summary of a loaded file, for {@code --json} and the log. */
+  record Summary(
+      String file,
+      int statements,
+      int repeated,
+      int answers,
+      int foreignAnswers,
+      int beforeFirstDay,
+      @JsonUnwrapped Findings findings) {
+    static Summary of(String file, LoadedFile loaded) {
+      return new Summary(
+          file,
+          loaded.statements(),
+          loaded.repeated(),
+          loaded.answers(),
+          loaded.foreignAnswers(),
+          loaded.early(),
+          Findings.of(loaded));
+    }
+  }
 
-  BankLoadCommand(ProgramContext context, BankProgram program, Path folder) {
-    super(context);
+  private record Findings(
+      List<MemberAmount> owed, List<String> alarms, Map<String, Integer> entries) {
+    static Findings of(LoadedFile loaded) {
+      Map<String, Integer> entries = new LinkedHashMap<>();
+      loaded.entries().forEach((purpose, count) -> entries.put(ProgramJson.code(purpose), count));
+      List<MemberAmount> owed =
+          loaded.debts().stream()
+              .map(debt -> new MemberAmount(debt.member(), debt.currency(), debt.amount()))
+              .toList();
+      return new Findings(owed, loaded.alarms(), entries);
+    }
+  }
+
+  BankLoadCommand(Path folder) {
     this.recovery = new AfterRecovery(folder);
-    this.program = program;
   }
 
   @Override
@@ -66,7 +94,7 @@ public final class BankLoadCommand extends LedgerCommand {
     // An earlier release may have loaded the tables.
     new AccountClaims(program.money(ledger)).update(List.of(), program.tables(ledger).nostros());
     recovery.takeStock(ledger, program.money(ledger), program.tables(ledger));
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
+    List<Summary> all = new ArrayList<>();
     Optional<TallystickException> refusal = Optional.empty();
     for (Path file : files) {
       LoadedFile loaded;
@@ -83,16 +111,13 @@ public final class BankLoadCommand extends LedgerCommand {
         refusal = refusal.or(() -> Optional.of(e));
         continue;
       }
-      if (connection.isJson()) {
-        all.add(json(file.getFileName().toString(), loaded));
-      } else {
-        print(TerminalText.of(file.getFileName().toString()) + ": " + text(loaded));
+      all.add(Summary.of(file.getFileName().toString(), loaded));
+      if (!isJson()) {
+        print(file.getFileName() + ": " + text(loaded));
       }
     }
     bookDue(ledger);
-    if (connection.isJson()) {
-      print(all);
-    }
+    printJson(all);
     if (refusal.isPresent()) {
       context.out().flush();
       throw refusal.get();
@@ -103,8 +128,8 @@ public final class BankLoadCommand extends LedgerCommand {
   private void bookDue(Ledger ledger) {
     List<ForwardCredits.Credit> due =
         new ForwardCredits(context.clock()).bookDue(program.money(ledger), program.tables(ledger));
-    if (!connection.isJson()) {
-      due.forEach(credit -> print(TerminalText.of(text(credit))));
+    if (!isJson()) {
+      due.forEach(credit -> print(text(credit)));
       if (due.isEmpty() && files.isEmpty()) {
         print("No file is named, and no credit has reached its value date.");
       }
@@ -112,52 +137,18 @@ public final class BankLoadCommand extends LedgerCommand {
   }
 
   static String text(ForwardCredits.Credit credit) {
-    String currency = credit.nostro().currency();
-    return "%s: %s %s is now available: %s"
-        .formatted(
-            credit.nostro().name(),
-            Money.format(credit.amount(), currency),
-            currency,
-            credit.what());
-  }
-
-  /** Summary of a loaded file, for {@code --json} and the log. */
-  public static ObjectNode json(String file, LoadedFile loaded) {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("file", file)
-            .put("statements", loaded.statements())
-            .put("repeated", loaded.repeated())
-            .put("answers", loaded.answers())
-            .put("foreign_answers", loaded.foreignAnswers())
-            .put("before_first_day", loaded.early());
-    ArrayNode debts = json.putArray("owed");
-    loaded
-        .debts()
-        .forEach(
-            debt ->
-                debts
-                    .addObject()
-                    .put("member", debt.member())
-                    .put("currency", debt.currency())
-                    .put("amount", Long.toString(debt.amount())));
-    loaded.alarms().forEach(json.putArray("alarms")::add);
-    ObjectNode entries = json.putObject("entries");
-    loaded
-        .entries()
-        .forEach((purpose, count) -> entries.put(purpose.name().toLowerCase(Locale.ROOT), count));
-    return json;
+    String amount = Money.named(credit.amount(), credit.nostro().currency());
+    return credit.nostro().name() + ": " + amount + " is now available: " + credit.what();
   }
 
   /** Summary of a loaded file in one line. */
-  public static String text(LoadedFile loaded) {
+  static String text(LoadedFile loaded) {
     List<String> parts = new ArrayList<>();
     loaded
         .entries()
         .forEach(
             (purpose, count) ->
-                parts.add(count + " " + purpose.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
+                parts.add(count + " " + ProgramJson.code(purpose).replace('_', ' ')));
     if (parts.isEmpty()) {
       parts.add("no new entry");
     }

@@ -1,6 +1,5 @@
 package io.tallystick.nostro.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.booking.ForwardCredits;
@@ -22,7 +21,7 @@ public final class BankLog implements BankDesk.Results {
 
   @Override
   public void loaded(String file, LoadedFile result) {
-    ObjectNode event = log.event(EVENT).setAll(BankLoadCommand.json(file, result));
+    ObjectNode event = log.event(EVENT, BankLoadCommand.Summary.of(file, result));
     if (!result.alarms().isEmpty() || !result.debts().isEmpty()) {
       event.put("alarm", "bank_entry");
     }
@@ -32,15 +31,12 @@ public final class BankLog implements BankDesk.Results {
   @Override
   public void refused(String file, TallystickException reason) {
     ObjectNode event =
-        JsonNodeFactory.instance
-            .objectNode()
+        log.event(EVENT)
             .put("file", file)
             .put("refused", reason.code())
             .put("alarm", "bank_file_refused")
             .put("reason", reason.getMessage());
-    log.log(
-        "bank file " + file + " is refused: " + reason.getMessage(),
-        log.event(EVENT).setAll(event));
+    log.log("bank file " + file + " is refused: " + reason.getMessage(), event);
   }
 
   @Override

@@ -1,19 +1,18 @@
 package io.tallystick.nostro.cli;
 
+import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.booking.ForwardCredits;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.item.ItemDecisions;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
-import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,21 +25,14 @@ final class OpenItemCommands {
   private OpenItemCommands() {}
 
   /** A command about one open item. */
-  private abstract static class About extends LedgerCommand {
+  private abstract static class About extends BankCommand {
     @Parameters(
         index = "0",
         paramLabel = "ENTRY",
         description = "Its name in bank item list or bank reconcile.")
     String entry;
 
-    private final BankProgram program;
-
     @Mixin final RequestOptions waiting = new RequestOptions();
-
-    About(ProgramContext context, BankProgram program) {
-      super(context);
-      this.program = program;
-    }
 
     @Override
     protected final int run(Ledger ledger) {
@@ -48,12 +40,11 @@ final class OpenItemCommands {
       OpenItems items = OpenItems.holding(program.money(ledger), program.tables(ledger), entry);
       String currency = items.nostro().currency();
       Optional<OpenItem> item = items.find(entry);
-      String what =
-          item.map(one -> Money.format(Math.abs(one.amount()), currency) + ' ' + currency)
-              .orElse(entry);
+      String what = item.map(one -> Money.named(Math.abs(one.amount()), currency)).orElse(entry);
       PaymentOutcome outcome = decide(new ItemDecisions(items, who()), currency);
-      print(sentence(outcome, what));
-      item.flatMap(this::hint).ifPresent(this::print);
+      // These commands have no JSON form: they print text with --json too.
+      Stream.concat(Stream.of(sentence(outcome, what)), item.flatMap(this::hint).stream())
+          .forEach(line -> context.out().println(TerminalText.of(line)));
       return waiting.exitCode(outcome.isWaiting());
     }
 
@@ -96,10 +87,6 @@ final class OpenItemCommands {
             "It is a further payment: credit it besides the member's equal manual pay-in.")
     boolean isFurther;
 
-    Assign(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
       ItemDecisions chosen = isFurther ? decisions.further() : decisions;
@@ -139,10 +126,6 @@ final class OpenItemCommands {
         description = "Other items, or the reference of a pay-in, a draw or an order.")
     List<String> references;
 
-    Match(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.match(entry, references);
@@ -161,10 +144,6 @@ final class OpenItemCommands {
         description = "The member's account was corrected manually: leave it unchanged.")
     boolean isCorrected;
 
-    Dismiss(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.dismiss(entry, isCorrected);
@@ -179,10 +158,6 @@ final class OpenItemCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ENTRY"})
   static final class Accept extends About {
-    Accept(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.accept(entry);
@@ -204,10 +179,6 @@ final class OpenItemCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ENTRY"})
   static final class TakeBack extends About {
-    TakeBack(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
       return decisions.takeBack(entry);

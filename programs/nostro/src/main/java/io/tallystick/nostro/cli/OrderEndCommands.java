@@ -1,24 +1,21 @@
 package io.tallystick.nostro.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.orderbook.OrderRequests;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions.Ending;
 import io.tallystick.program.forgotten.Undecided;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
@@ -29,7 +26,7 @@ import picocli.CommandLine.Parameters;
 final class OrderEndCommands {
   private OrderEndCommands() {}
 
-  private abstract static class About extends LedgerCommand {
+  private abstract static class About extends BankCommand {
     @Parameters(
         index = "0",
         paramLabel = "ORDER",
@@ -37,13 +34,6 @@ final class OrderEndCommands {
     String order;
 
     @Mixin final RequestOptions waiting = new RequestOptions();
-
-    private final BankProgram program;
-
-    About(ProgramContext context, BankProgram program) {
-      super(context);
-      this.program = program;
-    }
 
     @Override
     protected final int run(Ledger ledger) {
@@ -96,15 +86,8 @@ final class OrderEndCommands {
     }
 
     final int report(String payOut, PaymentOutcome outcome, String done) {
-      if (connection.isJson()) {
-        print(
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("pay_out", payOut)
-                .put("outcome", outcome.name().toLowerCase(Locale.ROOT)));
-      } else {
-        print(outcome == PaymentOutcome.WAITING ? sentence(outcome, "") : payOut + ' ' + done);
-      }
+      printJson(new UndecidedView.Decided(payOut, ProgramJson.code(outcome)));
+      print(outcome.isWaiting() ? WAITS : payOut + ' ' + done);
       return waiting.exitCode(outcome.isWaiting());
     }
   }
@@ -116,10 +99,6 @@ final class OrderEndCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ORDER"})
   static final class Withdraw extends About {
-    Withdraw(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     int end(Ledger ledger, MemberMoney money) {
       return endForgotten(
@@ -145,10 +124,6 @@ final class OrderEndCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ORDER"})
   static final class Reject extends About {
-    Reject(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     int end(Ledger ledger, MemberMoney money) {
       Placed placed = placed(money);
@@ -165,10 +140,6 @@ final class OrderEndCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ORDER"})
   static final class Confirm extends About {
-    Confirm(ProgramContext context, BankProgram program) {
-      super(context, program);
-    }
-
     @Override
     int end(Ledger ledger, MemberMoney money) {
       return endForgotten(

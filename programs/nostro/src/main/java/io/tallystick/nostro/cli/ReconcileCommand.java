@@ -1,28 +1,26 @@
 package io.tallystick.nostro.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -38,7 +36,7 @@ import picocli.CommandLine.Parameters;
           + " everything matches."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} EUR 2026-11-12"})
-final class ReconcileCommand extends LedgerCommand {
+final class ReconcileCommand extends BankCommand {
   @Parameters(
       index = "0",
       paramLabel = "CURRENCY",
@@ -60,12 +58,8 @@ final class ReconcileCommand extends LedgerCommand {
 
   @Mixin final AfterRecovery recovery;
 
-  private final BankProgram program;
-
-  ReconcileCommand(ProgramContext context, BankProgram program, Path folder) {
-    super(context);
+  ReconcileCommand(Path folder) {
     this.recovery = new AfterRecovery(folder);
-    this.program = program;
   }
 
   @Override
@@ -77,7 +71,7 @@ final class ReconcileCommand extends LedgerCommand {
     recovery.takeStock(ledger, program.money(ledger), tables);
     List<UndecidedView.Line> undecided =
         AfterRecovery.undecided(ledger, program, tables).stream()
-            .filter(line -> isShown.test(line.payOut().terms().currency()))
+            .filter(line -> isShown.test(line.terms().currency()))
             .toList();
     if (nostros.isEmpty() && ledger.lastRestore().isEmpty()) {
       throw TallystickException.of(
@@ -93,7 +87,7 @@ final class ReconcileCommand extends LedgerCommand {
       Ledger ledger, BankTables tables, List<Nostro> nostros, List<UndecidedView.Line> undecided) {
     boolean isEven = undecided.isEmpty();
     Optional<TallystickException> missing = Optional.empty();
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
+    List<Map<String, Object>> all = new ArrayList<>();
     for (Nostro nostro : nostros) {
       if (corrects) {
         correct(ledger, nostro.currency());
@@ -112,23 +106,21 @@ final class ReconcileCommand extends LedgerCommand {
       }
       long excess = program.recordedExcess(ledger, nostro.currency());
       isEven &= result.isEven() && excess == 0;
-      if (connection.isJson()) {
-        all.add(
-            excess == 0
-                ? json(result)
-                : json(result).put("matches", false).put("recorded_excess", Long.toString(excess)));
+      if (isJson()) {
+        all.add(json(result, excess));
       } else {
         show(result, undecided.isEmpty() && excess == 0);
         showExcess(excess, nostro.currency());
       }
     }
-    if (connection.isJson()) {
-      print(withUndecided(ledger, all, undecided));
-    } else if (!undecided.isEmpty()) {
-      print(UndecidedView.of(ledger, undecided));
+    if (!undecided.isEmpty()) {
+      Listing<?> listed = UndecidedView.of(ledger, undecided);
+      print(listed.table());
+      addUndecided(all, listed);
     } else if (nostros.isEmpty()) {
       print("No nostro account is in the table, and no pay-out is undecided.");
     }
+    printJson(all);
     if (missing.isPresent()) {
       context.out().flush();
       throw missing.get();
@@ -137,13 +129,12 @@ final class ReconcileCommand extends LedgerCommand {
   }
 
   /** They are listed with the first account, or by themselves if there is none. */
-  private static ArrayNode withUndecided(
-      Ledger ledger, ArrayNode accounts, List<UndecidedView.Line> undecided) {
-    if (!undecided.isEmpty()) {
-      ObjectNode first = accounts.isEmpty() ? accounts.addObject() : (ObjectNode) accounts.get(0);
-      first.put("matches", false).set("undecided", UndecidedView.of(ledger, undecided).json());
+  private static void addUndecided(List<Map<String, Object>> accounts, Listing<?> undecided) {
+    if (accounts.isEmpty()) {
+      accounts.add(new LinkedHashMap<>());
     }
-    return accounts;
+    accounts.get(0).put("matches", false);
+    accounts.get(0).put("undecided", undecided);
   }
 
   private void show(Reconciliation result, boolean isAllDecided) {
@@ -161,7 +152,7 @@ final class ReconcileCommand extends LedgerCommand {
     }
     rows(table, "not booked", result.inDoubt(), code);
     rows(table, "not yet available", result.forward(), code);
-    table.print(context.out());
+    print(table);
     if (!result.isEven()) {
       print("Open items: bank item list lists them, bank order list lists orders.");
     } else if (isAllDecided) {
@@ -172,7 +163,7 @@ final class ReconcileCommand extends LedgerCommand {
   private void correct(Ledger ledger, String currency) {
     long excess = program.recordedExcess(ledger, currency);
     program.correctRecord(ledger, currency, who());
-    if (excess != 0 && !connection.isJson()) {
+    if (excess != 0 && !isJson()) {
       print(
           "Corrected the recorded funds by %s %s. No member's money has moved."
               .formatted(currency, Money.format(-excess, currency)));
@@ -194,33 +185,29 @@ final class ReconcileCommand extends LedgerCommand {
     }
   }
 
-  static ObjectNode json(Reconciliation result) {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("nostro", result.nostro())
-            .put("currency", result.currency())
-            .put("day", result.day().toString())
-            .put("opening", Long.toString(result.opening()))
-            .put("closing", Long.toString(result.closing()))
-            .put("ledger", Long.toString(result.ours()))
-            .put("unexplained", Long.toString(result.unexplained()))
-            .put("matches", result.isEven());
-    lines(json.putArray("matched"), result.matched());
-    lines(json.putArray("only_bank"), result.onlyBank());
-    lines(json.putArray("only_ledger"), result.onlyLedger());
-    lines(json.putArray("in_doubt"), result.inDoubt());
-    lines(json.putArray("forward_dated"), result.forward());
-    return json;
+  private static Map<String, Object> json(Reconciliation result, long excess) {
+    return Listing.of(List.of(result))
+        .field("nostro", Reconciliation::nostro)
+        .field("currency", Reconciliation::currency)
+        .field("day", Reconciliation::day)
+        .amountField("opening", Reconciliation::opening)
+        .amountField("closing", Reconciliation::closing)
+        .amountField("ledger", Reconciliation::ours)
+        .amountField("unexplained", Reconciliation::unexplained)
+        .field("matches", one -> one.isEven() && excess == 0)
+        .field("matched", one -> lines(one.matched()))
+        .field("only_bank", one -> lines(one.onlyBank()))
+        .field("only_ledger", one -> lines(one.onlyLedger()))
+        .field("in_doubt", one -> lines(one.inDoubt()))
+        .field("forward_dated", one -> lines(one.forward()))
+        .field("recorded_excess", one -> excess == 0 ? Optional.empty() : Long.toString(excess))
+        .single();
   }
 
-  private static void lines(ArrayNode array, List<Line> lines) {
-    for (Line line : lines) {
-      ObjectNode one = array.addObject().put("what", line.what());
-      one.put("amount", Long.toString(line.amount()));
-      if (!line.name().isEmpty()) {
-        one.put("entry", line.name());
-      }
-    }
+  private static Listing<Line> lines(List<Line> lines) {
+    return Listing.of(lines)
+        .field("what", Line::what)
+        .amountField("amount", Line::amount)
+        .field("entry", line -> Optional.of(line.name()).filter(name -> !name.isEmpty()));
   }
 }

@@ -1,15 +1,11 @@
 package io.tallystick.nostro.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
 import io.tallystick.nostro.orderbook.OrderBook;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions.Ending;
@@ -18,7 +14,6 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "A second person approves it."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --all"})
-final class ReleaseCommand extends LedgerCommand {
+final class ReleaseCommand extends BankCommand {
   @Parameters(
       paramLabel = "ORDER",
       arity = "0..*",
@@ -47,18 +42,11 @@ final class ReleaseCommand extends LedgerCommand {
 
   @Mixin final RequestOptions waiting = new RequestOptions();
 
-  private final BankProgram program;
-
-  ReleaseCommand(ProgramContext context, BankProgram program) {
-    super(context);
-    this.program = program;
-  }
+  private record Answer(String outcome, List<String> payOuts) {}
 
   @Override
   protected int run(Ledger ledger) {
-    if (all != orders.isEmpty()) {
-      throw usage("name the pay-outs to release, or use --all");
-    }
+    require(all == orders.isEmpty(), "name the pay-outs to release, or use --all");
     MemberMoney money = program.money(ledger);
     ForgottenPayOuts payOuts = OrderBook.of(money).forgotten().payOuts();
     payOuts.update();
@@ -89,15 +77,9 @@ final class ReleaseCommand extends LedgerCommand {
   }
 
   private void report(List<String> keys, PaymentOutcome outcome) {
-    if (connection.isJson()) {
-      ObjectNode json =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("outcome", outcome.name().toLowerCase(Locale.ROOT));
-      keys.forEach(json.putArray("pay_outs")::add);
-      print(json);
-    } else if (outcome == PaymentOutcome.WAITING) {
-      print(sentence(outcome, ""));
+    printJson(new Answer(ProgramJson.code(outcome), keys));
+    if (outcome.isWaiting()) {
+      print(WAITS);
     } else if (keys.isEmpty()) {
       print("Nothing is left to release.");
     } else {

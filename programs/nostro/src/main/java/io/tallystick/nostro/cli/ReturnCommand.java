@@ -1,21 +1,17 @@
 package io.tallystick.nostro.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.desk.Returns;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.PostalAddress;
-import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PaymentOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "A second person approves it; then serve pays it, or this command again."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ENTRY"})
-final class ReturnCommand extends LedgerCommand {
+final class ReturnCommand extends BankCommand {
   @Parameters(paramLabel = "ITEM", description = "As bank item list names it.")
   String item;
 
@@ -73,12 +69,7 @@ final class ReturnCommand extends LedgerCommand {
 
   @Mixin final RequestOptions waiting = new RequestOptions();
 
-  private final BankProgram program;
-
-  ReturnCommand(ProgramContext context, BankProgram program) {
-    super(context);
-    this.program = program;
-  }
+  private record Answer(String outcome, Optional<String> state, Optional<Path> file) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
@@ -86,34 +77,18 @@ final class ReturnCommand extends LedgerCommand {
         payments != null
             ? payments
             : context.invocation().path("data/" + program.money(ledger).program() + "/bank/out");
+    OrderFolder orders = new OrderFolder(folder, program.calendars(ledger));
+    PostalAddress address = new PostalAddress(street, postCode, town, country);
+    Counterparty payer = new Counterparty(account, "", name, bic, address, /* isCompany= */ false);
     Paid paid =
-        new Returns(
-                ledger,
-                program,
-                program.tables(ledger),
-                new OrderFolder(folder, program.calendars(ledger)))
-            .giveBack(
-                item,
-                new Counterparty(
-                    account,
-                    "",
-                    name,
-                    bic,
-                    new PostalAddress(street, postCode, town, country),
-                    /* isCompany= */ false),
-                who());
-    if (connection.isJson()) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode();
-      answer.put("outcome", paid.outcome().name().toLowerCase(Locale.ROOT));
-      paid.state().ifPresent(state -> answer.put("state", state.text()));
-      paid.file().ifPresent(file -> answer.put("file", file.toString()));
-      print(answer);
-    } else {
-      print(sentence(paid.outcome(), "the return of " + item + " is ordered"));
-      paid.file().ifPresent(file -> print("payment file for the settlement bank: " + file));
-      if (paid.outcome() == PaymentOutcome.WAITING) {
-        print("once it is approved, serve pays it; or run this command again");
-      }
+        new Returns(ledger, program, program.tables(ledger), orders).giveBack(item, payer, who());
+    printJson(
+        new Answer(
+            ProgramJson.code(paid.outcome()), paid.state().map(OrderState::text), paid.file()));
+    print(sentence(paid.outcome(), "the return of " + item + " is ordered"));
+    paid.file().ifPresent(file -> print("payment file for the settlement bank: " + file));
+    if (paid.outcome().isWaiting()) {
+      print("once it is approved, serve pays it; or run this command again");
     }
     return waiting.exitCode(paid.outcome().isWaiting());
   }

@@ -4,12 +4,8 @@ import io.tallystick.queue.file.Scenario;
 import io.tallystick.queue.file.ScenarioWriter;
 import io.tallystick.queue.generate.QueueGenerator;
 import java.io.IOException;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code queue generate}. */
 @Command(
@@ -28,12 +24,6 @@ final class GenerateCommand extends SolverCommand {
   private static final int PAYMENTS_MAX = 1_000_000;
   private static final double EXPONENT_MIN = 0.5;
   private static final double EXPONENT_MAX = 10;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  boolean help;
 
   @Option(
       names = "--payments",
@@ -73,30 +63,17 @@ final class GenerateCommand extends SolverCommand {
       description = "Seed of the random numbers (default: ${DEFAULT-VALUE}).")
   long seed;
 
-  @Spec CommandSpec spec;
-
   @Override
   public Integer call() throws IOException {
-    require(payments >= 1 && payments <= PAYMENTS_MAX, "--payments takes 1 to " + PAYMENTS_MAX);
-    require(banks >= 2 && banks <= PAYMENTS_MAX, "--banks takes 2 to " + PAYMENTS_MAX);
-    require(liquidityPercent >= 0 && liquidityPercent <= 100, "--liquidity takes 0 to 100");
+    within("--payments", payments, 1, PAYMENTS_MAX);
+    within("--banks", banks, 2, PAYMENTS_MAX);
+    within("--liquidity", liquidityPercent, 0, 100);
     require(exponent >= EXPONENT_MIN && exponent <= EXPONENT_MAX, "--exponent takes 0.5 to 10");
     String name =
         "%d payments of %d banks, liquidity %d %%, seed %d"
             .formatted(payments, banks, liquidityPercent, seed);
-    PrintWriter out = spec.commandLine().getOut();
-    ScenarioWriter.write(
-        new Scenario(
-            name,
-            QueueGenerator.make(
-                new QueueGenerator.Settings(payments, banks, liquidityPercent, exponent, seed))),
-        out);
-    return 0;
-  }
-
-  private void require(boolean holds, String rule) {
-    if (!holds) {
-      throw new ParameterException(spec.commandLine(), rule);
-    }
+    var settings = new QueueGenerator.Settings(payments, banks, liquidityPercent, exponent, seed);
+    ScenarioWriter.write(new Scenario(name, QueueGenerator.make(settings)), context.out());
+    return DONE;
   }
 }

@@ -1,14 +1,12 @@
 package io.tallystick.queue.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.queue.settle.payment.Step;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,10 +23,6 @@ final class QueueChangeCommands {
         description = "The payments, by payer and reference.")
     List<String> payments;
 
-    Change(ProgramContext context) {
-      super(context);
-    }
-
     abstract Step step();
 
     @Override
@@ -37,18 +31,13 @@ final class QueueChangeCommands {
       List<PaymentName> names =
           PaymentTexts.typed(spec, () -> payments.stream().map(PaymentName::parse).toList());
       QueueDesk desk = new QueueDesk(ledger, context.clock());
-      ArrayNode answer = JsonNodeFactory.instance.arrayNode();
+      List<Entry> changed = new ArrayList<>();
       for (PaymentName name : names) {
         Entry entry = desk.change(name, step, who());
-        if (connection.isJson()) {
-          answer.add(EntryView.json(entry));
-        } else {
-          print(EntryView.line(entry));
-        }
+        print(EntryView.line(entry));
+        changed.add(entry);
       }
-      if (connection.isJson()) {
-        print(answer);
-      }
+      printJson(EntryView.of(changed));
       return DONE;
     }
   }
@@ -64,10 +53,6 @@ final class QueueChangeCommands {
         description = "urgent, high or normal.")
     String priority;
 
-    SetPriority(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step() {
       return PaymentTexts.typed(spec, () -> Step.to(PaymentTexts.priority(priority)));
@@ -78,10 +63,6 @@ final class QueueChangeCommands {
       description = "Hold payments until they are released.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
   static final class Hold extends Change {
-    Hold(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step() {
       return Step.HOLD;
@@ -92,10 +73,6 @@ final class QueueChangeCommands {
       description = "Release held payments for settlement.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
   static final class Release extends Change {
-    Release(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step() {
       return Step.RELEASE;
@@ -106,10 +83,6 @@ final class QueueChangeCommands {
       description = "Cancel payments that have not settled. This cannot be undone.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
   static final class Cancel extends Change {
-    Cancel(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     Step step() {
       return Step.CANCEL;

@@ -2,7 +2,6 @@ package io.tallystick.queue.cli;
 
 import static io.tallystick.options.grammar.Grammar.Task.task;
 import static io.tallystick.options.grammar.Noun.noun;
-import static io.tallystick.options.grammar.Verb.verb;
 
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
@@ -24,9 +23,9 @@ public final class QueueCommandLine {
     Grammar.Task solver =
         task(
             "Study a file, without a server",
-            verb("generate", GenerateCommand::new),
-            verb("solve", SolveCommand::new),
-            verb("chart", ChartCommand::new).optionAlias("--output", "--out"));
+            context.verb("generate", GenerateCommand::new),
+            context.verb("solve", SolveCommand::new),
+            context.verb("chart", ChartCommand::new).optionAlias("--output", "--out"));
     Grammar grammar =
         new Grammar(
             "tallystick queue",
@@ -53,27 +52,27 @@ public final class QueueCommandLine {
     return List.of(
         task(
             "Queue payments",
-            verb("submit", () -> new QueueSubmitCommand(context)),
-            verb("import", () -> new QueueLoadCommand(context)).alias(prefix + "load"),
-            verb("list", () -> new QueueListCommand(context))),
+            context.verb("submit", QueueSubmitCommand::new),
+            context.verb("import", QueueLoadCommand::new).alias(prefix + "load"),
+            context.verb("list", QueueListCommand::new)),
         task(
             "Change payments",
-            verb("update", () -> new QueueChangeCommands.SetPriority(context))
+            context
+                .verb("update", QueueChangeCommands.SetPriority::new)
                 .alias(prefix + "priority")
                 .optionAlias("--to", "--priority"),
-            verb("hold", () -> new QueueChangeCommands.Hold(context)),
-            verb("release", () -> new QueueChangeCommands.Release(context)),
-            verb("cancel", () -> new QueueChangeCommands.Cancel(context))),
+            context.verb("hold", QueueChangeCommands.Hold::new),
+            context.verb("release", QueueChangeCommands.Release::new),
+            context.verb("cancel", QueueChangeCommands.Cancel::new)),
         task(
             "Fund",
-            verb("pay-in", () -> new QueueMoneyCommands.PayIn(context)),
-            verb("pay-out", () -> new QueueMoneyCommands.PayOut(context)),
-            verb("reconcile", () -> new QueueReconcileCommand(context))),
+            context.verb("pay-in", QueueMoneyCommands.PayIn::new),
+            context.verb("pay-out", QueueMoneyCommands.PayOut::new),
+            context.verb("reconcile", QueueReconcileCommand::new)),
         task(
             "Settle",
-            verb("run", () -> new QueueRunCommand(context)),
-            verb("serve", () -> new QueueServeCommand(context)),
-            verb("report", () -> new QueueReportCommand(context))
-                .optionAlias("--output", "--out")));
+            context.verb("run", QueueRunCommand::new),
+            context.verb("serve", QueueServeCommand::new),
+            context.verb("report", QueueReportCommand::new).optionAlias("--output", "--out")));
   }
 }

@@ -1,9 +1,6 @@
 package io.tallystick.queue.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.QueueGate;
@@ -11,8 +8,7 @@ import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,49 +30,38 @@ final class QueueListCommand extends LedgerCommand {
   @Option(names = "--bank", paramLabel = "B", description = "Only payments from or to this bank.")
   String bank;
 
-  QueueListCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   protected int run(Ledger ledger) {
     QueueDesk desk = new QueueDesk(ledger, context.clock());
-    String code = currency == null ? null : currency(currency);
-    List<Entry> entries =
+    Predicate<String> isShown = currency == null ? any -> true : currency(currency)::equals;
+    List<Entry> named =
         payments.isEmpty()
             ? desk.open()
             : PaymentTexts.typed(spec, () -> payments.stream().map(PaymentName::parse).toList())
                 .stream()
                 .map(desk::payment)
                 .toList();
-    entries =
-        entries.stream()
-            .filter(entry -> code == null || entry.payment().currency().equals(code))
+    List<Entry> entries =
+        named.stream()
+            .filter(entry -> isShown.test(entry.payment().currency()))
             .filter(entry -> bank == null || isOf(entry, bank.toUpperCase(Locale.ROOT)))
             .toList();
-    if (connection.isJson()) {
-      ArrayNode answer = JsonNodeFactory.instance.arrayNode();
-      entries.forEach(entry -> answer.add(EntryView.json(entry)));
-      print(answer);
-    } else if (entries.isEmpty()) {
-      print("no payment waits");
-    } else {
-      EntryView.table(entries).print(context.out());
-      Set<String> payers =
-          entries.stream()
-              .filter(entry -> !entry.state().isLast())
-              .map(entry -> entry.payment().name().payer())
-              .collect(Collectors.toSet());
+    print(EntryView.of(entries), "no payment waits");
+    if (!isJson() && !entries.isEmpty()) {
       new QueueGate(ledger)
           .stopped()
           .forEach(
               (payer, reason) -> {
-                if (payers.contains(payer)) {
+                if (entries.stream().anyMatch(entry -> isOpenOf(entry, payer))) {
                   print(payer + ' ' + reason.text() + ", so its payments wait");
                 }
               });
     }
     return DONE;
+  }
+
+  private static boolean isOpenOf(Entry entry, String payer) {
+    return !entry.state().isLast() && entry.payment().name().payer().equals(payer);
   }
 
   private static boolean isOf(Entry entry, String name) {

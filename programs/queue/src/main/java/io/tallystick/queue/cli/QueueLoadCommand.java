@@ -1,11 +1,7 @@
 package io.tallystick.queue.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.QueueRuns;
@@ -36,9 +32,7 @@ final class QueueLoadCommand extends LedgerCommand {
   @Mixin final SolverOptions solver = new SolverOptions();
   @Mixin final ReadingOption form = new ReadingOption();
 
-  QueueLoadCommand(ProgramContext context) {
-    super(context);
-  }
+  private record Answer(int entered, List<?> runs) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
@@ -47,15 +41,9 @@ final class QueueLoadCommand extends LedgerCommand {
     QueueRuns runs = new QueueRuns(ledger, solver.choice(), context.clock());
     List<RunFigures> figures = new ArrayList<>();
     runs.run(payments.stream().map(Payment::currency).distinct().sorted().toList(), figures::add);
-    if (connection.isJson()) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode().put("entered", payments.size());
-      ArrayNode all = answer.putArray("runs");
-      figures.forEach(run -> all.add(run.toJson()));
-      print(answer);
-    } else {
-      print(payments.size() + " payments entered");
-      figures.forEach(run -> RunView.lines(run).forEach(this::print));
-    }
+    printJson(new Answer(payments.size(), figures.stream().map(RunFigures::toJson).toList()));
+    print(payments.size() + " payments entered");
+    figures.forEach(run -> RunView.lines(run).forEach(this::print));
     return DONE;
   }
 }

@@ -3,7 +3,6 @@ package io.tallystick.queue.cli;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -22,10 +21,6 @@ final class QueueMoneyCommands {
     @Parameters(index = "0", paramLabel = "BANK", description = "The bank's short name.")
     String bank;
 
-    Move(ProgramContext context) {
-      super(context);
-    }
-
     abstract PaymentOutcome move(QueueFunding funding, QueueFunding.Money money);
 
     @Override
@@ -36,7 +31,7 @@ final class QueueMoneyCommands {
           PaymentTexts.typed(spec, () -> new PaymentName(bank.toUpperCase(Locale.ROOT), reference));
       PaymentOutcome outcome =
           move(new QueueFunding(ledger), new QueueFunding.Money(name, code, minorUnits));
-      print(PaymentReport.of(outcome), Money.format(minorUnits, code) + ' ' + code);
+      print(PaymentReport.of(outcome), Money.named(minorUnits, code));
       return exitCode(outcome);
     }
 
@@ -53,10 +48,6 @@ final class QueueMoneyCommands {
   static final class PayIn extends Move {
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    PayIn(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentOutcome move(QueueFunding funding, QueueFunding.Money money) {
       return funding.payIn(money, who());
@@ -72,10 +63,6 @@ final class QueueMoneyCommands {
       description = "Pay out a bank's balance in the queue.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 50 --reference out-1"})
   static final class PayOut extends Move {
-    PayOut(ProgramContext context) {
-      super(context);
-    }
-
     @Override
     PaymentOutcome move(QueueFunding funding, QueueFunding.Money money) {
       return funding.payOut(money, who());

@@ -4,7 +4,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueReport;
 import java.io.IOException;
@@ -46,10 +45,6 @@ final class QueueReportCommand extends LedgerCommand {
       description = "The page to write (default: ${DEFAULT-VALUE}).")
   Path output;
 
-  QueueReportCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   protected int run(Ledger ledger) throws IOException {
     String code = currency(currency);
@@ -63,8 +58,8 @@ final class QueueReportCommand extends LedgerCommand {
       throw TallystickException.of(
           ErrorKind.NOT_FOUND, NO_PAYMENTS, "no payment was entered in " + code + " on " + date);
     }
-    if (connection.isJson()) {
-      print(report.toJson());
+    if (isJson()) {
+      printJson(report.toJson());
     } else {
       Files.writeString(output, report.html(amount -> Money.format(amount, code)));
       print("The report is " + output + ".");

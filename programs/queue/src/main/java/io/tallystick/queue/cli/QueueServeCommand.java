@@ -4,7 +4,6 @@ import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PolicyWatch;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.ledger.Ledger;
@@ -50,21 +49,15 @@ final class QueueServeCommand extends LedgerCommand {
 
   @Mixin final SolverOptions solver = new SolverOptions();
 
-  QueueServeCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   protected int run(Ledger ledger) throws InterruptedException {
-    if (everySeconds < 1) {
-      throw usage("--every takes 1 second or more");
-    }
+    require(everySeconds >= 1, "--every takes 1 second or more");
     QueueRuns runs = new QueueRuns(ledger, solver.choice(), context.clock());
     QueueRounds rounds =
         new QueueRounds(
             ledger, runs, context.clock(), new When(Duration.ofSeconds(everySeconds), risen()));
-    ServerLog log = new ServerLog(context, "queue", connection.isJson());
-    if (!connection.isJson()) {
+    ServerLog log = new ServerLog(context, "queue", isJson());
+    if (!isJson()) {
       log.log("a run every " + everySeconds + " s", log.event("started"));
     }
     try (Scheduler tasks = context.schedulers().create(2, log::failure)) {

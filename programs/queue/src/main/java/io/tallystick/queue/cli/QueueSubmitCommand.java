@@ -1,12 +1,12 @@
 package io.tallystick.queue.cli;
 
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.PaymentName;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,10 +61,6 @@ final class QueueSubmitCommand extends LedgerCommand {
       description = "Latest settlement; the payment expires afterwards.")
   String notAfter;
 
-  QueueSubmitCommand(ProgramContext context) {
-    super(context);
-  }
-
   @Override
   protected int run(Ledger ledger) {
     String code = currency(currency);
@@ -81,11 +77,8 @@ final class QueueSubmitCommand extends LedgerCommand {
                     PaymentTexts.priority(priority),
                     PaymentTexts.times(notBefore, notAfter)));
     Entry entry = new QueueDesk(ledger, context.clock()).enter(payment);
-    if (connection.isJson()) {
-      print(EntryView.json(entry));
-    } else {
-      print(EntryView.line(entry));
-    }
+    printJson(EntryView.of(List.of(entry)).single());
+    print(EntryView.line(entry));
     return DONE;
   }
 }

@@ -5,22 +5,15 @@ import io.tallystick.queue.Mode;
 import io.tallystick.queue.Settings;
 import io.tallystick.queue.file.Results;
 import io.tallystick.queue.file.Scenario;
-import io.tallystick.queue.file.ScenarioReader;
 import io.tallystick.queue.payments.Order;
 import io.tallystick.queue.sat.CpSat;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code queue solve}. */
 @Command(
@@ -40,12 +33,6 @@ final class SolveCommand extends SolverCommand {
   private static final long MS_PER_SECOND = 1_000;
   private static final int SECONDS_MAX = 3_600;
   private static final long SEED = 32;
-
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Show this help.")
-  boolean help;
 
   @Parameters(paramLabel = "FILE.json", description = "Scenarios: see docs/reference/fx-files.md.")
   Path file;
@@ -76,30 +63,23 @@ final class SolveCommand extends SolverCommand {
   @Option(names = "--json", description = "Print JSON.")
   boolean json;
 
-  @Spec CommandSpec spec;
-
   @Override
   public Integer call() throws IOException {
     if (timeLimitSeconds != null && (timeLimitSeconds < 1 || timeLimitSeconds > SECONDS_MAX)) {
-      throw new ParameterException(
-          spec.commandLine(), "--time-limit takes 1 to " + SECONDS_MAX + " seconds");
+      throw usage("--time-limit takes 1 to " + SECONDS_MAX + " seconds");
     }
-    List<Scenario> scenarios;
-    try (InputStream in = Files.newInputStream(file)) {
-      scenarios = ScenarioReader.read(in);
-    }
-    PrintWriter out = spec.commandLine().getOut();
+    List<Scenario> scenarios = read(file);
     LiquiditySaving saving = new LiquiditySaving(settings(), solver(), System::nanoTime);
     Results results = new Results();
     for (Scenario scenario : scenarios) {
       results.add(scenario, saving.settle(scenario.queue()));
     }
     if (json) {
-      out.println(results.toJson().toPrettyString());
+      printJson(results.toJson());
     } else {
-      ResultText.print(results, out);
+      ResultText.print(results, context.out());
     }
-    return 0;
+    return DONE;
   }
 
   private Settings settings() {
@@ -114,8 +94,8 @@ final class SolveCommand extends SolverCommand {
     }
     Optional<CpSat> solver = CpSat.load();
     if (solver.isEmpty() && mode == Mode.LARGE) {
-      spec.commandLine()
-          .getErr()
+      context
+          .err()
           .println("tallystick: OR-Tools has no library for this platform: going on without it");
     }
     return solver;

@@ -6,10 +6,30 @@ import io.tallystick.base.TerminalText;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.options.grammar.FailureReport;
-import java.util.concurrent.Callable;
+import io.tallystick.program.cli.ProgramCommand;
+import io.tallystick.queue.file.Scenario;
+import io.tallystick.queue.file.ScenarioReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Option;
 
 /** A command that works on files, without a server. */
-abstract class SolverCommand implements Callable<Integer>, FailureReport {
+abstract class SolverCommand extends ProgramCommand implements FailureReport {
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  boolean help;
+
+  static List<Scenario> read(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return ScenarioReader.read(in);
+    }
+  }
+
   /** These messages have one line, so a line break in one comes from the input. */
   @Override
   public final String text(Failure failure) {
