@@ -8,7 +8,8 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.fx.history.History;
-import io.tallystick.fx.history.Snapshot;
+import io.tallystick.fx.history.HistorySource;
+import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.program.ledger.Ledger;
@@ -66,14 +67,12 @@ class TwoPeopleTest {
   private void aSnapshotSavesReadingTheLedger() {
     try (LedgerClient client = desk.client(desk.anna)) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
-      Snapshot snapshot = new Snapshot(folder.resolve("snapshot"), 0);
+      HistorySource snapshot = new HistorySource(folder.resolve("snapshot"), SharedTail.none(), 0);
       Supplier<TradeBook> books = () -> new TradeBook(null);
-      History all = snapshot.read(ledger, books);
-      all.catchUp();
+      History all = new History(ledger, snapshot, books);
       assertThat(all.taken()).as("the desk's steps and tables").isGreaterThan(5);
-      assertThat(snapshot.write(all)).isTrue();
-      History saved = snapshot.read(ledger, books);
-      saved.catchUp();
+      assertThat(all.save()).isTrue();
+      History saved = new History(ledger, snapshot, books);
       assertThat(saved.taken()).isZero();
       assertThat(saved.turns().last()).isEqualTo(all.turns().last());
     }

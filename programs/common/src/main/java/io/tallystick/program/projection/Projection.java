@@ -3,9 +3,12 @@ package io.tallystick.program.projection;
 import io.tallystick.base.Checks;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.SnapshotFile.Restored;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,11 +44,16 @@ public final class Projection<S extends Projection.State> {
     /** Applies the next transfer. It must depend on nothing but the state and the transfer. */
     void apply(Settled transfer);
 
-    /** Writes all that {@link Definition#read} requires to continue. */
+    /** Writes all that {@link Definition#read} requires to continue, to an output stream. */
     void write(DataOutput out) throws IOException;
 
     /** Drops what is old at a time, in nanoseconds since 1970. Called before each snapshot. */
     default void shorten(long cursorNs) {}
+
+    /** Whether a snapshot pays, given the number of transfers that were read since the last. */
+    default boolean isSnapshotDue(long unsaved) {
+      return unsaved >= SAVED_AFTER;
+    }
 
     /**
      * Whether a transfer has concerned something that was dropped. The state is then discarded, and
@@ -68,14 +76,29 @@ public final class Projection<S extends Projection.State> {
 
     S empty();
 
+    /** Reads what {@link State#write} wrote, from an input stream. */
     S read(DataInput in) throws IOException;
+
+    /** The state from which a process starts. Override it if the file is not the only source. */
+    default Optional<Restored<S>> restore(SnapshotFile file) {
+      return file.read(this::read);
+    }
   }
 
   /** Reads nothing yet. */
   public Projection(Ledger ledger, Definition<S> definition) {
+    this(ledger, definition, SnapshotFile.inFolderOf(ledger, definition.name()));
+  }
+
+  /** The same with a snapshot outside the ledger's {@linkplain Ledger#snapshotFolder folder}. */
+  public Projection(Ledger ledger, Definition<S> definition, Path snapshot) {
+    this(ledger, definition, new SnapshotFile(ledger, definition.name(), Optional.of(snapshot)));
+  }
+
+  private Projection(Ledger ledger, Definition<S> definition, SnapshotFile snapshots) {
     this.ledger = ledger;
     this.definition = definition;
-    this.snapshots = SnapshotFile.inFolderOf(ledger, definition.name());
+    this.snapshots = snapshots;
   }
 
   /** Applies everything that has settled. The first call also renews an outdated snapshot. */
@@ -103,6 +126,17 @@ public final class Projection<S extends Projection.State> {
     return state.orElseThrow();
   }
 
+  /**
+   * Applies the transfers that one request of this process has created, without reading them back.
+   * Nothing settles between the rows of a request, so only the time before the first one is read.
+   */
+  public void append(List<Settled> created) {
+    if (!created.isEmpty()) {
+      catchUp(created.get(0).timestampNs() - 1);
+      created.forEach(this::apply);
+    }
+  }
+
   private void read(long toNs) {
     if (toNs > cursorNs) {
       Feed.Progress progress = definition.feed().read(ledger, cursorNs + 1, toNs, this::apply);
@@ -126,23 +160,24 @@ public final class Projection<S extends Projection.State> {
    * with the state, so a server calls it every few minutes, not after every read.
    */
   public void saveIfDue() {
-    if (unsaved >= SAVED_AFTER) {
+    if (state.filter(current -> current.isSnapshotDue(unsaved)).isPresent()) {
       save();
     }
   }
 
-  private void save() {
+  /** Shortens the state, and returns whether its snapshot was written. */
+  public boolean save() {
     unsaved = 0;
     S current = state.orElseThrow();
     current.shorten(cursorNs);
-    snapshots.write(cursorNs, current::write);
+    return snapshots.write(cursorNs, current::write);
   }
 
   private S restore(long toNs) {
-    Optional<SnapshotFile.Restored<S>> snapshot =
-        snapshots.read(definition::read).filter(found -> found.cursorNs() <= toNs);
+    Optional<Restored<S>> snapshot =
+        definition.restore(snapshots).filter(found -> found.cursorNs() <= toNs);
     snapshot.ifPresent(found -> cursorNs = found.cursorNs());
-    return snapshot.map(SnapshotFile.Restored::state).orElseGet(definition::empty);
+    return snapshot.map(Restored::state).orElseGet(definition::empty);
   }
 
   private void apply(Settled transfer) {

@@ -56,7 +56,7 @@ public final class SnapshotFile {
   }
 
   @FunctionalInterface
-  public interface Content {
+  interface Content {
     void write(DataOutputStream out) throws IOException;
   }
 
@@ -64,7 +64,7 @@ public final class SnapshotFile {
    * @param name see {@link Projection.Definition#name}
    * @param file empty if no snapshot is kept
    */
-  public SnapshotFile(Ledger ledger, String name, Optional<Path> file) {
+  SnapshotFile(Ledger ledger, String name, Optional<Path> file) {
     this.ledger = ledger;
     this.name = name;
     this.file = file;
@@ -124,7 +124,7 @@ public final class SnapshotFile {
    *
    * @return whether it was written
    */
-  public boolean write(long cursorNs, Content state) {
+  boolean write(long cursorNs, Content state) {
     if (file.isEmpty()) {
       return false;
     }

@@ -13,6 +13,7 @@ import io.tallystick.fx.fix.FixGateway;
 import io.tallystick.fx.fix.FixSettings;
 import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.WaitingView;
@@ -118,7 +119,7 @@ final class ServeCommand extends LedgerCommand {
   }
 
   private Desk desk(Ledger ledger, DeskRules rules) {
-    return Desk.open(ledger, rules, place.snapshot(), context.clock()).sharing(tail);
+    return Desk.open(ledger, rules, new HistorySource(place.snapshot(), tail), context.clock());
   }
 
   @Override

@@ -12,10 +12,10 @@ import io.tallystick.fx.funding.DeskPayments;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.funding.PaymentResult;
 import io.tallystick.fx.history.History;
+import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.PastDays.Stretch;
 import io.tallystick.fx.history.PastTrades;
 import io.tallystick.fx.history.SharedTail;
-import io.tallystick.fx.history.Snapshot;
 import io.tallystick.fx.history.Steps;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.load.HolidayTable;
@@ -59,22 +59,11 @@ import java.util.stream.Stream;
  * so it is safe to kill and restart, and several desks may work on one ledger. Not thread-safe.
  */
 public final class Desk {
-  /** Fewest transfers between two snapshots. Large snapshots are written less often. */
-  private static final long UNSAVED_MIN = 10_000;
-
-  /** A command writes a snapshot once its unsaved transfers exceed this fraction of the trades. */
-  private static final int UNSAVED_FRACTION = 4;
-
-  /**
-   * Most trades of closed value dates in memory, counting each side: about 15 MB. Older ones are
-   * read from the ledger.
-   */
-  private static final int PAST_TRADES_MAX = 50_000;
 
   private final Ledger ledger;
   private final DeskRules rules;
   private final InstantSource clock;
-  private final Snapshot snapshot;
+
   private final History history;
   private final PastTrades past;
   private final TradeDesk trades;
@@ -87,16 +76,15 @@ public final class Desk {
   private final DayClosing closing;
   private final DefaultProcedure defaults;
   private final PositionReader balances;
-  private long saved;
 
-  private Desk(Ledger ledger, DeskRules rules, Snapshot snapshot, InstantSource clock) {
+  private Desk(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
     this.ledger = ledger;
     this.rules = rules;
     this.clock = clock;
     CaptureChecks checks =
         new CaptureChecks(rules.scales(), new ValueDates(rules.calendars()), rules.cutOffs());
-    this.snapshot = snapshot;
-    this.history = snapshot.read(ledger, () -> new TradeBook(checks));
+
+    this.history = new History(ledger, source, () -> new TradeBook(checks));
     this.past = new PastTrades(ledger, history, () -> new TradeBook(checks));
     Steps steps = new Steps(history, rules.versions());
     this.trades =
@@ -130,22 +118,18 @@ public final class Desk {
    * @param snapshot file that spares reading the whole history; it can be lost without harm
    */
   public static Desk open(Ledger ledger, DeskRules rules, Path snapshot, InstantSource clock) {
-    return open(ledger, rules, new Snapshot(snapshot, PAST_TRADES_MAX), clock);
+    return open(ledger, rules, new HistorySource(snapshot, SharedTail.none()), clock);
   }
 
-  static Desk open(Ledger ledger, DeskRules rules, Snapshot snapshot, InstantSource clock) {
+  /** The same for one of several desks in a process. */
+  public static Desk open(
+      Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
     ledger.open(
         Accounts.drafts(rules.tables().members().keySet(), rules.tables().instalments().keySet()));
-    Desk desk = new Desk(ledger, rules, snapshot, clock);
+    Desk desk = new Desk(ledger, rules, source, clock);
     desk.catchUp();
     desk.saveForNextCommand();
     return desk;
-  }
-
-  /** Passes transfers to and from the desks that share a tail; they must use the same ledger. */
-  public Desk sharing(SharedTail tail) {
-    history.share(tail);
-    return this;
   }
 
   /** Reads other desks' transfers, and expires trades past their matching cut-off. */
@@ -159,10 +143,7 @@ public final class Desk {
       // The desk that loads new tables must not apply their tolerance before they are in force.
       trades.matchWithinTolerance(now());
     }
-    if (snapshot.copy(ledger, history)) {
-      saved = history.taken();
-    }
-    saveAfter(UNSAVED_MIN + book().size());
+    history.copyIfDue();
   }
 
   /**
@@ -175,13 +156,7 @@ public final class Desk {
 
   /** Writes the snapshot if the next command would otherwise read many transfers again. */
   public void saveForNextCommand() {
-    saveAfter(Math.max(UNSAVED_MIN, book().size() / UNSAVED_FRACTION));
-  }
-
-  private void saveAfter(long transfers) {
-    if (history.taken() - saved >= transfers) {
-      save();
-    }
+    history.saveIfDue();
   }
 
   /**
@@ -190,8 +165,7 @@ public final class Desk {
    * @return whether it was written; the desk also works without it
    */
   public boolean save() {
-    saved = history.taken();
-    return snapshot.write(history);
+    return history.save();
   }
 
   /** Parses rows of trades. Trades captured before keep their original value dates. */

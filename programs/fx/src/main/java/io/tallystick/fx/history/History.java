@@ -2,201 +2,177 @@ package io.tallystick.fx.history;
 
 import io.tallystick.base.Checks;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.history.SnapshotCopies.Copy;
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.ledger.EndNumber;
-import io.tallystick.fx.ledger.TableVersions;
-import io.tallystick.fx.ledger.TradeRows;
-import io.tallystick.fx.trade.SharedValues;
-import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
-import io.tallystick.fx.trade.TradeId;
-import io.tallystick.fx.trade.TradeReference;
-import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
 import io.tallystick.program.projection.SnapshotFile;
+import io.tallystick.program.projection.SnapshotFile.Restored;
+import java.io.ByteArrayInputStream;
+import java.io.DataInput;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
- * The desk's state, replayed from its transfers: its own as soon as they settle, other desks' on
- * {@link #catchUp}. It reads only the account {@code turn}, which records every trade, step and
- * table. Replaying a transfer twice has no effect. Not thread-safe.
+ * The desk's state, as a {@link Projection} of the account {@code turn}, which records every trade,
+ * step and table. It has the desk's own transfers as soon as they settle, and those of other desks
+ * after {@link #catchUp}. Not thread-safe.
  */
 public final class History {
+  /** Fewest transfers between two copies on the ledger; reading them takes half a second. */
+  private static final long COPIED_AFTER = 20_000;
+
   private final Ledger ledger;
-  private final SnapshotFile file;
-  private final TradeBook book;
-  private final Turns turns;
-  private final PastDays past;
-  private final SharedValues values = new SharedValues();
-  private SharedTail tail = SharedTail.none();
-  private LastRead readTo;
-  private LastCopy lastCopy;
-  private long taken;
+  private final SharedTail tail;
+  private final SnapshotCopies copies;
+  private final Projection<DeskState> projection;
+  private final DeskState state;
 
-  History(
-      Ledger ledger,
-      SnapshotFile file,
-      TradeBook book,
-      Turns turns,
-      PastDays past,
-      LastRead readTo,
-      LastCopy lastCopy) {
+  /**
+   * Reads the newest snapshot, and the transfers since.
+   *
+   * @param books creates empty books
+   */
+  public History(Ledger ledger, HistorySource source, Supplier<TradeBook> books) {
     this.ledger = ledger;
-    this.file = file;
-    this.book = book;
-    this.turns = turns;
-    this.past = past;
-    this.readTo = readTo;
-    this.lastCopy = lastCopy;
+    this.tail = source.tail();
+    this.copies = new SnapshotCopies(ledger);
+    this.projection =
+        new Projection<>(ledger, new Definition(source, books, copies), source.snapshot());
+    this.state = projection.catchUp();
   }
 
-  /** A history of which nothing has been read. */
-  static History begin(Ledger ledger, SnapshotFile file, TradeBook book, PastDays past) {
-    return new History(ledger, file, book, new Turns(), past, LastRead.NOTHING, LastCopy.NONE);
-  }
+  private record Definition(HistorySource source, Supplier<TradeBook> books, SnapshotCopies copies)
+      implements Projection.Definition<DeskState> {
+    @Override
+    public String name() {
+      return "desk-1";
+    }
 
-  /** Exchanges transfers with the other desks of this process from now on. */
-  public void share(SharedTail shared) {
-    tail = shared;
+    @Override
+    public Feed feed() {
+      return source.tail();
+    }
+
+    @Override
+    public DeskState empty() {
+      return new DeskState(books.get(), source);
+    }
+
+    @Override
+    public DeskState read(DataInput in) throws IOException {
+      return SnapshotText.read((InputStream) in, empty());
+    }
+
+    /**
+     * The heap may hold only one book, so an old file is dropped before the copy is read, and read
+     * again if the copy is damaged.
+     */
+    @Override
+    public Optional<Restored<DeskState>> restore(SnapshotFile file) {
+      return file.read(this::read)
+          .filter(own -> includesNewestCopy(own.state()))
+          .or(() -> copies.after(0).flatMap(copies::read).flatMap(this::restore))
+          .or(() -> file.read(this::read));
+    }
+
+    private boolean includesNewestCopy(DeskState own) {
+      Optional<Copy> copy = copies.after(own.lastCopy);
+      copy.ifPresent(newer -> own.copied(newer.number()));
+      return copy.isEmpty() || own.lastNs >= copy.get().sinceNs();
+    }
+
+    private Optional<Restored<DeskState>> restore(byte[] copy) {
+      try {
+        DeskState state = SnapshotText.read(new ByteArrayInputStream(copy), empty());
+        state.isAheadOfFile = true;
+        return Optional.of(new Restored<>(state.lastNs, state));
+      } catch (IOException unusable) {
+        return Optional.empty();
+      }
+    }
   }
 
   /** Reads the transfers since the last read. */
   public void catchUp() {
-    readUntil(Long.MAX_VALUE);
-  }
-
-  private void readUntil(long toNs) {
-    tail.following(readTo.timestampNs(), toNs).forEach(this::take);
-    ledger.transfersOf(Accounts.TURN, readTo.timestampNs() + 1, toNs, this::take);
+    projection.catchUp();
   }
 
   /**
-   * Submits rows, waits for the results and applies the rows that this request created. Earlier
-   * transfers of other desks are read first; nothing settles between the rows of one request.
+   * Submits rows, waits for the results and applies the rows that this request created. It takes
+   * one read, of what other desks have written before them.
    */
   public List<RowResult> submit(List<Posting> rows) {
-    return tail.inTurn(() -> submitAndTake(rows));
+    return tail.inTurn(
+        () -> {
+          List<RowResult> results = ledger.submit(rows).join();
+          projection.append(created(rows, results));
+          return results;
+        });
   }
 
-  private List<RowResult> submitAndTake(List<Posting> rows) {
-    List<RowResult> results = ledger.submit(rows).join();
+  private static List<Settled> created(List<Posting> rows, List<RowResult> results) {
     Checks.equal(results.size(), rows.size(), "results of a body");
-    boolean isFirst = true;
-    for (int row = 0; row < rows.size(); row++) {
-      RowResult result = results.get(row);
-      if (result.isCreated()) {
-        if (isFirst) {
-          readUntil(result.timestampNs() - 1);
-          isFirst = false;
-        }
-        Posting posting = rows.get(row);
-        Settled created = Settled.of(posting, ledger.publicId(posting.id()), result.timestampNs());
+    // The state uses no ids, and deriving a public one costs a digest.
+    return IntStream.range(0, rows.size())
+        .filter(at -> results.get(at).isCreated())
+        .mapToObj(at -> Settled.of(rows.get(at), PublicId.NONE, results.get(at).timestampNs()))
         // As in a read from the ledger: an approver's evidence is not part of the history.
-        if (Code.isOurs(created)) {
-          take(created);
-        }
-      }
-    }
-    return results;
+        .filter(Code::isOurs)
+        .toList();
   }
 
-  private void take(Settled settled) {
-    take(HistoryRow.of(settled, values));
-  }
-
-  private void take(HistoryRow row) {
-    Settled settled = row.transfer();
-    switch (settled.code()) {
-      case Code.REFERENCE -> book.amendments().add(TradeReference.read(settled.note()));
-      case Code.REQUEST ->
-          book.amendments()
-              .count(TradeRows.trades(settled.note()), TradeRows.requestNumber(settled.note()));
-      case Code.TRADE, Code.REPLACEMENT ->
-          takeTrade(row.trade().orElseThrow(), settled.timestampNs());
-      case Code.MATCH -> takeMatch(TradeRows.trades(settled.note()));
-      case Code.END -> takeEnd(settled.note(), EndNumber.state(settled.data().data32()));
-      case Code.TABLES -> turns.take(TableVersions.parse(settled.note()));
-      case Code.DEFAULT_ORDER, Code.DEFAULT_RECORD -> turns.defaults().take(settled.note());
-      case Code.TURN -> takeTurn(settled);
-      default -> Checks.that(Code.isOurs(settled), "the ledger gives the desk's transfers");
-    }
-    tail.add(readTo.timestampNs(), row);
-    readTo = new LastRead(settled.id(), settled.timestampNs());
-    lastCopy = lastCopy.withOneMore();
-    taken++;
-  }
-
-  private void takeTrade(Trade trade, long timestampNs) {
-    book.add(trade);
-    past.captured(trade.terms().valueDate(), timestampNs);
-  }
-
-  private void takeTurn(Settled turn) {
-    int closed = turns.closed().size();
-    turns.take(turn.data().data64(), turn.note());
-    if (turns.closed().size() > closed) {
-      past.forget(book, turns.closed(), turn.timestampNs());
-    }
-  }
-
-  private void takeMatch(List<TradeId> trades) {
-    // A single id belongs to a trade that ended without a match; its end follows.
-    if (trades.size() == 2) {
-      book.record(trades.get(0), trades.get(1));
-    }
-  }
-
-  private void takeEnd(String note, TradeState end) {
-    List<TradeId> trades = TradeRows.trades(note);
-    if (trades.size() == 2) {
-      book.end(trades.get(0), end, TradeRows.successors(note));
-    } else {
-      book.endAlone(trades.get(0), end, TradeRows.successors(note));
-    }
-  }
-
-  /** The trades. */
   public TradeBook book() {
-    return book;
+    return state.book;
   }
 
   /** Value dates whose trades are no longer in the book. */
   public PastDays past() {
-    return past;
+    return state.past;
   }
 
   /** The desk's steps. */
   public Turns turns() {
-    return turns;
-  }
-
-  /** Writes the present state, which the caller encodes, to the file. */
-  boolean save(SnapshotFile.Content state) {
-    return file.write(readTo.timestampNs(), state);
-  }
-
-  LastRead readTo() {
-    return readTo;
-  }
-
-  /** Whether it has read at least as far as a copy. */
-  boolean includes(SnapshotCopies.Copy copy) {
-    return readTo.timestampNs() >= copy.sinceNs();
-  }
-
-  LastCopy lastCopy() {
-    return lastCopy;
-  }
-
-  void copied(LastCopy copy) {
-    lastCopy = copy;
+    return state.turns;
   }
 
   /** Number of transfers applied by this instance. */
   public long taken() {
-    return taken;
+    return state.taken;
+  }
+
+  /** Returns whether the snapshot was written; a failure only slows the next start. */
+  public boolean save() {
+    return projection.save();
+  }
+
+  /** Writes the snapshot if the next command would otherwise read many transfers again. */
+  public void saveIfDue() {
+    projection.saveIfDue();
+  }
+
+  /**
+   * Copies the snapshot to the ledger, and writes its file, if the last copy is long ago. A large
+   * state is copied less often, so that copies stay a small part of the ledger.
+   */
+  public void copyIfDue() {
+    if (state.transfersSinceCopy >= COPIED_AFTER + state.book.size()) {
+      int last = state.lastCopy;
+      state.copied(last + 1);
+      if (!copies.add(last + 1, SnapshotText.bytes(state))) {
+        // Refused, as while an account is closed: the history remains readable without a copy.
+        state.copied(last);
+      }
+      save();
+    }
   }
 }

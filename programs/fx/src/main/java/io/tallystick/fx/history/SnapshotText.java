@@ -1,35 +1,41 @@
 package io.tallystick.fx.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.tallystick.base.Checks;
 import io.tallystick.fx.history.PastDays.Stretch;
 import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.trade.ChangeState;
-import io.tallystick.fx.trade.SharedValues;
-import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeNote;
 import io.tallystick.fx.trade.TradeReference;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PublicId;
-import io.tallystick.program.projection.SnapshotFile;
 import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.time.LocalDate;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /**
- * Text form of the desk's state:
+ * The desk's state as text, compressed with gzip:
  *
  * <pre>
  * fx-snapshot 2
- * read ID TIMESTAMP_NS
+ * read ID TIMESTAMP_NS                     of the last transfer; the id is not used
  * copy NUMBER TRANSFERS                    the newest on the ledger, and transfers read since
  * turn LAST LAST_OF_LIMITS
  * tables limits=ID members=ID  versions in force, if the ledger names them
@@ -52,16 +58,41 @@ final class SnapshotText {
   private static final String REFERENCE = "reference";
   private static final String DEFAULT = "default";
   private static final int WORDS_OF_TRADE = 4;
+  private static final int BUFFER_BYTES = 65_536;
 
   private SnapshotText() {}
 
-  static void write(History history, Writer out) throws IOException {
-    LastRead readTo = history.readTo();
-    Turns turns = history.turns();
+  /** The default level takes three times as long, during which the desk pauses. */
+  private static final class FastGzip extends GZIPOutputStream {
+    FastGzip(OutputStream out) throws IOException {
+      super(out, BUFFER_BYTES);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
+  }
+
+  static byte[] bytes(DeskState state) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try {
+      write(state, bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Closes the stream. */
+  static void write(DeskState state, OutputStream out) throws IOException {
+    try (Writer lines = new BufferedWriter(new OutputStreamWriter(new FastGzip(out), UTF_8))) {
+      writeLines(state, lines);
+    }
+  }
+
+  private static void writeLines(DeskState state, Writer out) throws IOException {
+    Turns turns = state.turns;
     out.write(HEAD + '\n');
-    out.write("read " + readTo.transfer() + ' ' + readTo.timestampNs() + '\n');
-    LastCopy copy = history.lastCopy();
-    out.write("copy " + copy.number() + ' ' + copy.transfersSince() + '\n');
+    out.write("read " + PublicId.NONE + ' ' + state.lastNs + '\n');
+
+    out.write("copy " + state.lastCopy + ' ' + state.transfersSinceCopy + '\n');
     out.write("turn " + turns.last() + ' ' + turns.lastOfLimits() + '\n');
     if (!turns.tables().isEmpty()) {
       out.write(TABLES + ' ' + turns.tables() + '\n');
@@ -75,16 +106,16 @@ final class SnapshotText {
     for (String note : turns.defaults().notes()) {
       out.write(DEFAULT + ' ' + note + '\n');
     }
-    for (Map.Entry<LocalDate, Long> day : history.past().firstNs().entrySet()) {
+    for (Map.Entry<LocalDate, Long> day : state.past.firstNs().entrySet()) {
       out.write("first " + day.getKey() + ' ' + day.getValue() + '\n');
     }
-    for (Map.Entry<LocalDate, Stretch> day : history.past().all().entrySet()) {
+    for (Map.Entry<LocalDate, Stretch> day : state.past.all().entrySet()) {
       Stretch stretch = day.getValue();
       out.write(
           "past %s %d %d %d\n"
               .formatted(day.getKey(), stretch.fromNs(), stretch.toNs(), stretch.trades()));
     }
-    Iterator<TradeView> trades = history.book().trades().iterator();
+    Iterator<TradeView> trades = state.book.trades().iterator();
     while (trades.hasNext()) {
       TradeView view = trades.next();
       String match = view.match().map(TradeId::toString).orElse(NONE);
@@ -95,35 +126,45 @@ final class SnapshotText {
       }
       out.write("trade " + view.state() + ' ' + match + ' ' + TradeNote.write(view.trade()) + '\n');
     }
-    for (TradeReference reference : history.book().amendments().references()) {
+    for (TradeReference reference : state.book.amendments().references()) {
       out.write(REFERENCE + ' ' + reference.note() + '\n');
     }
     out.write(LAST + '\n');
   }
 
-  static History read(
-      BufferedReader lines, Ledger ledger, SnapshotFile file, TradeBook book, PastDays past)
-      throws IOException {
+  /** Fills an empty state, and leaves the stream open. */
+  static DeskState read(InputStream in, DeskState state) throws IOException {
+    try {
+      readLines(
+          new BufferedReader(new InputStreamReader(new GZIPInputStream(in, BUFFER_BYTES), UTF_8)),
+          state);
+      return state;
+    } catch (RuntimeException unknown) {
+      // Such as the text of a later release. The state can be rebuilt from the ledger.
+      throw new IOException(unknown);
+    }
+  }
+
+  private static void readLines(BufferedReader lines, DeskState state) throws IOException {
     Checks.that(HEAD.equals(lines.readLine()), "the file is a snapshot of the desk");
-    Turns turns = new Turns();
-    SharedValues values = new SharedValues();
-    LastRead readTo = LastRead.NOTHING;
-    LastCopy lastCopy = LastCopy.NONE;
+    Turns turns = state.turns;
     ChangeState change = ChangeState.NONE;
     String line = lines.readLine();
     while (!LAST.equals(line)) {
       Checks.that(line != null, "a snapshot has an end");
       String[] words = line.split(" ", WORDS_OF_TRADE);
       switch (words[0]) {
-        case "read" -> readTo = new LastRead(id(words[1]), Long.parseLong(words[2]));
-        case "copy" ->
-            lastCopy = new LastCopy(Integer.parseInt(words[1]), Long.parseLong(words[2]));
+        case "read" -> state.lastNs = Long.parseLong(words[2]);
+        case "copy" -> {
+          state.lastCopy = Integer.parseInt(words[1]);
+          state.transfersSinceCopy = Long.parseLong(words[2]);
+        }
         case "turn" -> turns.restore(Long.parseLong(words[1]), Long.parseLong(words[2]));
         case TABLES -> turns.take(TableVersions.parse(line.substring(TABLES.length() + 1)));
         case "day" -> turns.restoreDay(LocalDate.parse(words[1]), words[2].equals(OPEN));
         case DEFAULT -> turns.defaults().take(line.substring(DEFAULT.length() + 1));
-        case "first" -> past.captured(LocalDate.parse(words[1]), Long.parseLong(words[2]));
-        case "past" -> past.restore(LocalDate.parse(words[1]), stretch(words[2], words[3]));
+        case "first" -> state.past.captured(LocalDate.parse(words[1]), Long.parseLong(words[2]));
+        case "past" -> state.past.restore(LocalDate.parse(words[1]), stretch(words[2], words[3]));
         case "change" ->
             change =
                 new ChangeState(
@@ -131,22 +172,24 @@ final class SnapshotText {
                     trade(words[2]),
                     Integer.parseInt(words[3]));
         case "trade" -> {
-          book.restore(
-              TradeNote.read(words[3], values),
+          state.book.restore(
+              TradeNote.read(words[3], state.values),
               TradeState.valueOf(words[1]),
               trade(words[2]).orElse(null),
               change);
           change = ChangeState.NONE;
         }
         case REFERENCE ->
-            book.amendments().restore(TradeReference.read(line.substring(REFERENCE.length() + 1)));
+            state
+                .book
+                .amendments()
+                .restore(TradeReference.read(line.substring(REFERENCE.length() + 1)));
         default -> Checks.that(false, "lines of a snapshot have a known kind");
       }
       line = lines.readLine();
     }
     // Reading past the last line makes gzip verify its checksum.
     Checks.that(lines.readLine() == null, "nothing follows the end");
-    return new History(ledger, file, book, turns, past, readTo, lastCopy);
   }
 
   private static Optional<TradeId> trade(String word) {
@@ -157,9 +200,5 @@ final class SnapshotText {
     String[] words = rest.split(" ");
     return new Stretch(
         Long.parseLong(fromNs), Long.parseLong(words[0]), Integer.parseInt(words[1]));
-  }
-
-  private static PublicId id(String hex) {
-    return new PublicId(KeyedIds.ofDigest(HexFormat.of().parseHex(hex)));
   }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.file.CapturedFile;
 import io.tallystick.fx.file.FileCapture;
-import io.tallystick.fx.history.Snapshot;
+import io.tallystick.fx.history.HistorySource;
+import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;
@@ -166,7 +167,10 @@ class AmendmentTest extends DeskCase {
   void aReferenceOutlivesTheMemoryOfItsValueDate() {
     desk =
         Desk.open(
-            ledger, Samples.rules(LIMITS), new Snapshot(folder.resolve("desk"), 0), () -> now);
+            ledger,
+            Samples.rules(LIMITS),
+            new HistorySource(folder.resolve("desk"), SharedTail.none(), 0),
+            () -> now);
     send("A new 1 1000 U; A amend 2 1 1000");
     Trade stated = Samples.message("A amend 3 2 1000").trade();
     Terms terms = stated.terms();

@@ -7,7 +7,8 @@ import io.tallystick.fx.file.BankFolders;
 import io.tallystick.fx.file.BankFolders.Taken;
 import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.file.CapturedFile.Counts;
-import io.tallystick.fx.history.Snapshot;
+import io.tallystick.fx.history.HistorySource;
+import io.tallystick.fx.history.SharedTail;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -209,7 +210,8 @@ class BankFilesTest extends DeskCase {
 
   @Test
   void aRepeatedFileOfAnOldValueDateSaysSo() throws IOException {
-    Snapshot withoutPastTrades = new Snapshot(folder.resolve("desk"), 0);
+    HistorySource withoutPastTrades =
+        new HistorySource(folder.resolve("desk"), SharedTail.none(), 0);
     desk = Desk.open(ledger, Samples.rules(LIMITS), withoutPastTrades, () -> now);
     folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now);
     handIn("A", "day.csv", now.minusSeconds(60));

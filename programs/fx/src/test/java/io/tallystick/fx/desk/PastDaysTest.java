@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.day.DayClose;
-import io.tallystick.fx.history.Snapshot;
+import io.tallystick.fx.history.HistorySource;
+import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeState;
@@ -54,7 +55,8 @@ class PastDaysTest extends DeskCase {
   }
 
   private void open() {
-    Snapshot snapshot = new Snapshot(folder.resolve("desk"), 2 * SETTLED);
+    HistorySource snapshot =
+        new HistorySource(folder.resolve("desk"), SharedTail.none(), 2 * SETTLED);
     desk = Desk.open(ledger, Samples.rules(BANKS), snapshot, () -> now);
   }
 

@@ -3,7 +3,8 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.fx.history.Snapshot;
+import io.tallystick.fx.history.HistorySource;
+import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.trade.Action;
@@ -46,7 +47,12 @@ class ToleranceTest extends DeskCase {
             plain.banks(),
             plain.hours(),
             plain.fixSessions());
-    desk = Desk.open(ledger, rules, new Snapshot(folder.resolve("desk"), 0), () -> now);
+    desk =
+        Desk.open(
+            ledger,
+            rules,
+            new HistorySource(folder.resolve("desk"), SharedTail.none(), 0),
+            () -> now);
   }
 
   private String match() {

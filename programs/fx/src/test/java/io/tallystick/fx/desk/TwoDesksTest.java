@@ -3,6 +3,7 @@ package io.tallystick.fx.desk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -53,8 +54,8 @@ class TwoDesksTest {
 
     Day(long seed, SharedTail tail) {
       random = new Random(seed);
-      desks.add(open().sharing(tail));
-      desks.add(open().sharing(tail));
+      desks.add(open(tail));
+      desks.add(open(tail));
       desks.get(0).setLimits();
       ledger.approveAll();
       desks.get(1).setLimits();
@@ -70,10 +71,14 @@ class TwoDesksTest {
     }
 
     Desk open() {
+      return open(SharedTail.none());
+    }
+
+    Desk open(SharedTail tail) {
       return Desk.open(
           new AuditedLedger(ledger, rules, () -> now, this::actBetween),
           rules,
-          Path.of("target", "no-snapshot"),
+          new HistorySource(Path.of("target", "no-snapshot"), tail),
           () -> now);
     }
 

@@ -6,7 +6,8 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.currency.CurrencyPair;
-import io.tallystick.fx.history.Snapshot;
+import io.tallystick.fx.history.HistorySource;
+import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -181,7 +182,7 @@ class VenueReportsTest extends DeskCase {
   }
 
   private Desk open(Ledger on, Path snapshot) {
-    return Desk.open(on, RULES, new Snapshot(snapshot, 0), () -> now);
+    return Desk.open(on, RULES, new HistorySource(snapshot, SharedTail.none(), 0), () -> now);
   }
 
   private static String openTrades(Desk desk) {

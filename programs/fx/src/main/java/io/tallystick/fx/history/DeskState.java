@@ -1,0 +1,124 @@
+package io.tallystick.fx.history;
+
+import io.tallystick.base.Checks;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.EndNumber;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.ledger.TradeRows;
+import io.tallystick.fx.trade.SharedValues;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeReference;
+import io.tallystick.fx.trade.TradeState;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Projection;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+
+/** The trades, steps and value dates that follow from the transfers of the {@link History}. */
+final class DeskState implements Projection.State {
+  /** Fewest transfers between two snapshots. */
+  private static final long UNSAVED_MIN = 10_000;
+
+  /** A snapshot is due once the unsaved transfers exceed this fraction of the trades. */
+  private static final int UNSAVED_FRACTION = 4;
+
+  final TradeBook book;
+  final Turns turns = new Turns();
+  final PastDays past;
+  final SharedValues values = new SharedValues();
+
+  /** Time of the last transfer, in nanoseconds since 1970; 0 if there is none. */
+  long lastNs;
+
+  /** Number of transfers that this instance has applied. */
+  long taken;
+
+  /** Number of the newest {@linkplain SnapshotCopies copy} that is known, from 1; 0 for none. */
+  int lastCopy;
+
+  long transfersSinceCopy;
+
+  /** Whether it was read from a copy, so that the file is missing or older. */
+  boolean isAheadOfFile;
+
+  private final SharedTail tail;
+
+  DeskState(TradeBook book, HistorySource source) {
+    this.book = book;
+    this.past = new PastDays(source.pastTradesMax());
+    this.tail = source.tail();
+  }
+
+  @Override
+  public void apply(Settled settled) {
+    Optional<Trade> trade = tail.share(lastNs, settled, values);
+    String note = settled.note();
+    switch (settled.code()) {
+      case Code.REFERENCE -> book.amendments().add(TradeReference.read(note));
+      case Code.REQUEST ->
+          book.amendments().count(TradeRows.trades(note), TradeRows.requestNumber(note));
+      case Code.TRADE, Code.REPLACEMENT -> takeTrade(trade.orElseThrow(), settled.timestampNs());
+      case Code.MATCH -> takeMatch(TradeRows.trades(note));
+      case Code.END -> takeEnd(note, EndNumber.state(settled.data().data32()));
+      case Code.TABLES -> turns.take(TableVersions.parse(note));
+      case Code.DEFAULT_ORDER, Code.DEFAULT_RECORD -> turns.defaults().take(note);
+      case Code.TURN -> takeTurn(settled);
+      default -> Checks.that(Code.isOurs(settled), "the ledger gives the desk's transfers");
+    }
+    lastNs = settled.timestampNs();
+    transfersSinceCopy++;
+    taken++;
+  }
+
+  private void takeTrade(Trade trade, long timestampNs) {
+    book.add(trade);
+    past.captured(trade.terms().valueDate(), timestampNs);
+  }
+
+  private void takeTurn(Settled turn) {
+    int closed = turns.closed().size();
+    turns.take(turn.data().data64(), turn.note());
+    if (turns.closed().size() > closed) {
+      past.forget(book, turns.closed(), turn.timestampNs());
+    }
+  }
+
+  private void takeMatch(List<TradeId> trades) {
+    // A single id belongs to a trade that ended without a match; its end follows.
+    if (trades.size() == 2) {
+      book.record(trades.get(0), trades.get(1));
+    }
+  }
+
+  private void takeEnd(String note, TradeState end) {
+    List<TradeId> trades = TradeRows.trades(note);
+    if (trades.size() == 2) {
+      book.end(trades.get(0), end, TradeRows.successors(note));
+    } else {
+      book.endAlone(trades.get(0), end, TradeRows.successors(note));
+    }
+  }
+
+  void copied(int number) {
+    lastCopy = number;
+    transfersSinceCopy = 0;
+  }
+
+  /** A snapshot cannot tell a match that the book has only found from a recorded one. */
+  @Override
+  public boolean isSnapshotDue(long unsaved) {
+    return (isAheadOfFile || unsaved >= Math.max(UNSAVED_MIN, book.size() / UNSAVED_FRACTION))
+        && book.unrecorded().isEmpty();
+  }
+
+  @Override
+  public void write(DataOutput out) throws IOException {
+    isAheadOfFile = false;
+    SnapshotText.write(this, (OutputStream) out);
+  }
+}
