@@ -288,6 +288,14 @@ final class Auditor {
           defaulter,
           currency,
           Scheme.decimal(unsold));
+      long queued =
+          balance("pay", defaulter, currency) + balance("queue-owes", defaulter, currency);
+      Check.NO_BYSTANDER_LOSES.that(
+          queued <= 0 || mayKeepBalances.contains(defaulter),
+          "the debt of %s is written off, and it keeps %s %s in the queue",
+          defaulter,
+          currency,
+          Scheme.decimal(queued));
     }
   }
 

@@ -17,8 +17,10 @@ import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Field;
 import io.tallystick.program.console.action.Term;
 import io.tallystick.program.ledger.Codes;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** The buttons of the next steps after a bank's default. */
@@ -100,9 +102,11 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
                     + ", in proportion to their trades with it: "
                     + new OrderEffects(day).shares(bank(), debt.currency(), debt.unshared())
                     + " Whatever it pays in later returns to them."
-                    + (defaulter.unsold().isEmpty()
+                    + (defaulter.unsold().atDesk().isEmpty()
                         ? ""
-                        : " A cover could still sell its " + unsold() + '.'),
+                        : " A cover could still sell its "
+                            + phrase(defaulter.unsold().atDesk())
+                            + '.'),
                 fx("default", "share-loss", bank(), debt.currency())),
             "share-loss " + bank() + ' ' + debt.currency() + ' ' + loss.number().toPlainString())
         .books(Term.marker(Code.SHARES_SHOWN, "shares in " + debt.currency() + ": ", ""))
@@ -118,29 +122,30 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
             "Ends the claims of %s against %s, for good: %s"
                 .formatted(loss.phrase(), bank(), new OrderEffects(day).losses(bank(), currency)),
             fx("default", "write-off", bank(), currency));
-    if (!defaulter.unsold().isEmpty()) {
+    SortedMap<String, BigDecimal> unsold = defaulter.unsold().all();
+    if (!unsold.isEmpty()) {
       action =
           action.asks(
               Field.flag(
-                  "--leave-balances", "Let " + bank() + " keep its unsold " + unsold(), false));
+                  "--leave-balances",
+                  "Let " + bank() + " keep its unsold " + phrase(unsold),
+                  false));
     }
     Order order =
-        new Order.WriteOff(
-            bank(), currency, loss.number(), defaulter.unsold(), new Order.Serial(0, ""));
+        new Order.WriteOff(bank(), currency, loss.number(), unsold, new Order.Serial(0, ""));
     return order(action, order.note().substring(0, order.note().indexOf(" as order "))).drastic();
   }
 
-  /** The bank's long balances as a phrase. */
-  private String unsold() {
-    return defaulter.unsold().entrySet().stream()
+  /** Long balances in whole units, as a phrase. */
+  private static String phrase(Map<String, BigDecimal> balances) {
+    return balances.entrySet().stream()
         .map(
             one ->
-                day.money(
-                        one.getValue()
-                            .movePointRight(day.rules().scales().of(one.getKey()))
-                            .longValueExact(),
-                        one.getKey())
-                    .phrase())
+                Cell.money(
+                    one.getValue().unscaledValue().longValueExact(),
+                    one.getKey(),
+                    one.getValue().scale()))
+        .map(Cell::phrase)
         .collect(Collectors.joining(" and "));
   }
 

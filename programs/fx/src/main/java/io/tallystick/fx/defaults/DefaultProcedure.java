@@ -146,8 +146,8 @@ public final class DefaultProcedure {
         : request(
             new Order.ShareLoss(
                 bank, currency, desk.units(debt, currency), serial(bank, reference)),
-            orders.warningOfBalances(
-                bank, "%s still has %s, which a cover could sell to reduce the loss."));
+            Unsold.of(desk, bank)
+                .warning(bank, "%s still has %s, which a cover could sell to reduce the loss."));
   }
 
   /**
@@ -160,6 +160,7 @@ public final class DefaultProcedure {
     Admission.checkCurrency(desk.tables(), currency);
     List<Ended> ended = begin(bank);
     long open = book.unrecovered(bank, currency);
+    Unsold unsold = Unsold.of(desk, bank);
     return open == 0 && book.claims(bank, currency).stream().anyMatch(one -> one.writtenOff() > 0)
         ? repeated(ended, order -> order instanceof Order.WriteOff && order.bank().equals(bank))
         : request(
@@ -167,9 +168,9 @@ public final class DefaultProcedure {
                 bank,
                 currency,
                 desk.units(open, currency),
-                leavesBalances ? orders.unsold(bank) : new TreeMap<>(),
+                leavesBalances ? unsold.all() : new TreeMap<>(),
                 serial(bank, reference)),
-            orders.warningOfBalances(
+            unsold.warning(
                 bank, "%s keeps %s, which a cover could sell for the members who bear its loss."));
   }
 

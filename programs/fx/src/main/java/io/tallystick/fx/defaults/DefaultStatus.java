@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -31,7 +30,6 @@ public final class DefaultStatus {
    * @param keptOpen those of them that wait for it
    * @param waiting orders that await approval
    * @param approved orders that no desk has carried out yet
-   * @param unsold its long balances, in whole units by currency
    * @param canShare whether any member is left to take a share of its loss
    */
   public record Defaulter(
@@ -42,7 +40,7 @@ public final class DefaultStatus {
       List<Debt> debts,
       List<Order> waiting,
       List<Order> approved,
-      SortedMap<String, BigDecimal> unsold,
+      Unsold unsold,
       boolean canShare) {}
 
   /**
@@ -105,7 +103,7 @@ public final class DefaultStatus {
                         .toList(),
                     on(bank, waiting),
                     on(bank, book.approved()),
-                    orders.unsold(bank),
+                    Unsold.of(desk, bank),
                     !desk.members().stream().allMatch(book::isSuspended)))
         .toList();
   }

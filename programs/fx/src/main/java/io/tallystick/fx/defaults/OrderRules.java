@@ -15,18 +15,13 @@ import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.program.ledger.AccountDraft;
-import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Treasury;
-import io.tallystick.queue.settle.chain.QueueAccounts;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Checks an order against the present balances, and derives its transfers. Books nothing. */
@@ -222,60 +217,11 @@ final class OrderRules {
           "loss_changed",
           "the shared loss has grown to %s: ask again".formatted(desk.text(currency, open)));
     }
-    unsold(bank)
-        .forEach(
-            (sold, amount) -> {
-              if (amount.compareTo(order.left().getOrDefault(sold, BigDecimal.ZERO)) > 0) {
-                throw refused(
-                    "balances_unsold",
-                    "%s still has %s, which it could take home: sell that with fx default cover, or confirm with --leave-balances that it keeps it"
-                        .formatted(bank, desk.text(sold, desk.minor(amount, sold))));
-              }
-            });
+    Unsold.of(desk, bank).requireLeftBy(order);
     Entries entries = new Entries();
     book.claims(bank, currency)
         .forEach(claim -> entries.note(DefaultNotes.claim(claim.writeOff())));
     return entries;
-  }
-
-  /**
-   * Warns the second person of what a bank still has at the desk and in the payment queue.
-   *
-   * @param sentence for each unsold balance; a format for the bank and the amount
-   */
-  Evidence warningOfBalances(String bank, String sentence) {
-    List<String> sentences = new ArrayList<>();
-    unsold(bank)
-        .forEach(
-            (currency, units) ->
-                sentences.add(
-                    sentence.formatted(bank, desk.text(currency, desk.minor(units, currency)))));
-    for (String currency : desk.currencies()) {
-      String account = QueueAccounts.paying(bank, currency);
-      long queued = desk.ledger().balances(List.of(account), Ledger.NOW).get(account).net();
-      if (queued > 0) {
-        sentences.add(
-            "%s has %s in the payment queue, which no cover can sell. It can take that out once it is reinstated."
-                .formatted(bank, desk.text(currency, queued)));
-      }
-    }
-    return new Evidence(sentences);
-  }
-
-  /** A bank's long balances that it does not owe in their own currency, in whole units. */
-  SortedMap<String, BigDecimal> unsold(String bank) {
-    Positions positions = desk.balances().posted();
-    SortedMap<String, BigDecimal> unsold = new TreeMap<>();
-    for (String currency : desk.currencies()) {
-      long amount =
-          positions.of(bank).balance(currency)
-              - book.unrecovered(bank, currency)
-              - book.shareDue(bank, currency);
-      if (amount > 0) {
-        unsold.put(currency, desk.units(amount, currency));
-      }
-    }
-    return unsold;
   }
 
   /** Whether an order could be carried out now. */

@@ -60,7 +60,6 @@ import java.util.stream.Stream;
  */
 public final class Desk {
 
-  private final Ledger ledger;
   private final DeskRules rules;
   private final InstantSource clock;
 
@@ -78,7 +77,7 @@ public final class Desk {
   private final PositionReader balances;
 
   private Desk(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
-    this.ledger = ledger;
+
     this.rules = rules;
     this.clock = clock;
     CaptureChecks checks =

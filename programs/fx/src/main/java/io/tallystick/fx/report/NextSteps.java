@@ -125,11 +125,11 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
     List<String> words =
         new ArrayList<>(List.of("default", "write-off", bank.bank(), debt.currency()));
     String label = "Once no more " + debt.currency() + " can be recovered";
-    if (!bank.unsold().isEmpty()) {
+    if (!bank.unsold().all().isEmpty()) {
       words.add("--leave-balances");
       label +=
           ", and if %s is to keep its unsold %s"
-              .formatted(bank.bank(), String.join(" and ", bank.unsold().keySet()));
+              .formatted(bank.bank(), String.join(" and ", bank.unsold().all().keySet()));
     }
     return step(
         Kind.WRITE_OFF,

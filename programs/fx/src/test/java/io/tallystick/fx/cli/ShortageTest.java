@@ -185,13 +185,41 @@ class ShortageTest extends BankedDesk {
 
     ok("default write-off D HKD --leave-balances");
     assertThat(ledger.awaitingApproval().get(0).note())
-        .startsWith("write-off D HKD 54000.00 leaving SGD 10000.00 to D as order");
+        .startsWith("write-off D HKD 54000.00 leaving SGD 10500.00 to D as order");
     assertThat(ledger.awaitingApproval())
         .anyMatch(row -> row.note().startsWith("D keeps SGD 10000.00"))
         .anyMatch(row -> row.note().contains("D has SGD 500.00 in the payment queue"));
     ledger.approveAll();
     approved("default reinstate D");
     assertThat(payable("SGD")).isEqualTo("D 10000");
+  }
+
+  /** The desk settles SGD, but no JPY. */
+  @ParameterizedTest
+  @CsvSource({"SGD, 500.00", "JPY, 500"})
+  void aBalanceInTheQueueAloneStopsAWriteOff(String currency, String amount) throws IOException {
+    String balance = currency + ' ' + amount;
+    closeWithDShort();
+    approved("default suspend D");
+    approved("member pay-in A HKD 50000 --reference more");
+    approved(
+        "default cover D HKD 50000 --provider A --pair SGD/HKD --fx-rate 5 --reference c --rates-checked");
+    assertThat(approved("default share-loss D HKD")).doesNotContain("--leave-balances");
+    ok("default write-off D HKD");
+    InMemoryLedger.Request unaware = ledger.waiting().get(0);
+    ok("queue pay-in D " + balance + " --reference in");
+    ledger.approve(ledger.waiting().get(1));
+    ledger.approve(unaware);
+
+    assertThat(refused("default write-off D HKD"))
+        .contains("balances_unsold", balance + " in the payment queue", "--leave-balances");
+    assertThat(desk().defaults().book().unrecovered("D", "HKD")).isEqualTo(400_000);
+    assertThat(ok("default list")).contains("write-off D HKD --leave-balances");
+    ok("default write-off D HKD --leave-balances");
+    assertThat(ledger.awaitingApproval().get(0).note()).contains("leaving " + balance + " to D");
+    ledger.approveAll();
+    approved("default reinstate D");
+    ok("queue pay-out D " + balance + " --reference out");
   }
 
   @Test

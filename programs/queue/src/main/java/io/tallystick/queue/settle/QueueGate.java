@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -125,6 +126,21 @@ public final class QueueGate {
         ledger,
         ledger.find(Query.of(Codes.QUARANTINE_DEBT)).stream()
             .filter(row -> row.movement().debit().startsWith("queue-")));
+  }
+
+  /** A bank's balances in the queue that exceed its debts there, in minor units by currency. */
+  public static Map<String, Long> longBalances(Ledger ledger, String bank, Set<String> currencies) {
+    Function<String, Stream<String>> accounts =
+        currency ->
+            Stream.of(QueueAccounts.paying(bank, currency), QueueAccounts.debt(bank, currency));
+    Map<String, Balances> all =
+        ledger.balances(currencies.stream().flatMap(accounts).toList(), Ledger.NOW);
+    Map<String, Long> balances = new TreeMap<>();
+    for (String currency : currencies) {
+      balances.put(currency, accounts.apply(currency).map(all::get).mapToLong(Balances::net).sum());
+    }
+    balances.values().removeIf(amount -> amount <= 0);
+    return balances;
   }
 
   /** A debt in the queue is set off against the balance in its currency. */
