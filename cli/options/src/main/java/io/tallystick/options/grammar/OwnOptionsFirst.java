@@ -1,13 +1,16 @@
 package io.tallystick.options.grammar;
 
-import io.tallystick.options.ConnectionOption;
 import java.util.Comparator;
+import java.util.Set;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** A command's help, which lists its own options before those of the connection. */
 final class OwnOptionsFirst extends Help {
+  private static final Set<String> CONNECTION =
+      Set.of("--certificate", "--key", "--participant", "--tls", "--url");
+
   OwnOptionsFirst(CommandSpec command, ColorScheme colours) {
     super(command, colours);
   }
@@ -24,13 +27,7 @@ final class OwnOptionsFirst extends Help {
   }
 
   private Comparator<OptionSpec> ownFirst(Comparator<OptionSpec> order) {
-    return Comparator.comparing(this::isOfConnection).thenComparing(order);
-  }
-
-  private boolean isOfConnection(OptionSpec option) {
-    return commandSpec().mixins().values().stream()
-        .anyMatch(
-            mixin ->
-                mixin.userObject() instanceof ConnectionOption && mixin.options().contains(option));
+    return Comparator.comparing((OptionSpec option) -> CONNECTION.contains(option.longestName()))
+        .thenComparing(order);
   }
 }

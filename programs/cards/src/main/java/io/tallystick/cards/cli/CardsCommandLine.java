@@ -161,7 +161,8 @@ public final class CardsCommandLine {
   private Noun member() {
     return noun(
         "member",
-        "Record a member's funding, pay it out, and handle its default.",
+        "List members, record their funding, pay them out, and handle a default.",
+        context.verb("list", MemberListCommand::new),
         context.verb("pay-in", MoneyCommands.PayIn::new).alias("pay-in"),
         context
             .verb("pay-out", MoneyCommands.PayOut::new)

@@ -56,16 +56,6 @@ final class AmendCommand extends TradeCommands.Change {
     return DONE;
   }
 
-  private TradeView find(Desk desk, String label) {
-    return desk.find(trade(label))
-        .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "trade_not_found",
-                    "there is no trade " + label + ": fx trade list shows them"));
-  }
-
   private static void requireUnmatched(TradeView view) {
     if (view.state() != TradeState.ALLEGED) {
       throw TallystickException.of(

@@ -6,6 +6,7 @@ import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.ledger.Ledger;
@@ -40,6 +41,17 @@ abstract class DeskCommand extends LedgerCommand {
   /** A trade id from the command line, such as {@code ALPHA/17}. */
   final TradeId trade(String text) {
     return typed(() -> TradeId.ofLabel(text));
+  }
+
+  /** The trade with a typed label, of any value date. */
+  final TradeView find(Desk desk, String label) {
+    return desk.find(trade(label))
+        .orElseThrow(
+            () ->
+                TallystickException.of(
+                    ErrorKind.NOT_FOUND,
+                    "trade_not_found",
+                    "there is no trade " + label + ": fx trade list shows them"));
   }
 
   /** An amount from the command line, in minor units. */

@@ -114,9 +114,10 @@ public final class FxCommandLine {
   private Noun trade() {
     return noun(
         "trade",
-        "Capture, list, match, amend and cancel trades.",
+        "Capture, list, show, match, amend and cancel trades.",
         context.verb("import", CaptureCommand::new).alias("capture"),
         context.verb("list", TradeCommands.ListAll::new).alias("trades"),
+        context.verb("show", TradeShowCommand::new),
         context.verb("match", TradeCommands.Match::new).alias("match"),
         context.verb("amend", AmendCommand::new),
         context.verb("cancel", TradeCommands.Cancel::new).alias("cancel"),
@@ -126,7 +127,8 @@ public final class FxCommandLine {
   private Noun member() {
     return noun(
         "member",
-        "Record a bank's funding, and pay out its long balances.",
+        "List the banks, record their funding, and pay out long balances.",
+        context.verb("list", MemberListCommand::new),
         context.verb("pay-in", PaymentCommands.PayIn::new).alias("pay-in"),
         context.verb("pay-out", PaymentCommands.PayOut::new).alias("pay-out"));
   }
@@ -134,7 +136,8 @@ public final class FxCommandLine {
   private Noun valueDate() {
     return noun(
         "value-date",
-        "Open, settle, close and report value dates.",
+        "List, open, settle, close and report value dates.",
+        context.verb("list", ValueDateListCommand::new),
         context.verb("open", SettlementCommands.Open::new),
         context.verb("settle", SettlementCommands.Settle::new).alias("settle"),
         context.verb("close", SettlementCommands.Close::new),

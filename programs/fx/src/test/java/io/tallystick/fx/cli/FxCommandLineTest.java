@@ -218,6 +218,53 @@ class FxCommandLineTest {
     assertThat(text.toString()).contains("../A");
   }
 
+  @Test
+  void valueDatesAreListedAndTradesShownThroughTheirLife() throws IOException {
+    Path trades =
+        write(
+            "trades.csv",
+            HEADER
+                + ("1,C,B,sell,EUR,USD,100.00,110.00,1.1" + DATES)
+                + ("1,B,C,buy,EUR,USD,100.00,110.00,1.1" + DATES)
+                + "2,A,B,buy,EUR,USD,10.00,11.00,1.1,2026-11-10,2026-11-13\n");
+    assertThat(run("trade", "import", trades.toString())).as(words()).isZero();
+
+    assertThat(run("value-date", "list")).isZero();
+    assertThat(words()).contains("2026-11-13 not opened 1 0 2026-11-12 not opened 0 1");
+    assertThat(run("trade", "show", "C/1")).isZero();
+    assertThat(words())
+        .contains(
+            "C/1 B USD 110.00 EUR 100.00 2026-11-12 MATCHED B/1",
+            "side sell EUR/USD rate 1.1 trade date 2026-11-10");
+    assertThat(run("trade", "show", "C/2")).isEqualTo(1);
+    assertThat(words()).contains("trade_not_found", "no trade C/2");
+
+    now = Instant.parse("2026-11-12T07:00:00Z");
+    run("value-date", "open", "2026-11-12");
+    run("value-date", "list", "--json");
+    assertThat(words())
+        .contains(
+            "\"value_dates\"",
+            "\"value_date\" : \"2026-11-12\", \"state\" : \"open\", \"unmatched\" : 0, \"to_settle\" : 1");
+    run("value-date", "close", "2026-11-12");
+    run("value-date", "list");
+    assertThat(words()).contains("2026-11-12 closed 0 0");
+    run("trade", "show", "C/1", "--json");
+    assertThat(words()).startsWith("{").contains("\"state\" : \"FAILED\"");
+  }
+
+  @Test
+  void membersAreListedWithTheirState() {
+    run("default", "suspend", "B");
+    ledger.approveAll();
+    assertThat(run("default", "suspend", "B")).as(words()).isZero();
+
+    assertThat(run("member", "list")).isZero();
+    assertThat(words()).contains("A Alpha Bank active B Beta suspended C Gamma active");
+    run("member", "list", "--json");
+    assertThat(words()).contains("\"members\" : [ { \"member\" : \"A\", \"name\" : \"Alpha Bank\"");
+  }
+
   /** Two opposite trades between two banks without funds: their net positions are zero. */
   @Test
   void offsettingTradesSettleWithoutFundingUnlessAHoldIsInTheWay() throws IOException {

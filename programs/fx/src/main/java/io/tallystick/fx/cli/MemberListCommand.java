@@ -1,0 +1,37 @@
+package io.tallystick.fx.cli;
+
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.load.Member;
+import io.tallystick.program.cli.Listing;
+import java.util.HashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+/** {@code member list}. */
+@Command(
+    description =
+        "List the banks, each with its state: active, or short or suspended as in default list. For their funds, see balance list.",
+    footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
+final class MemberListCommand extends DeskCommand {
+  private record Answer(Listing<Member> members) {}
+
+  @Override
+  int run(Desk desk, DeskRules rules) {
+    Map<String, String> inDefault = new HashMap<>();
+    desk.defaults()
+        .status()
+        .defaulters()
+        .forEach(bank -> inDefault.put(bank.bank(), bank.isSuspended() ? "suspended" : "short"));
+    Listing<Member> members =
+        Listing.of(rules.tables().members().values())
+            .column("member", Member::id)
+            .column("name", Member::name)
+            .column("bic", Member::bic)
+            .column("lei", Member::lei)
+            .column("state", bank -> inDefault.getOrDefault(bank.id(), "active"));
+    printJson(new Answer(members));
+    print(members.table());
+    return DONE;
+  }
+}
