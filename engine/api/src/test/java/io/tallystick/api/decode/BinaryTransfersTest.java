@@ -3,6 +3,7 @@ package io.tallystick.api.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.util.HexFormat;
 import io.tallystick.api.encode.BinaryResults;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
@@ -97,5 +98,27 @@ final class BinaryTransfersTest {
               + LittleEndian.getLong(bytes, at + 8));
     }
     assertThat(found).isEqualTo(expected);
+  }
+
+  @Test
+  void detailed_results_list_only_what_the_first_timestamp_does_not_tell() {
+    int[] results = {46, 0, 0, 0};
+    long[] timestamps = {0x11, 0x21, 0x22, 0x23};
+    long[] amounts = {-1, -1, 0x30, -1};
+    Outcome outcome = new Outcome(1, results, timestamps, null, null, amounts, null);
+    assertThat(HexFormat.of().formatHex(BinaryResults.writeDetailed(outcome, null)))
+        .isEqualTo(
+            "2000000000000000"
+                + "000000002e0000001100000000000000ffffffffffffffff"
+                + "020000000000000022000000000000003000000000000000");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 46, 1, 54, 1067})
+  void a_gateway_finds_a_refusal_in_either_form(int last) {
+    Outcome outcome = new Outcome(1, new int[] {46, 0, last}, new long[] {1, 8, 9}, null, null, null);
+    boolean isSettled = last == 0 || last == 46;
+    assertThat(BinaryResults.refusesNoRow(BinaryResults.write(outcome, null), false)).isEqualTo(isSettled);
+    assertThat(BinaryResults.refusesNoRow(BinaryResults.writeDetailed(outcome, null), true)).isEqualTo(isSettled);
   }
 }
