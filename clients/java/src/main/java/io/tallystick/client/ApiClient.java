@@ -202,15 +202,24 @@ public final class ApiClient {
    * @param path with its query, such as {@code /v1/status}
    */
   public JsonNode get(String path) {
-    return reads == null ? read(path) : reads.run(() -> read(path));
+    return get(path, body -> Json.parse(body, base()));
   }
 
-  private JsonNode read(String path) {
+  /** The same without a tree of the response. */
+  <T> T stream(String path, JsonStream.Reader<T> response) {
+    return get(path, body -> JsonStream.read(body, base(), response));
+  }
+
+  private <T> T get(String path, Function<byte[], T> parse) {
+    return reads == null ? parse.apply(read(path)) : reads.run(() -> parse.apply(read(path)));
+  }
+
+  private byte[] read(String path) {
     try {
-      return readOnce(path);
+      return read(path, JSON_TYPE);
     } catch (TallystickException refused) {
       if (refused.code().equals("path_ambiguous")) {
-        return readOnce(nameInQuery(path));
+        return read(nameInQuery(path), JSON_TYPE);
       }
       throw refused;
     }
@@ -227,10 +236,6 @@ public final class ApiClient {
     }
     String more = parts.group("query") == null ? "" : "&" + parts.group("query");
     return parts.group("kind") + "/-" + parts.group("rest") + "?id=" + parts.group("id") + more;
-  }
-
-  private JsonNode readOnce(String path) {
-    return Json.parse(read(path, JSON_TYPE), base());
   }
 
   private byte[] read(String path, String type) {

@@ -110,14 +110,14 @@ public final class BulkReads {
     for (int from = 0; from < accounts.size(); from += LedgerClient.ROWS_MAX) {
       ObjectNode body = body();
       part(accounts, from).forEach(body.putArray("ids")::add);
+      Page<SettledTransfer> page;
       do {
-        JsonNode page = retries.run(() -> api.ask("/v1/accounts/holds", body));
-        for (JsonNode row : page.path("holds")) {
-          SettledTransfer hold = SettledTransfer.of(row, listedIds);
-          holds.putIfAbsent(hold.internalId(), hold);
-        }
-        body.set("cursor", page.get("cursor"));
-      } while (body.hasNonNull("cursor"));
+        page =
+            retries.run(
+                () -> api.ask("/v1/accounts/holds", body, Page.ofTransfers("holds", listedIds)));
+        page.rows().forEach(hold -> holds.putIfAbsent(hold.internalId(), hold));
+        body.put("cursor", page.cursor());
+      } while (!page.isLast());
     }
     return List.copyOf(holds.values());
   }

@@ -344,7 +344,7 @@ public final class LedgerClient implements AutoCloseable {
 
   /** Finds settled transfers, newest first. Pages load lazily; the stream needs no close. */
   public Stream<SettledTransfer> transfers(TransferQuery query) {
-    return PageStream.of(api, query.on(TRANSFERS), "transfers", this::settled);
+    return listed(query.on(TRANSFERS), "transfers");
   }
 
   /**
@@ -359,7 +359,7 @@ public final class LedgerClient implements AutoCloseable {
   /** Finds the open escrows with an account as payer, payee or agent, newest first. */
   public Stream<SettledTransfer> escrows(String account) {
     String path = ofAccount(account).on("/v1/escrows");
-    return PageStream.of(api, path, "escrows", this::settled);
+    return listed(path, "escrows");
   }
 
   /** Finds the open holds with an account as payer, payee or agent, newest first. */
@@ -377,7 +377,7 @@ public final class LedgerClient implements AutoCloseable {
   }
 
   private Stream<SettledTransfer> holds(QueryText query) {
-    return PageStream.of(api, query.on("/v1/holds"), "holds", this::settled);
+    return listed(query.on("/v1/holds"), "holds");
   }
 
   /** Manages limited keys and net debit caps. */
@@ -426,7 +426,7 @@ public final class LedgerClient implements AutoCloseable {
 
   /** Reads an account's transfers, newest first. */
   public Stream<SettledTransfer> transfersOf(String account, HistoryQuery query) {
-    return PageStream.of(api, query.on(path(account) + "/transfers"), "transfers", this::settled);
+    return listed(query.on(path(account) + "/transfers"), "transfers");
   }
 
   /** Reads the balances after each transfer, newest first; requires the flag {@code HISTORY}. */
@@ -478,6 +478,10 @@ public final class LedgerClient implements AutoCloseable {
 
   private <T> Optional<T> find(String path, Function<JsonNode, T> as) {
     return ServerCodes.unlessAbsent(() -> as.apply(api.get(path)));
+  }
+
+  private Stream<SettledTransfer> listed(String path, String list) {
+    return PageStream.of(api, path, Page.ofTransfers(list, scope), Pages.PAGE_ROWS);
   }
 
   private SettledTransfer settled(JsonNode json) {

@@ -41,6 +41,26 @@ public final class Pages {
   }
 
   /**
+   * All transfers of a search or of an account's history, with the ids that their senders wrote.
+   *
+   * @param firstRows size of the first page; later ones grow. A small one spares the server work if
+   *     the caller stops early
+   */
+  public static Stream<SettledTransfer> transfers(ApiClient api, String path, int firstRows) {
+    return PageStream.of(api, path, Page.ofTransfers("transfers", ListedIds.AS_SENT), firstRows);
+  }
+
+  /**
+   * One full page of the same.
+   *
+   * @param after the cursor of the previous page; empty for the first one
+   */
+  public static Page<SettledTransfer> transferPage(ApiClient api, String path, String after) {
+    return api.stream(
+        page(path, PAGE_ROWS, after), Page.ofTransfers("transfers", ListedIds.AS_SENT));
+  }
+
+  /**
    * Passes on all following pages.
    *
    * @param after the cursor of the previous page; empty for all pages

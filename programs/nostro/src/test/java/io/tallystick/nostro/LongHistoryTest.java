@@ -53,6 +53,13 @@ final class LongHistoryTest {
     }
 
     @Override
+    public List<Settled> latest(Query query, int rowsMax) {
+      List<Settled> found = super.latest(query, rowsMax);
+      rows += found.size();
+      return found;
+    }
+
+    @Override
     public List<Settled> find(Query query) {
       List<Settled> found = super.find(query);
       rows += found.size();

@@ -3,13 +3,13 @@ package io.tallystick.api.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.util.HexFormat;
 import io.tallystick.api.encode.BinaryResults;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Outcome;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -116,9 +116,12 @@ final class BinaryTransfersTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 46, 1, 54, 1067})
   void a_gateway_finds_a_refusal_in_either_form(int last) {
-    Outcome outcome = new Outcome(1, new int[] {46, 0, last}, new long[] {1, 8, 9}, null, null, null);
+    Outcome outcome =
+        new Outcome(1, new int[] {46, 0, last}, new long[] {1, 8, 9}, null, null, null);
     boolean isSettled = last == 0 || last == 46;
-    assertThat(BinaryResults.refusesNoRow(BinaryResults.write(outcome, null), false)).isEqualTo(isSettled);
-    assertThat(BinaryResults.refusesNoRow(BinaryResults.writeDetailed(outcome, null), true)).isEqualTo(isSettled);
+    assertThat(BinaryResults.refusesNoRow(BinaryResults.write(outcome, null), false))
+        .isEqualTo(isSettled);
+    assertThat(BinaryResults.refusesNoRow(BinaryResults.writeDetailed(outcome, null), true))
+        .isEqualTo(isSettled);
   }
 }

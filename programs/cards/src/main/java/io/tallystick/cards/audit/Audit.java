@@ -80,7 +80,8 @@ public final class Audit {
   public boolean isHold(ForeignTransfer listed) {
     return listed.code() == Code.HOLD
         && ledger
-            .find(listed.id())
+            .findAllStored(List.of(listed.id()))
+            .get(0)
             .filter(row -> row.phase().type() == Phase.Type.HOLD)
             .isPresent();
   }

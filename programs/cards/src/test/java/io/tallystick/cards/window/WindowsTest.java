@@ -374,6 +374,12 @@ class WindowsTest {
           public void forEach(Query query, Consumer<Settled> each) {
             throw new AssertionError("all of " + query + " is read");
           }
+
+          @Override
+          public List<Settled> latest(Query query, int rowsMax) {
+            assertThat(rowsMax).as("rows of %s", query).isOne();
+            return super.latest(query, rowsMax);
+          }
         };
     WindowRound second = new WindowRound(withoutSearches, closing);
     assertThat(second.advance(Instant.EPOCH)).isEmpty();

@@ -2,6 +2,7 @@ package io.tallystick.program.ledger;
 
 import io.tallystick.base.Checks;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +34,7 @@ public final class Body {
   public boolean add(List<Posting> chain) {
     int bytes = 0;
     for (Posting row : chain) {
-      bytes += row.note().isEmpty() ? 0 : utf8Bytes(row.note()) + NOTE_EXTRA_BYTES;
+      bytes += row.note().isEmpty() ? 0 : Id.nameBytes(row.note()) + NOTE_EXTRA_BYTES;
     }
     if (rows.size() + chain.size() > Ledger.ROWS_MAX || noteBytes + bytes > NOTES_BYTES_MAX) {
       return false;
@@ -46,15 +47,5 @@ public final class Body {
   /** The collected rows. */
   public List<Posting> rows() {
     return rows;
-  }
-
-  private static int utf8Bytes(String text) {
-    int bytes = text.length();
-    for (int at = 0; at < text.length(); at++) {
-      char c = text.charAt(at);
-      // A surrogate pair takes four bytes, two per char.
-      bytes += c < 0x80 ? 0 : c < 0x800 || Character.isSurrogate(c) ? 1 : 2;
-    }
-    return bytes;
   }
 }

@@ -124,16 +124,6 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
-  public boolean isRefused(Id id) {
-    return ledger.isRefused(id);
-  }
-
-  @Override
-  public Optional<Settled> find(PublicId id) {
-    return ledger.find(id);
-  }
-
-  @Override
   public void transfers(long fromNs, long toNs, Consumer<Settled> each) {
     ledger.transfers(fromNs, toNs, each);
   }
@@ -151,11 +141,6 @@ public class ForwardingLedger implements Ledger {
   @Override
   public void forEach(Query query, Consumer<Settled> each) {
     ledger.forEach(query, each);
-  }
-
-  @Override
-  public Optional<Settled> latest(Query query) {
-    return ledger.latest(query);
   }
 
   @Override

@@ -7,16 +7,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
  * Transfers by code, oldest first. Searches return the newest first, so a period with more
- * transfers than fit into memory is read twice: once to divide it, then part by part.
+ * transfers than fit into memory is divided by samples first, and then read part by part.
  */
 final class CodeFeed implements Feed {
   /** Of each code in memory: about 30 MB. */
   static final int PART_ROWS = 50_000;
+
+  /** A part is as long as so many samples. They fill half of it, since the rate varies. */
+  private static final int SAMPLES_A_PART = 25;
 
   private final int partRows;
   private final int[] codes;
@@ -39,16 +43,11 @@ final class CodeFeed implements Feed {
     List<Settled> all = new ArrayList<>();
     NavigableSet<Long> partEndsNs = new TreeSet<>();
     for (int code : codes) {
-      List<Settled> rows = new ArrayList<>();
-      ledger.forEach(
-          Query.of(code).between(fromNs, toNs),
-          row -> {
-            if (rows.size() == partRows) {
-              partEndsNs.add(row.timestampNs());
-              rows.clear();
-            }
-            rows.add(row);
-          });
+      List<Settled> rows = ledger.latest(Query.of(code).between(fromNs, toNs), partRows + 1);
+      if (rows.size() > partRows) {
+        divide(ledger, code, fromNs, rows.get(partRows).timestampNs(), partEndsNs);
+        break;
+      }
       all.addAll(rows);
     }
     if (partEndsNs.isEmpty()) {
@@ -62,6 +61,22 @@ final class CodeFeed implements Feed {
     for (long endNs : partEndsNs) {
       readPart(ledger, startNs, endNs, each);
       startNs = endNs + 1;
+    }
+  }
+
+  /**
+   * Adds the ends of parts that probably fit. One that does not is divided again when it is read.
+   */
+  private void divide(Ledger ledger, int code, long fromNs, long toNs, Set<Long> partEndsNs) {
+    int sampleRows = Math.max(2, partRows / (2 * SAMPLES_A_PART));
+    for (long endNs = toNs; endNs >= fromNs; ) {
+      partEndsNs.add(endNs);
+      List<Settled> sample = ledger.latest(Query.of(code).between(fromNs, endNs), sampleRows);
+      if (sample.size() < sampleRows) {
+        return;
+      }
+      long newestNs = sample.get(0).timestampNs();
+      endNs = newestNs - SAMPLES_A_PART * (newestNs - sample.get(sampleRows - 1).timestampNs());
     }
   }
 }

@@ -2,14 +2,12 @@ package io.tallystick.program.remote;
 
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
-import io.tallystick.client.TransferFlag;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Quarantine;
-import java.util.Collections;
-import java.util.Set;
+import io.tallystick.protocol.TransferFlags;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,11 +17,10 @@ import java.util.function.UnaryOperator;
  */
 final class Authorship {
   /** Programs hold money only on cards, and their other voids move none. */
-  private static final Set<TransferFlag> OF_HOLDS =
-      Set.of(
-          TransferFlag.PENDING,
-          TransferFlag.POST_PENDING_TRANSFER,
-          TransferFlag.VOID_PENDING_TRANSFER);
+  private static final int OF_HOLDS =
+      TransferFlags.PENDING
+          | TransferFlags.POST_PENDING_TRANSFER
+          | TransferFlags.VOID_PENDING_TRANSFER;
 
   private final UnaryOperator<String> owners;
 
@@ -40,7 +37,7 @@ final class Authorship {
       return false;
     }
     if (!isOfCardholder(transfer)
-        && !(Collections.disjoint(transfer.flags(), OF_HOLDS) && hasOwnAccounts(transfer))) {
+        && !((transfer.flagBits() & OF_HOLDS) == 0 && hasOwnAccounts(transfer))) {
       return false;
     }
     String owner = owners.apply(transfer.debitAccount());

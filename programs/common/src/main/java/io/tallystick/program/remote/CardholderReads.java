@@ -1,12 +1,8 @@
 package io.tallystick.program.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.Balances;
 import io.tallystick.client.BulkReads.Latest;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
 import io.tallystick.client.SettledTransfer;
@@ -63,23 +59,14 @@ final class CardholderReads {
   }
 
   private void readOn(Reader reader) {
-    String path =
-        "/v1/accounts/"
-            + ApiClient.encode(reader.read.account())
-            + "/transfers?from="
-            + reader.read.fromNs();
-    String cursor = "";
-    int rows = FIRST_PAGE_ROWS;
-    do {
-      JsonNode page = page(path + "&limit=" + rows, cursor);
-      for (JsonNode row : page.path("transfers")) {
-        if (!reader.take(SettledTransfer.of(row))) {
-          return;
-        }
+    String path = AccountHistory.path(reader.read.account(), reader.read.fromNs());
+    try {
+      reader.takeAll(Pages.transfers(client.api(), path, FIRST_PAGE_ROWS).iterator());
+    } catch (TallystickException e) {
+      if (!e.code().equals("account_not_found")) {
+        throw e;
       }
-      cursor = Json.text(page, "cursor");
-      rows = Math.min(Pages.PAGE_ROWS, GROWTH * rows);
-    } while (!cursor.isEmpty());
+    }
   }
 
   /**
@@ -102,7 +89,7 @@ final class CardholderReads {
       long fromNs = some.stream().mapToLong(reader -> reader.read.fromNs()).min().orElseThrow();
       List<String> accounts = some.stream().map(reader -> reader.read.account()).toList();
       Iterator<Optional<Latest>> found =
-          client.bulk().latestTransfers(accounts, fromNs, rows).iterator();
+          client.bulk().latestTransfers(accounts, OldestFirst.from(fromNs), rows).iterator();
       for (Reader reader : some) {
         if (found.next().filter(reader::needsOlder).isPresent()) {
           open.add(reader);
@@ -123,8 +110,7 @@ final class CardholderReads {
       this.read = read;
     }
 
-    /** Returns whether the reading goes on. */
-    boolean take(SettledTransfer one) {
+    private boolean take(SettledTransfer one) {
       if (one.timestampNs() >= beforeNs) {
         return true;
       }
@@ -135,26 +121,18 @@ final class CardholderReads {
           && (!counts || read.wantsMore().test(Translation.settled(one)));
     }
 
-    boolean needsOlder(Latest page) {
-      for (SettledTransfer one : page.transfers()) {
-        if (!take(one)) {
+    /** Returns whether the reading goes on. */
+    boolean takeAll(Iterator<SettledTransfer> newestFirst) {
+      while (newestFirst.hasNext()) {
+        if (!take(newestFirst.next())) {
           return false;
         }
       }
-      return page.hasOlder();
+      return true;
     }
-  }
 
-  private JsonNode page(String path, String cursor) {
-    try {
-      return client
-          .api()
-          .get(cursor.isEmpty() ? path : path + "&cursor=" + ApiClient.encode(cursor));
-    } catch (TallystickException e) {
-      if (e.code().equals("account_not_found")) {
-        return JsonNodeFactory.instance.objectNode();
-      }
-      throw e;
+    boolean needsOlder(Latest page) {
+      return takeAll(page.transfers().iterator()) && page.hasOlder();
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.program.remote;
 
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.BalanceSheet;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
@@ -70,7 +69,7 @@ final class ForeignMoney {
     this.authorship = authorship;
     SuspectTransfers.Search byOperator =
         new SuspectTransfers.Search(
-            List.of("submitter=" + OPERATOR), ForeignMoney::namesOwnAccount);
+            List.of(TransferQuery.ALL.submitter(OPERATOR)), ForeignMoney::namesOwnAccount);
     this.ofOperator =
         new SuspectTransfers(ledger, client, "operator-transfers-1", () -> byOperator);
     this.ofAnybody = new SuspectTransfers(ledger, client, "foreign-transfers-1", this::allLedgers);
@@ -299,7 +298,7 @@ final class ForeignMoney {
         accounts.values().stream()
             .map(Listed::ledger)
             .distinct()
-            .map(ledger -> "ledger=" + ApiClient.encode(ledger))
+            .map(TransferQuery.ALL::ledger)
             .toList(),
         settled -> !foreignOn(settled).isEmpty());
   }

@@ -3,6 +3,7 @@ package io.tallystick.program.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Pages;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.TransferQuery;
 import java.util.Map;
@@ -34,8 +35,7 @@ final class OldestFirst {
 
   /** All that the caller may see. Times are inclusive, in nanoseconds since 1970. */
   void all(long fromNs, long toNs, Consumer<SettledTransfer> each) {
-    TransferQuery stretch = TransferQuery.ALL.from(from(fromNs)).to(toNs);
-    if (client.transfers(stretch).findFirst().isEmpty()) {
+    if (newest(TransferQuery.ALL.from(from(fromNs)).to(toNs)).isEmpty()) {
       return;
     }
     long last = heightAt(toNs);
@@ -52,7 +52,8 @@ final class OldestFirst {
     if (fromNs > toNs || ledger.isEmpty() || isNothingSince(ledger.get(), fromNs, toNs)) {
       return;
     }
-    new AccountHistory(client.api(), account, from(fromNs), toNs).forEach(each);
+    AccountHistory.forEach(
+        client.api(), AccountHistory.path(account, fromNs) + "&to=" + toNs, each);
   }
 
   /** Empty for an account that does not exist. */
@@ -87,10 +88,10 @@ final class OldestFirst {
   private long heightAt(long timestampNs) {
     return timestampNs < FIRST_NS
         ? 0
-        : client
-            .transfers(TransferQuery.ALL.to(timestampNs))
-            .findFirst()
-            .map(SettledTransfer::height)
-            .orElse(0L);
+        : newest(TransferQuery.ALL.to(timestampNs)).map(SettledTransfer::height).orElse(0L);
+  }
+
+  private Optional<SettledTransfer> newest(TransferQuery query) {
+    return Pages.transfers(client.api(), query.on("/v1/transfers"), 1).findFirst();
   }
 }

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Pages;
 import io.tallystick.client.RestoreState;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.SettledTransfer;
@@ -45,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A ledger on a server. Thread-safe. */
@@ -153,18 +153,12 @@ public final class RemoteLedger implements Ledger {
 
   @Override
   public void history(String account, long fromNs, Predicate<Settled> wantsMore) {
-    cardholders.history(account, OldestFirst.from(fromNs), wantsMore);
+    cardholders.history(account, fromNs, wantsMore);
   }
 
   @Override
   public void histories(List<HistoryRead> reads) {
-    cardholders.histories(
-        reads.stream()
-            .map(
-                read ->
-                    new HistoryRead(
-                        read.account(), OldestFirst.from(read.fromNs()), read.wantsMore()))
-            .toList());
+    cardholders.histories(reads);
   }
 
   @Override
@@ -239,34 +233,24 @@ public final class RemoteLedger implements Ledger {
   }
 
   @Override
-  public Optional<Settled> find(Id id) {
-    return findAnyCode(id).filter(RemoteLedger::isRecord);
-  }
-
-  private static boolean isRecord(Settled transfer) {
-    return !AcceptorCodes.includes(transfer.code());
-  }
-
-  @Override
   public Optional<Settled> findAnyCode(Id id) {
-    return find(TransferId.of(id));
+    // Anchors belong to every program, but appear in none of its histories and searches.
+    return client
+        .transfer(TransferId.of(id))
+        .filter(authorship::isOwn)
+        .map(Translation::settled)
+        .filter(isOurs.or(transfer -> transfer.code() == Codes.SNAPSHOT_ANCHOR));
   }
 
   @Override
   public List<Lookup> findAll(List<Id> ids) {
-    return lookUp(ids.stream().map(TransferId::of))
-        .map(
-            found -> new Lookup(found.transfer().filter(RemoteLedger::isRecord), found.isRefused()))
-        .toList();
-  }
-
-  private Stream<Lookup> lookUp(Stream<TransferId> ids) {
-    return client.bulk().transfers(ids.toList()).stream()
+    return client.bulk().transfers(ids.stream().map(TransferId::of).toList()).stream()
         .map(
             found ->
                 new Lookup(
-                    ours(found.stream()).findFirst(),
-                    found.filter(one -> !one.isCreated()).isPresent()));
+                    found.flatMap(this::ours).filter(one -> !AcceptorCodes.includes(one.code())),
+                    found.filter(one -> !one.isCreated()).isPresent()))
+        .toList();
   }
 
   @Override
@@ -285,18 +269,10 @@ public final class RemoteLedger implements Ledger {
   }
 
   @Override
-  public boolean isRefused(Id id) {
-    return client.transfer(TransferId.of(id)).filter(found -> !found.isCreated()).isPresent();
-  }
-
-  @Override
-  public Optional<Settled> find(PublicId id) {
-    return find(Translation.id(id));
-  }
-
-  @Override
   public List<Optional<Settled>> findAllStored(List<PublicId> ids) {
-    return lookUp(ids.stream().map(id -> Translation.id(id))).map(Lookup::transfer).toList();
+    return client.bulk().transfers(ids.stream().map(Translation::id).toList()).stream()
+        .map(found -> found.flatMap(this::ours))
+        .toList();
   }
 
   @Override
@@ -312,63 +288,47 @@ public final class RemoteLedger implements Ledger {
         .forEach(codes, TransferQuery.ALL.from(OldestFirst.from(fromNs)).to(toNs), each);
   }
 
-  private Optional<Settled> find(TransferId id) {
-    // Anchors belong to every program, but appear in none of its histories and searches.
-    return client
-        .transfer(id)
-        .filter(authorship::isOwn)
-        .map(Translation::settled)
-        .filter(isOurs.or(transfer -> transfer.code() == Codes.SNAPSHOT_ANCHOR));
-  }
-
   @Override
   public void transfers(long fromNs, long toNs, Consumer<Settled> each) {
-    inOrder.all(fromNs, toNs, one -> ours(Stream.of(one)).forEach(each));
+    inOrder.all(fromNs, toNs, one -> ours(one).ifPresent(each));
   }
 
   @Override
   public void transfersOf(String account, long fromNs, long toNs, Consumer<Settled> each) {
-    inOrder.of(account, fromNs, toNs, one -> ours(Stream.of(one)).forEach(each));
+    inOrder.of(account, fromNs, toNs, one -> ours(one).ifPresent(each));
   }
 
   @Override
   public List<Settled> find(Query query) {
-    return oldestFirst(client.transfers(conditions(query)));
+    List<Settled> found = new ArrayList<>();
+    forEach(query, found::add);
+    Collections.reverse(found);
+    return found;
   }
 
   @Override
   public void forEach(Query query, Consumer<Settled> each) {
-    ours(client.transfers(conditions(query))).forEach(each);
-  }
-
-  @Override
-  public Optional<Settled> latest(Query query) {
-    return ours(client.transfers(conditions(query))).findFirst();
+    newestFirst(query, Pages.PAGE_ROWS).forEach(each);
   }
 
   @Override
   public List<Settled> latest(Query query, int rowsMax) {
-    return ours(client.transfers(conditions(query))).limit(rowsMax).toList();
+    return newestFirst(query, rowsMax).limit(rowsMax).toList();
   }
 
-  private Stream<Settled> ours(Stream<SettledTransfer> settled) {
-    return settled.filter(authorship::isOwn).map(Translation::settled).filter(isOurs);
-  }
-
-  private static TransferQuery conditions(Query query) {
-    TransferQuery conditions =
+  private Stream<Settled> newestFirst(Query query, int firstRows) {
+    TransferQuery search =
         TransferQuery.ALL
             .code(query.code())
             .from(OldestFirst.from(query.fromNs()))
             .to(query.toNs());
-    conditions = query.wide() == null ? conditions : conditions.data128(query.wide());
-    return query.number() == Query.ANY ? conditions : conditions.data64(query.number());
+    search = query.wide() == null ? search : search.data128(query.wide());
+    search = query.number() == Query.ANY ? search : search.data64(query.number());
+    return Pages.transfers(client.api(), search.on("/v1/transfers"), firstRows)
+        .mapMulti((found, each) -> ours(found).ifPresent(each));
   }
 
-  /** Reverses the ledger's order, newest first. */
-  private List<Settled> oldestFirst(Stream<SettledTransfer> newest) {
-    List<Settled> settled = ours(newest).collect(Collectors.toCollection(ArrayList::new));
-    Collections.reverse(settled);
-    return settled;
+  private Optional<Settled> ours(SettledTransfer found) {
+    return Optional.of(found).filter(authorship::isOwn).map(Translation::settled).filter(isOurs);
   }
 }

@@ -1,10 +1,11 @@
 package io.tallystick.program.remote;
 
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Page;
 import io.tallystick.client.Pages;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.TransferId;
+import io.tallystick.client.TransferQuery;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.StreamSupport;
 
 /**
  * The few transfers that searches over the whole history have found to be foreign. The snapshot has
@@ -34,10 +34,10 @@ final class SuspectTransfers {
   /**
    * A search.
    *
-   * @param conditions of {@code GET /v1/transfers}, one text for each search
+   * @param conditions one for each search
    * @param isSuspect selects from their results
    */
-  record Search(List<String> conditions, Predicate<SettledTransfer> isSuspect) {}
+  record Search(List<TransferQuery> conditions, Predicate<SettledTransfer> isSuspect) {}
 
   private record Found(List<PublicId> ids) implements Projection.State {
     @Override
@@ -83,29 +83,24 @@ final class SuspectTransfers {
 
   private Feed.Progress search(Search search, long fromNs, long toNs, Consumer<Settled> each) {
     List<Settled> suspects = new ArrayList<>();
-    List<Integer> pageRows = new ArrayList<>();
-    for (String conditions : search.conditions()) {
-      // The server takes small numbers other than 0 for seconds.
-      String path =
-          "/v1/transfers?%s&from=%d&to=%d".formatted(conditions, fromNs == 1 ? 0 : fromNs, toNs);
-      Pages.from(
-          client.api(),
-          path,
-          "",
-          page -> {
-            // A page that ends early has cost the server more than a full one.
-            boolean isLast = Json.text(page, "cursor").isEmpty();
-            pageRows.add(isLast ? page.path("transfers").size() : Pages.PAGE_ROWS);
-            StreamSupport.stream(page.path("transfers").spliterator(), false)
-                .map(SettledTransfer::of)
-                .filter(search.isSuspect())
-                .forEach(suspect -> suspects.add(Translation.settled(suspect)));
-          });
+    long rows = 0;
+    for (TransferQuery conditions : search.conditions()) {
+      String path = conditions.from(OldestFirst.from(fromNs)).to(toNs).on("/v1/transfers");
+      String cursor = "";
+      do {
+        Page<SettledTransfer> page = Pages.transferPage(client.api(), path, cursor);
+        // A page that ends early has cost the server more than a full one.
+        rows += page.isLast() ? page.rows().size() : Pages.PAGE_ROWS;
+        page.rows().stream()
+            .filter(search.isSuspect())
+            .map(Translation::settled)
+            .forEach(suspects::add);
+        cursor = page.cursor();
+      } while (!cursor.isEmpty());
     }
     suspects.sort(Comparator.comparingLong(Settled::timestampNs));
     suspects.forEach(each);
-    return new Feed.Progress(
-        toNs, pageRows.stream().mapToLong(rows -> rows).sum() - suspects.size());
+    return new Feed.Progress(toNs, rows - suspects.size());
   }
 
   /**
@@ -116,14 +111,7 @@ final class SuspectTransfers {
    */
   List<SettledTransfer> read(long toNs, int known) {
     List<PublicId> ids = projection.catchUp(toNs).ids();
-    return client
-        .bulk()
-        .transfers(
-            ids.subList(known, ids.size()).stream()
-                .map(id -> TransferId.named(id.toReference()))
-                .toList())
-        .stream()
-        .map(Optional::orElseThrow)
-        .toList();
+    List<TransferId> unknown = ids.stream().skip(known).map(Translation::id).toList();
+    return client.bulk().transfers(unknown).stream().map(Optional::orElseThrow).toList();
   }
 }

@@ -3,14 +3,16 @@ package io.tallystick.program.memory;
 import io.tallystick.client.Balances;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.ledger.AccountView;
-import io.tallystick.program.ledger.AcceptorCodes;
 import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.ChainRow;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.ForeignTransfer;
+import io.tallystick.program.ledger.HistoryRead;
 import io.tallystick.program.ledger.HoldRoom;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.RefusedTransfers;
@@ -127,27 +129,36 @@ abstract class ProgramReads implements Ledger {
   }
 
   @Override
-  public Optional<Settled> find(Id id) {
-    return findAnyCode(id).filter(transfer -> !AcceptorCodes.includes(transfer.code()));
-  }
-
-  @Override
   public Optional<Settled> findAnyCode(Id id) {
     return find(publicId(id));
   }
 
   @Override
+  public List<Lookup> findAll(List<Id> ids) {
+    return ids.stream().map(id -> new Lookup(find(id), isRefused(id))).toList();
+  }
+
+  @Override
+  public List<Optional<Settled>> findAllStored(List<PublicId> ids) {
+    return ids.stream().map(this::find).toList();
+  }
+
+  @Override
+  public void histories(List<HistoryRead> reads) {
+    reads.forEach(read -> history(read.account(), read.fromNs(), read.wantsMore()));
+  }
+
+  @Override
+  public ApprovalPolicy approvalPolicy() {
+    return ApprovalPolicy.NO_APPROVERS;
+  }
+
   public synchronized Optional<Settled> find(PublicId id) {
     return index()
         .find(id)
         .filter(Row::isOwn)
         .map(Row::settled)
         .filter(transfer -> isOurs.test(transfer) || transfer.code() == Codes.SNAPSHOT_ANCHOR);
-  }
-
-  @Override
-  public boolean isRefused(Id id) {
-    return refusedAmount(id).isPresent();
   }
 
   @Override
@@ -217,11 +228,6 @@ abstract class ProgramReads implements Ledger {
   @Override
   public synchronized void forEach(Query query, Consumer<Settled> each) {
     newestFirst(query).forEach(each);
-  }
-
-  @Override
-  public synchronized Optional<Settled> latest(Query query) {
-    return newestFirst(query).findFirst();
   }
 
   @Override
