@@ -4,6 +4,7 @@ import io.tallystick.cards.card.Acceptance;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.card.CardState;
+import io.tallystick.cards.card.KnownCards;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.card.Screening;
 import io.tallystick.cards.ledger.Code;
@@ -137,13 +138,13 @@ public final class CardDirectory {
 
   /** The accounts of a card that has passed {@link #screen}. */
   CardAccounts accounts(String token) {
-    return cards.get(token).accounts();
+    return cards.find(token).orElseThrow().accounts();
   }
 
   /** The reason to decline a request without asking the ledger; {@code APPROVED} for none. */
   ResponseCode screen(CardRequest request) {
     Instant now = clock.instant();
-    CardState card = cards.get(request.key().token());
+    CardState card = cards.find(request.key().token()).orElse(null);
     ResponseCode code =
         Screening.of(
             request, tables, suspended, card, YearMonth.from(now.atOffset(ZoneOffset.UTC)));

@@ -1,131 +1,152 @@
 package io.tallystick.cards.card;
 
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.Presentment;
-import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.presentment.Original;
-import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.cards.table.Member;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
-import io.tallystick.protocol.Id;
+import io.tallystick.program.projection.Projection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds out which records concern cards whose balances are on the ledger. Thread-safe. */
+/**
+ * What a program that clears files knows of the cards whose balances are on the ledger, and of
+ * their holds. It loads each projection at its first use. Not thread-safe.
+ */
 public final class KeptCards {
+  private static final long SNAPSHOT_EVERY_NS = TimeUnit.MINUTES.toNanos(5);
+
   private final Ledger ledger;
-  private final Set<String> issuerAccounts;
-  private final Set<String> issuers;
+  private Projection<KnownCards> cards;
+  private Projection<PostableHolds> holds;
+  private Set<String> issuerAccounts = Set.of();
+  private Set<String> issuers = Set.of();
+  private boolean areHoldsRead;
+  private long epoch;
+  private long savedNs;
 
-  public record OnCard(RecordTransfers transfers, CardAccounts accounts) {}
+  /** Where the money of a record's card is. */
+  public enum Place {
+    AT_ISSUER,
+    ON_LEDGER,
+    /**
+     * On the ledger, but in another currency or with another issuer, so nothing is booked there.
+     */
+    IN_OTHER_ACCOUNTS
+  }
 
-  /** Reads which issuers keep cards here. The records of all others cost no further request. */
-  public KeptCards(Ledger ledger, Collection<Member> members) {
+  /** Knows no card before {@link #refresh}. */
+  public KeptCards(Ledger ledger) {
     this.ledger = ledger;
+    forget();
+  }
+
+  private void forget() {
+    cards = new Projection<>(ledger, new KnownCards.Definition());
+    holds = new Projection<>(ledger, PostableHolds.Definition.withinHeap());
+  }
+
+  /** The accounts of those members that keep cards here, one for each currency. */
+  public static Set<String> issuerAccounts(Ledger ledger, Collection<Member> members) {
     List<String> possible = new ArrayList<>();
     for (Member member : members) {
       member
           .currencies()
           .forEach(one -> possible.add(CardholderAccounts.issuer(member.code(), one)));
     }
-    issuerAccounts = ledger.cardholderBalances(possible).keySet();
-    issuers = issuerAccounts.stream().map(Accounts::memberOf).collect(Collectors.toSet());
+    return ledger.cardholderBalances(possible).keySet();
   }
 
-  public boolean isEmpty() {
-    return issuers.isEmpty();
+  /**
+   * Reads which issuers keep cards here, before each file. The records of all others cost no
+   * further request.
+   */
+  public void refresh(Collection<Member> members) {
+    issuerAccounts = issuerAccounts(ledger, members);
+    issuers = issuerAccounts.stream().map(Accounts::memberOf).collect(Collectors.toSet());
+    areHoldsRead = false;
+    long current = issuers.isEmpty() ? epoch : ledger.epoch();
+    if (current != epoch) {
+      // A restore may have discarded holds, and the post of one would use up its id.
+      epoch = current;
+      forget();
+    }
+    long readNs = Math.max(cards.cursorNs(), holds.cursorNs());
+    if (readNs > savedNs + SNAPSHOT_EVERY_NS) {
+      savedNs = readNs;
+      cards.saveIfDue();
+      holds.saveIfDue();
+    }
+  }
+
+  /**
+   * A hold that was open when the file's first one was sought. It may have ended since, and {@link
+   * PostableHolds an absence proves nothing}.
+   */
+  public Optional<PostableHolds.Hold> hold(long networkId, CardAccounts card, String acquirer) {
+    if (networkId == 0 || !issuers.contains(card.issuer())) {
+      return Optional.empty();
+    }
+    if (!areHoldsRead) {
+      holds.catchUp(ledger.newestNs());
+      areHoldsRead = true;
+    }
+    return holds.state().find(networkId, card, acquirer);
+  }
+
+  /**
+   * Finds cards as records name them. The ledger cannot refuse a record that has wrongly left out
+   * its card, so this catches up before it takes any card for unknown.
+   */
+  public Function<CardAccounts, Place> find(Collection<CardAccounts> named) {
+    if (named.stream()
+        .anyMatch(card -> issuers.contains(card.issuer()) && place(card) == Place.AT_ISSUER)) {
+      cards.catchUp();
+    }
+    return this::place;
+  }
+
+  private Place place(CardAccounts named) {
+    if (!issuers.contains(named.issuer())) {
+      return Place.AT_ISSUER;
+    }
+    return cards
+        .state()
+        .find(named.token())
+        .map(
+            card ->
+                card.accounts().currency().equals(named.currency())
+                    && issuerAccounts.contains(named.issuerAccount()))
+        .map(fits -> fits ? Place.ON_LEDGER : Place.IN_OTHER_ACCOUNTS)
+        .orElse(Place.AT_ISSUER);
   }
 
   public boolean hasIssuer(String member) {
     return issuers.contains(member);
   }
 
-  /** Whether any card of the issuer has the currency. */
-  private boolean hasIssuer(CardAccounts accounts) {
-    return issuerAccounts.contains(accounts.issuerAccount());
-  }
-
-  /** Those of the records whose cards are kept here, in the same order. */
-  public List<OnCard> waiting(List<RecordTransfers> all) {
-    List<RecordTransfers> records = all.stream().filter(one -> hasIssuer(one.issuer())).toList();
-    Set<String> tokens =
-        records.stream().map(one -> one.presentment().card().token()).collect(Collectors.toSet());
-    Set<String> existing = ledger.cardholderBalances(tokens).keySet();
-    Ids ids = new Ids();
-    List<Id> originalIds =
-        records.stream()
-            .map(RecordTransfers::presentment)
-            .filter(Presentment::reversal)
-            .map(reversal -> RecordRows.originalId(reversal, ids))
-            .toList();
-    Iterator<Lookup> originals = ledger.findAll(originalIds).iterator();
-    List<OnCard> waiting = new ArrayList<>();
-    for (RecordTransfers one : records) {
-      Presentment record = one.presentment();
-      // A reversal concerns its original's card, whichever it names itself.
-      Optional<CardAccounts> accounts =
-          record.reversal()
-              ? originals.next().transfer().map(row -> CardAccounts.of(row.movement()))
-              : Optional.of(
-                      new CardAccounts(record.card().token(), one.issuer(), record.currency()))
-                  .filter(card -> existing.contains(card.token()) && hasIssuer(card));
-      if (accounts.isPresent() || existing.contains(record.card().token())) {
-        waiting.add(new OnCard(one, accounts.orElse(null)));
-      }
-    }
-    return waiting;
-  }
-
-  /** Those of the cards that exist in the stated currency. */
-  public Set<CardAccounts> existing(List<CardAccounts> cards) {
-    Ids ids = new Ids();
-    Iterator<Lookup> openings =
-        ledger
-            .findAll(cards.stream().map(card -> CardState.id(card.token(), 1, ids)).toList())
-            .iterator();
-    Set<CardAccounts> existing = new HashSet<>();
-    for (CardAccounts card : cards) {
-      openings
-          .next()
-          .transfer()
-          .filter(opened -> opened.movement().ledger().equals(card.currency()))
-          .ifPresent(opened -> existing.add(card));
-    }
-    return existing;
-  }
-
-  /** The accounts of a sale's card, if that is kept here in the sale's currency. */
-  public Optional<CardAccounts> of(Original sale) {
-    return of(Map.of("", sale)).values().stream().findFirst();
-  }
-
   /** By ARN, the accounts of those sales' cards that are kept here in the sale's currency. */
   public Map<String, CardAccounts> of(Map<String, Original> sales) {
-    Map<String, CardAccounts> cards = new HashMap<>();
+    Map<String, CardAccounts> named = new HashMap<>();
     sales.forEach(
         (arn, sale) -> {
           if (hasIssuer(sale.issuer())) {
-            String currency = sale.principal().movement().ledger();
-            cards.put(arn, new CardAccounts(token(sale), sale.issuer(), currency));
+            named.put(
+                arn,
+                new CardAccounts(
+                    sale.token(), sale.issuer(), sale.principal().movement().ledger()));
           }
         });
-    cards.values().retainAll(existing(cards.values().stream().filter(this::hasIssuer).toList()));
-    return cards;
-  }
-
-  private static String token(Original sale) {
-    return RecordNote.field(sale.principal().note(), Field.CARD);
+    Function<CardAccounts, Place> places = find(named.values());
+    named.values().removeIf(card -> places.apply(card) != Place.ON_LEDGER);
+    return named;
   }
 }

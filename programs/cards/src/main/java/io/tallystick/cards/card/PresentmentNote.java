@@ -44,14 +44,26 @@ public record PresentmentNote(
 
   static PresentmentNote of(Presentment record, Authorisation found) {
     long authorised = found.authorised();
-    long tolerated = authorised + authorised * found.request().tolerancePpm() / HoldTerms.PPM_MAX;
+
     Match match =
         switch (found.status()) {
-          case OPEN -> found.presented() + record.amount() > tolerated ? Match.OVER : Match.MATCHED;
+          case OPEN ->
+              compare(
+                  found.presented() + record.amount(), authorised, found.request().tolerancePpm());
           case EXPIRED -> Match.LATE;
           case REVERSED, PRESENTED -> Match.UNMATCHED;
         };
     return new PresentmentNote(match, record.arn(), record.amount(), found.networkId(), authorised);
+  }
+
+  static PresentmentNote of(Presentment record, long networkId, PostableHolds.Hold hold) {
+    Match match = compare(record.amount(), hold.amount(), hold.tolerancePpm());
+    return new PresentmentNote(match, record.arn(), record.amount(), networkId, hold.amount());
+  }
+
+  private static Match compare(long presented, long authorised, int tolerancePpm) {
+    long tolerated = authorised + authorised * tolerancePpm / HoldTerms.PPM_MAX;
+    return presented > tolerated ? Match.OVER : Match.MATCHED;
   }
 
   /** The note of a record's transfer on a card. */
@@ -67,6 +79,13 @@ public record PresentmentNote(
                     Long.parseLong(fields[2]),
                     row.data().data64(),
                     Long.parseLong(fields[3])));
+  }
+
+  /**
+   * A record is {@code UNBOOKED} only after a chain in which it was matched or required no match.
+   */
+  public boolean isApproved() {
+    return match == Match.MATCHED || match == Match.UNBOOKED;
   }
 
   String text() {

@@ -1,8 +1,6 @@
 package io.tallystick.cards.card;
 
-import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Presentment;
-import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
@@ -29,7 +27,7 @@ public record RecordRows(PresentmentNote note, List<Posting> rows) {
   }
 
   private static String key(Presentment record) {
-    return key(record.reversal() ? record.reversedArn() : record.arn(), record.reversal());
+    return key(record.keyArn(), record.reversal());
   }
 
   /** The id of a record's charge or credit. */
@@ -85,28 +83,26 @@ public record RecordRows(PresentmentNote note, List<Posting> rows) {
     return List.of(row.with(key), accounts.repayment(ids.of(key + "/repay"), Math.abs(credit)));
   }
 
-  /** A presentment of an authorisation: it posts what is held and charges the rest. */
+  /** A presentment of a hold that is as its request left it. No further presentment follows. */
+  public static RecordRows matched(
+      Presentment record, CardAccounts accounts, long networkId, PostableHolds.Hold hold, Ids ids) {
+    PresentmentNote note = PresentmentNote.of(record, networkId, hold);
+    return new RecordRows(note, rows(note, accounts, Optional.of(hold.id()), hold.amount(), ids));
+  }
+
+  /** A presentment of any authorisation. If more follow, what remains of the hold is renewed. */
   public static RecordRows matched(Presentment record, Authorisation found, long nowNs, Ids ids) {
-    String key = key(record);
     PresentmentNote note = PresentmentNote.of(record, found);
-    CardAccounts accounts = found.accounts();
-    UserData data = new UserData(Id.ZERO, found.networkId(), 0);
-    long posted = Math.min(found.held(), record.amount());
-    List<Posting> rows = new ArrayList<>();
-    if (found.isOpen()) {
+    Optional<PublicId> hold = Optional.of(found.hold().id()).filter(any -> found.isOpen());
+    List<Posting> rows = rows(note, found.accounts(), hold, found.held(), ids);
+    if (record.hasMore() && found.held() > record.amount()) {
       rows.add(
-          Posting.of(ids.of(key + "/post"), Code.HOLD, accounts.debit(posted))
-              .with(Phase.posting(found.hold().id()))
-              .with(data));
-    }
-    rows.add(accounts.charge(ids.of(key), record.amount() - posted).with(data).with(note.text()));
-    // The charge is on the debt's account; this note is the one in the card's own history.
-    rows.add(accounts.repayment(ids.of(key + "/repay")).with(data).with(note.text()));
-    boolean hasMore = !RecordNote.field(record.note(), Field.MORE).isEmpty();
-    if (hasMore && found.held() > posted) {
-      rows.add(
-          accounts
-              .hold(ids.of(key + "/hold"), found.held() - posted, found.secondsLeft(nowNs))
+          found
+              .accounts()
+              .hold(
+                  ids.of(key(record) + "/hold"),
+                  found.held() - record.amount(),
+                  found.secondsLeft(nowNs))
               .upToAvailable()
               .with(
                   new UserData(
@@ -115,9 +111,28 @@ public record RecordRows(PresentmentNote note, List<Posting> rows) {
     return new RecordRows(note, rows);
   }
 
-  /** The hold that it posts. */
-  public Optional<PublicId> posted() {
-    return rows.stream().map(Posting::phase).filter(Phase::endsHold).map(Phase::hold).findFirst();
+  /** Posts what is held, in minor units, and charges the rest. */
+  private static List<Posting> rows(
+      PresentmentNote note, CardAccounts accounts, Optional<PublicId> hold, long held, Ids ids) {
+    String key = key(note.arn(), false);
+    String text = note.text();
+    UserData data = new UserData(Id.ZERO, note.networkId(), 0);
+    long posted = Math.min(held, note.amount());
+    List<Posting> rows = new ArrayList<>();
+    if (hold.isPresent()) {
+      rows.add(
+          Posting.of(ids.of(key + "/post"), Code.HOLD, accounts.debit(posted))
+              .with(Phase.posting(hold.get()))
+              .with(data));
+    }
+    rows.add(accounts.charge(ids.of(key), note.amount() - posted).with(data).with(text));
+    // The charge is on the debt's account; this note is the one in the card's own history.
+    rows.add(accounts.repayment(ids.of(key + "/repay")).with(data).with(text));
+    return rows;
+  }
+
+  public boolean postsHold() {
+    return !rows.isEmpty() && rows.get(0).phase().endsHold();
   }
 
   public boolean renewsHold() {

@@ -11,6 +11,8 @@ import io.tallystick.cards.file.RecordNote;
  * @param rrn may be empty
  */
 public record References(long networkId, String code, String rrn) {
+  public static final References NONE = new References(0, "", "");
+
   private static final int NETWORK_ID_DIGITS = 15;
 
   /** Whether a text has the form of a network id. */

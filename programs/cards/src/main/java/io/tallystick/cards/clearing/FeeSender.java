@@ -4,7 +4,9 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.fee.SchemeFees.SchemeFee;
 import io.tallystick.cards.file.MemberName;
+import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.table.Catalogue;
@@ -13,7 +15,10 @@ import io.tallystick.client.Attempts;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Turnover;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +54,7 @@ final class FeeSender {
     List<SchemeFee> left = new ArrayList<>();
     int fee = 0;
     for (Body body :
-        Body.of(SchemeFeePostings.of(file, due, attempt, ids).stream().map(List::of).toList())) {
+        Body.of(due.stream().map(one -> List.of(posting(file, one, attempt))).toList())) {
       for (RowResult result : ledger.submit(body.rows()).join()) {
         if (result.is(TransferResult.ID_ALREADY_FAILED)) {
           left.add(due.get(fee));
@@ -64,6 +69,20 @@ final class FeeSender {
       }
     }
     return left;
+  }
+
+  private Posting posting(TakenFile file, SchemeFee fee, int attempt) {
+    String currency = fee.currency();
+    Movement toNetwork =
+        new Movement(
+            Accounts.position(fee.payer(), currency),
+            Accounts.position(MemberName.NETWORK, currency),
+            fee.amount(),
+            currency);
+    Id id = ids.schemeFee(file.name(), fee.rule(), fee.payer(), currency, attempt);
+    return Posting.of(id, Code.SCHEME_FEE, toNetwork)
+        .with(file.userData(0))
+        .with("scheme fee " + fee.rule());
   }
 
   /**

@@ -1,32 +1,27 @@
 package io.tallystick.cards.clearing;
 
 import io.tallystick.cards.card.KeptCards;
-import io.tallystick.cards.card.PresentmentNote;
-import io.tallystick.cards.dispute.DisputeChains;
+import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeRules;
-import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.fee.SchemeFees;
+import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.FileSummary;
 import io.tallystick.cards.file.FirstPass;
 import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.RecordRules;
-import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.SecondPass;
 import io.tallystick.cards.file.SecondPass.Part;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.presentment.Clearing;
-import io.tallystick.cards.presentment.Decision;
 import io.tallystick.cards.presentment.FinishedFile;
 import io.tallystick.cards.presentment.Original;
 import io.tallystick.cards.presentment.Originals;
 import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.cards.presentment.TakenFile;
-import io.tallystick.cards.refund.NamedSale;
 import io.tallystick.cards.refund.RefundReads;
 import io.tallystick.cards.refund.RefundRules;
-import io.tallystick.cards.refund.RefundTotal;
 import io.tallystick.cards.refund.RefundTotals;
 import io.tallystick.cards.refund.UnbackedSales;
 import io.tallystick.cards.table.BinRange;
@@ -37,33 +32,41 @@ import io.tallystick.cards.token.CardKeys;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.cards.window.Suspensions;
 import io.tallystick.cards.window.WindowClock;
-import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Clears files. After an interruption a file is cleared again from the beginning. Records already
- * in the ledger are recognised, so the result is the same.
+ * Clears files. Their records go in groups through four steps:
+ *
+ * <ol>
+ *   <li>Parse: {@link SecondPass} validates each line.
+ *   <li>Decide: {@link Clearing} gives a record its transfers, or rejects it.
+ *   <li>Book: {@link PresentmentBooking}, {@link RefundBooking} or {@link DisputeBooking}. They
+ *       also apply the rules that depend on the ledger's state.
+ *   <li>Report: {@link FileReport} passes on the results in the order of the file.
+ * </ol>
+ *
+ * <p>After an interruption a file is cleared again from the beginning. Records already in the
+ * ledger are recognised, so the result is the same. Not thread-safe.
  */
 public final class FileClearing {
+  /** Bounds the results that wait for a refund before them. */
+  private static final int WAITING_MAX = 2 * Ledger.ROWS_MAX;
+
   private final Ledger ledger;
   private final CardKeys keys;
   private final int bodiesInFlightMax;
   private final Catalogue catalogue;
   private final FileIntake intake;
   private final WindowClock windows;
-  private final Originals originals;
+  private final KeptCards kept;
   private final RefundTotals refunded;
   private final UnbackedSales unbacked;
   private final Ids ids = new Ids();
@@ -80,7 +83,7 @@ public final class FileClearing {
     this.catalogue = new Catalogue(ledger);
     this.intake = new FileIntake(ledger, catalogue);
     this.windows = new WindowClock(ledger);
-    this.originals = new Originals(ledger);
+    this.kept = new KeptCards(ledger);
     this.refunded = new RefundTotals(ledger);
     this.unbacked = new UnbackedSales(ledger);
   }
@@ -91,219 +94,175 @@ public final class FileClearing {
         source.open(), () -> catalogue.latest(Set.of(TableName.MEMBERS, TableName.BINS)).bins());
   }
 
-  /** Clears the records of an accepted file, also after a crash. */
-  public void clear(TakenFile file, Source source, ClearedRecords results) throws IOException {
-    Tables tables = catalogue.asOf(file.takenNs());
-    Clearing clearing =
-        new Clearing(
-            file, tables, Suspensions.at(ledger, tables.members().keySet(), file.takenNs()));
-    SchemeFees fees =
-        new SchemeFees(tables.schemeFees(), file.taken().atZone(ZoneOffset.UTC).toLocalDate());
-    Collector collector = new Collector(results, fees);
-    RecordRules rules =
-        new RecordRules(
-            new CardTokens(keys, first -> issuer(tables, first)), tables.bins(), file.taken());
-    KeptCards kept = new KeptCards(ledger, tables.members().values());
-    RefundRules limits = new RefundRules(file, tables);
-    RefundReads reads =
-        new RefundReads(
-            ledger,
-            file,
-            limits,
-            refunded,
-            unbacked,
-            line -> {
-              try (SecondPass pass = new SecondPass(source.open(), rules, Part.PRESENTMENTS)) {
-                clearSales(pass, line, clearing, file, kept);
-              }
-            });
-    RefundSender refunds = new RefundSender(ledger, file, kept, reads, results);
-    for (Part part : List.of(Part.PRESENTMENTS, Part.REVERSALS)) {
-      try (SecondPass pass = new SecondPass(source.open(), rules, part)) {
-        OrderedResults ordered = new OrderedResults(collector);
-        ChainSender chains = new ChainSender(ledger, file, bodiesInFlightMax, ordered);
-        RefundClearing sender =
-            new RefundClearing(
-                limits,
-                refunds,
-                ordered,
-                chains,
-                new CardClearing(ledger, file, clearing, kept, chains));
-        if (part == Part.REVERSALS) {
-          reverse(pass, clearing, sender);
-        } else {
-          clear(pass, clearing, sender);
-        }
-        sender.finish();
-      }
-    }
-    if (file.hasDisputes()) {
-      try (SecondPass pass = new SecondPass(source.open(), rules, Part.DISPUTES)) {
-        dispute(pass, file, kept, new DisputeRules(file, tables), collector);
-      }
-    }
-    finish(file, fees, collector.tally);
-  }
-
-  private void finish(TakenFile file, SchemeFees fees, FileTally tally) {
-    new FeeSender(ledger, catalogue).send(file, fees.total());
-    Answers.allSettled(ledger.submit(List.of(tally.total().posting(file, ids))).join());
-    intake.finished(file);
-  }
-
-  private static String issuer(Tables tables, String first) {
-    return tables.bins().find(first).map(BinRange::member).orElse(null);
-  }
-
   /** Accepts a checked file; see {@link FileIntake#take}. */
   public TakenFile take(FileSummary summary) {
     return intake.take(summary);
   }
 
-  /** Clears the sales after a line without a result; they are recognised when their turn comes. */
-  private void clearSales(
-      SecondPass pass, int line, Clearing clearing, TakenFile file, KeptCards kept)
-      throws IOException {
-    ChainSender chains =
-        new ChainSender(ledger, file, bodiesInFlightMax, ChainSender.Results.IGNORED);
-    CardClearing sender = new CardClearing(ledger, file, clearing, kept, chains);
-    for (Judged next = pass.next(); next != null; next = pass.next()) {
-      if (next.line() > line && next instanceof Presentment sale && sale.kind().isDebit()) {
-        sender.add(clearing.judge(sale));
+  /** Clears the records of an accepted file, also after a crash. */
+  public void clear(TakenFile file, Source source, ClearedRecords results) throws IOException {
+    Tables tables = catalogue.asOf(file.takenNs());
+    kept.refresh(tables.members().values());
+    SchemeFees fees = new SchemeFees(tables.schemeFees(), CaseState.day(file.taken()));
+    FileReport report = new FileReport(ledger, windows, fees, results);
+    new Run(file, tables, source, report).clear();
+    FinishedFile total = report.finish();
+    new FeeSender(ledger, catalogue).send(file, fees.total());
+    Answers.allSettled(ledger.submit(List.of(total.posting(file, ids))).join());
+    intake.finished(file);
+  }
+
+  private interface Step {
+    void take(List<Judged> parsed) throws IOException;
+  }
+
+  /** One run of one file. */
+  private final class Run {
+    private final TakenFile file;
+    private final Tables tables;
+    private final Source source;
+    private final FileReport report;
+    private final RecordRules fields;
+    private final Clearing rules;
+    private final RefundRules limits;
+    private final RefundBooking refunds;
+    private final Pipeline pipeline = new Pipeline(ledger, bodiesInFlightMax);
+
+    /** They wait for the records around them, which decide what the acquirer may refund. */
+    private final List<RecordTransfers> waitingRefunds = new ArrayList<>();
+
+    private int lastLine;
+
+    Run(TakenFile file, Tables tables, Source source, FileReport report) {
+      this.file = file;
+      this.tables = tables;
+      this.source = source;
+      this.report = report;
+      CardTokens tokens =
+          new CardTokens(
+              keys, first -> tables.bins().find(first).map(BinRange::member).orElse(null));
+      this.fields = new RecordRules(tokens, tables.bins(), file.taken());
+      this.rules =
+          new Clearing(
+              file, tables, Suspensions.at(ledger, tables.members().keySet(), file.takenNs()));
+      this.limits = new RefundRules(file, tables);
+      this.refunds =
+          new RefundBooking(
+              ledger,
+              file,
+              kept,
+              new RefundReads(ledger, file, limits, refunded, unbacked, this::bookLaterSales));
+    }
+
+    /** Reversals and disputes follow all presentments, since their originals may be later lines. */
+    void clear() throws IOException {
+      Set<Part> parts =
+          parse(Part.PRESENTMENTS, PresentmentBooking.TOGETHER_MAX, parsed -> book(decide(parsed)));
+      bookWaiting();
+      if (parts.contains(Part.REVERSALS)) {
+        parse(Part.REVERSALS, RefundBooking.TOGETHER_MAX, parsed -> book(decideReversals(parsed)));
+        bookWaiting();
       }
-    }
-    sender.finish();
-  }
-
-  private void clear(SecondPass pass, Clearing clearing, RefundClearing sender) throws IOException {
-    for (Judged next = pass.next(); next != null; next = pass.next()) {
-      sender.add(
-          next instanceof Rejection rejection
-              ? Decision.of(rejection)
-              : clearing.judge((Presentment) next));
-    }
-  }
-
-  private void reverse(SecondPass pass, Clearing clearing, RefundClearing sender)
-      throws IOException {
-    for (List<Judged> some = some(pass); !some.isEmpty(); some = some(pass)) {
-      Map<String, Original> found = originals.find(arns(some));
-      for (Judged next : some) {
-        sender.add(
-            next instanceof Presentment reversal
-                ? clearing.judgeReversal(reversal, found)
-                : Decision.of((Rejection) next));
-      }
-    }
-  }
-
-  private void dispute(
-      SecondPass pass, TakenFile file, KeptCards kept, DisputeRules rules, Collector collector)
-      throws IOException {
-    // Every line of a finished file has its result on the ledger, with any mark.
-    boolean isFinished =
-        ledger
-            .find(ids.fileFinished(file.member(), file.sequence()))
-            .filter(FinishedFile::hasResult)
-            .isPresent();
-    Function<Collection<NamedSale>, Map<NamedSale, RefundTotal>> refunds =
-        isFinished ? any -> Map.of() : refunded::read;
-    ReadAhead<DisputeSender> ahead = new ReadAhead<>();
-    do {
-      List<Judged> some = some(pass);
-      Optional<DisputeSender> previous =
-          some.isEmpty()
-              ? ahead.take()
-              : ahead.exchange(() -> new DisputeSender(ledger, refunds, kept, file, rules, some));
-      if (previous.isPresent()) {
-        collector.disputed(previous.get().send());
-      }
-    } while (!ahead.isIdle());
-  }
-
-  private static List<Judged> some(SecondPass pass) throws IOException {
-    List<Judged> some = new ArrayList<>();
-    while (some.size() < Originals.TOGETHER_MAX) {
-      Judged next = pass.next();
-      if (next == null) {
-        break;
-      }
-      some.add(next);
-    }
-    return some;
-  }
-
-  private static List<String> arns(List<Judged> records) {
-    return records.stream()
-        .filter(Presentment.class::isInstance)
-        .map(Presentment.class::cast)
-        .flatMap(record -> Stream.of(record.arn(), record.reversedArn()))
-        .distinct()
-        .toList();
-  }
-
-  /** Counts records, adds up scheme fees and finds the window of each record. */
-  private final class Collector implements ChainSender.Results {
-    private final ClearedRecords results;
-    private final SchemeFees fees;
-    private final FileTally tally = new FileTally();
-
-    private Collector(ClearedRecords results, SchemeFees fees) {
-      this.results = results;
-      this.fees = fees;
-    }
-
-    @Override
-    public void settledUntil(long timestampNs) {
-      if (timestampNs > 0) {
-        // One request for all records of a body: it also resolves the earlier times.
-        windows.windowOf(timestampNs);
+      if (parts.contains(Part.DISPUTES)) {
+        clearDisputes();
       }
     }
 
-    @Override
-    public void accepted(RecordTransfers chain, Posting principal, RowResult result)
-        throws IOException {
-      tally.accepted(chain.presentment());
-      if (!chain.presentment().reversal()) {
-        fees.add(chain.transaction(), chain.principal().amount(), chain.issuer(), chain.acquirer());
-      }
-      results.accepted(
-          chain, ledger.publicId(principal.id()), windows.windowOf(result.timestampNs()));
-    }
-
-    @Override
-    public void matched(RecordTransfers chain, PresentmentNote note) throws IOException {
-      results.matched(chain, note);
-    }
-
-    private void disputed(List<DisputeSender.Outcome> outcomes) throws IOException {
-      settledUntil(
-          outcomes.stream()
-              .filter(outcome -> outcome.rejection() == null)
-              .mapToLong(outcome -> outcome.booked().bookedNs())
-              .max()
-              .orElse(0));
-      DisputeChains chains = new DisputeChains();
-      for (DisputeSender.Outcome outcome : outcomes) {
-        if (outcome.rejection() != null) {
-          rejected(outcome.rejection());
-          continue;
+    /** Passes on the records of one part in groups. Returns all parts that the file has. */
+    private Set<Part> parse(Part part, int together, Step next) throws IOException {
+      try (SecondPass pass = new SecondPass(source.open(), fields, part)) {
+        for (List<Judged> some = pass.next(together); !some.isEmpty(); some = pass.next(together)) {
+          next.take(some);
         }
-        DisputeStep step = outcome.booked().step();
-        tally.disputed();
-        results.disputed(
-            step,
-            ledger.publicId(chains.amountId(step)),
-            windows.windowOf(outcome.booked().bookedNs()),
-            outcome.sale().feesOfSender(step));
+        return pass.parts();
       }
     }
 
-    @Override
-    public void rejected(Rejection rejection) throws IOException {
-      tally.rejected();
-      results.rejected(rejection);
+    private List<Judged> decide(List<Judged> parsed) {
+      return parsed.stream()
+          .map(line -> line instanceof Presentment record ? rules.judge(record) : line)
+          .toList();
+    }
+
+    private List<Judged> decideReversals(List<Judged> parsed) {
+      Set<String> arns =
+          Judged.only(Presentment.class, parsed).stream()
+              .flatMap(record -> Stream.of(record.arn(), record.reversedArn()))
+              .collect(Collectors.toSet());
+      Map<String, Original> found = new Originals(ledger).find(arns);
+      return parsed.stream()
+          .map(
+              line ->
+                  line instanceof Presentment record ? rules.judgeReversal(record, found) : line)
+          .toList();
+    }
+
+    private void book(List<Judged> decided) throws IOException {
+      report.expect(decided);
+      lastLine = decided.get(decided.size() - 1).line();
+      List<RecordTransfers> unlimited = new ArrayList<>();
+      for (RecordTransfers record : Judged.only(RecordTransfers.class, decided)) {
+        (limits.concern(record.presentment()) ? waitingRefunds : unlimited).add(record);
+      }
+      report.add(pipeline.add(new PresentmentBooking(ledger, file, rules, kept, unlimited)));
+      if (report.waiting() >= WAITING_MAX) {
+        bookWaiting();
+      }
+      while (waitingRefunds.size() >= RefundBooking.TOGETHER_MAX) {
+        bookRefunds(RefundBooking.TOGETHER_MAX);
+      }
+    }
+
+    private void bookWaiting() throws IOException {
+      report.add(pipeline.finish());
+      while (!waitingRefunds.isEmpty()) {
+        bookRefunds(Math.min(waitingRefunds.size(), RefundBooking.TOGETHER_MAX));
+      }
+    }
+
+    private void bookRefunds(int count) throws IOException {
+      report.add(pipeline.finish());
+      report.add(refunds.book(waitingRefunds.subList(0, count)));
+      waitingRefunds.subList(0, count).clear();
+    }
+
+    /** Books the remaining sales ahead of their turn. They are reported when that comes. */
+    private void bookLaterSales() throws IOException {
+      parse(
+          Part.PRESENTMENTS,
+          PresentmentBooking.TOGETHER_MAX,
+          parsed -> {
+            List<RecordTransfers> sales =
+                Judged.only(RecordTransfers.class, decide(parsed)).stream()
+                    .filter(sale -> sale.line() > lastLine && sale.presentment().kind().isDebit())
+                    .toList();
+            pipeline.add(new PresentmentBooking(ledger, file, rules, kept, sales));
+          });
+      pipeline.finish();
+    }
+
+    private void clearDisputes() throws IOException {
+      DisputeRules steps = new DisputeRules(file, tables);
+      // Every line of a finished file has its result on the ledger, with any mark.
+      boolean isFinished =
+          ledger
+              .find(ids.fileFinished(file.member(), file.sequence()))
+              .filter(FinishedFile::hasResult)
+              .isPresent();
+      parse(
+          Part.DISPUTES,
+          DisputeBooking.TOGETHER_MAX,
+          parsed -> {
+            report.expect(parsed);
+            DisputeBooking group =
+                new DisputeBooking(
+                    ledger, file, steps, kept, Judged.only(DisputeRecord.class, parsed));
+            if (!isFinished) {
+              group.readRefunds(refunded);
+            }
+            report.add(pipeline.add(group));
+          });
+      report.add(pipeline.finish());
     }
   }
 }

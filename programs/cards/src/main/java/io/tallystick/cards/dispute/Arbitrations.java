@@ -12,6 +12,7 @@ import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The network's decisions on arbitrations. Not thread-safe. */
@@ -53,9 +54,10 @@ public final class Arbitrations {
           "the case's latest step is the " + latest.stage().wireName() + party + latest.party());
     }
     DisputeStep decision = DisputeRules.decision(sale, state, winner, who);
+    KeptCards kept = new KeptCards(ledger);
+    kept.refresh(new Catalogue(ledger).membersAsOf(Long.MAX_VALUE));
     Optional<CardAccounts> card =
-        new KeptCards(ledger, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE))
-            .of(sale.original());
+        Optional.ofNullable(kept.of(Map.of(arn, sale.original())).get(arn));
     return new Decided(
         decision,
         outcome(

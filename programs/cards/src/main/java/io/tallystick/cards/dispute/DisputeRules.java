@@ -4,6 +4,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.cards.file.CardNumbers;
 import io.tallystick.cards.file.CardRanges;
 import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.presentment.Original;
@@ -38,19 +39,18 @@ public final class DisputeRules {
   }
 
   /**
-   * Decides on a record.
+   * Decides on a record: returns its step, or its rejection.
    *
    * @param found what was cleared under its ARN
    * @param refunded minor units of the refunds that name it
    */
-  public Verdict judge(DisputeRecord record, Optional<Sale> found, long refunded) {
+  public Judged judge(DisputeRecord record, Optional<Sale> found, long refunded) {
     // First, so that a third party cannot tell a sale from none.
     if (found.isEmpty() || !isParty(found.get().original())) {
-      return Verdict.of(
-          record.rejected(
-              "arn",
-              "original_not_found",
-              "nothing that concerns the sender was cleared under this ARN"));
+      return record.rejected(
+          "arn",
+          "original_not_found",
+          "nothing that concerns the sender was cleared under this ARN");
     }
     Sale sale = found.get();
     CaseState before = sale.cases().get(record.reference());
@@ -61,8 +61,8 @@ public final class DisputeRules {
         .or(() -> refuseReason(record, before, row))
         .or(() -> refuseLate(record, sale, before, row))
         .or(() -> refuseAmount(record, sale, before))
-        .map(Verdict::of)
-        .orElseGet(() -> Verdict.of(step(record, sale, before, reason, row, refunded)));
+        .map(Judged.class::cast)
+        .orElseGet(() -> step(record, sale, before, reason, row, refunded));
   }
 
   private boolean isParty(Original sale) {

@@ -1,6 +1,7 @@
 package io.tallystick.cards.dispute;
 
 import io.tallystick.cards.file.DisputeRecord;
+import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.program.ledger.Settled;
@@ -39,11 +40,17 @@ public record DisputeStep(
     long fee,
     int days,
     int attempt,
-    long refunded) {
+    long refunded)
+    implements Judged {
   /** No member can send a next stage. */
   public static final int NO_DEADLINE = -1;
 
   private static final int NOTE_FIELDS = 14;
+
+  @Override
+  public int line() {
+    return record.line();
+  }
 
   /** The name of its case in commands: {@code ARN/CASE}. */
   public String caseName() {

@@ -1,8 +1,6 @@
 package io.tallystick.cards.dispute;
 
 import io.tallystick.base.Checks;
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.presentment.Original;
 import java.math.BigDecimal;
@@ -115,7 +113,7 @@ public record Sale(
   /** Whether a text contains what may be the number of this sale's card. */
   boolean hasCardNumber(String text) {
     // tok:FIRST:HMAC:LAST
-    String[] token = RecordNote.field(original.principal().note(), Field.CARD).split(":");
+    String[] token = original.token().split(":");
     String digits = text.replaceAll("[._-]", "");
     return digits.contains(token[1])
         && Pattern.compile(token[1] + "[0-9]{2,9}" + token[3]).matcher(digits).find();

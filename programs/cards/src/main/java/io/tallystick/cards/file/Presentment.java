@@ -44,6 +44,16 @@ public record Presentment(
     return originalArn.isEmpty() ? arn : originalArn;
   }
 
+  /** The ARN from which the ids of its transfers derive. */
+  public String keyArn() {
+    return reversal ? reversedArn() : arn;
+  }
+
+  /** Whether further presentments of its authorisation will follow. */
+  public boolean hasMore() {
+    return !RecordNote.field(note, Field.MORE).isEmpty();
+  }
+
   /** The same record with an empty {@code original arn}, also in its note. */
   public Presentment withoutOriginalArn() {
     return new Presentment(

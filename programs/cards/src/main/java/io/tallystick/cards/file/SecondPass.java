@@ -3,6 +3,10 @@ package io.tallystick.cards.file;
 import io.tallystick.base.Checks;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Validates the records of a file that has passed the first pass. Reversals and disputes have
@@ -30,6 +34,7 @@ public final class SecondPass implements AutoCloseable {
   private final RecordRules rules;
   private final Part part;
   private final Line line = new Line();
+  private final Set<Part> seen = EnumSet.noneOf(Part.class);
 
   /** Reads a stream from its beginning. */
   public SecondPass(InputStream in, RecordRules rules, Part part) throws IOException {
@@ -39,14 +44,23 @@ public final class SecondPass implements AutoCloseable {
     Checks.that(lines.next(line) && line.isType('H'), "a second pass follows a first");
   }
 
-  /** The next record of this part, or null after the last. */
-  public Judged next() throws IOException {
-    while (lines.next(line) && !line.isType('T')) {
+  /** The next records of this part; empty after the last. */
+  public List<Judged> next(int recordsMax) throws IOException {
+    List<Judged> records = new ArrayList<>();
+    while (records.size() < recordsMax
+        && lines.next(line)
+        && (line.isType('P') || line.isType('D'))) {
+      seen.add(Part.of(line));
       if (Part.of(line) == part) {
-        return rules.judge(line);
+        records.add(rules.judge(line));
       }
     }
-    return null;
+    return records;
+  }
+
+  /** The parts of all lines that were read, including those that were skipped. */
+  public Set<Part> parts() {
+    return seen;
   }
 
   @Override

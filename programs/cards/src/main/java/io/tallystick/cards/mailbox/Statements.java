@@ -101,7 +101,7 @@ public final class Statements {
   }
 
   private void read(long fromNs, long toNs, OpenStatements open) {
-    if (new KeptCards(ledger, catalogue.membersAsOf(toNs)).isEmpty()) {
+    if (KeptCards.issuerAccounts(ledger, catalogue.membersAsOf(toNs)).isEmpty()) {
       ledger.transfers(fromNs, toNs, open::add);
       return;
     }

@@ -1,10 +1,14 @@
 package io.tallystick.cards.presentment;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.ledger.Answers;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Turnover;
 import io.tallystick.protocol.TransferResult;
 import java.util.List;
+import java.util.Optional;
 
 /** Outcome of a record's chain, by the ledger's answer. */
 public enum ChainOutcome {
@@ -21,21 +25,40 @@ public enum ChainOutcome {
   /** A position lacks the {@link Turnover} for the record. */
   ACCOUNT_FULL;
 
-  /**
-   * The outcome of a chain.
-   *
-   * @param first result of its first row. A chain that was settled before answers {@code exists}
-   *     here, whatever the second row says
-   * @param second result of its second row
-   */
-  public static ChainOutcome of(RowResult first, RowResult second) {
-    if (first.isSettled()) {
+  /** The outcome of a chain. One that settled before shows that in its first row. */
+  public static ChainOutcome of(List<RowResult> chain) {
+    if (chain.get(0).isSettled()) {
       return CLEARED;
     }
-    if (first.isTakenOtherwise()) {
-      return DUPLICATE;
-    }
-    return ofRefused(List.of(first, second));
+    return chain.get(0).isTakenOtherwise() ? DUPLICATE : ofRefused(chain);
+  }
+
+  /**
+   * The rejection of a record that a member's account has refused; otherwise empty.
+   *
+   * @throws TallystickException {@code accounts_missing}
+   */
+  public Optional<Rejection> byAccount(int line, String arn, Field field) {
+    return switch (this) {
+      case ACCOUNT_CLOSED ->
+          Optional.of(
+              new Rejection(
+                  line,
+                  arn,
+                  field.wireName(),
+                  "account_closed",
+                  "an account of a member was closed"));
+      case ACCOUNT_FULL ->
+          Optional.of(
+              new Rejection(
+                  line,
+                  arn,
+                  field.wireName(),
+                  "account_full",
+                  "an account of a member can take no more"));
+      case ACCOUNT_MISSING -> throw Answers.accountsMissing();
+      case CLEARED, DUPLICATE, NEXT_ATTEMPT -> Optional.empty();
+    };
   }
 
   /** The outcome of a chain that failed for another reason than a taken id. */

@@ -3,6 +3,7 @@ package io.tallystick.cards.presentment;
 import io.tallystick.cards.fee.Interchange;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.file.Payer;
 import io.tallystick.cards.file.Presentment;
@@ -50,31 +51,31 @@ public final class Clearing {
     this.interchange = new Interchange(tables.interchange(), day);
   }
 
-  /** Decides on a record other than a reversal. */
-  public Decision judge(Presentment record) {
-    Rejection refused = refuseSender(record, isOwn(record.arn()));
-    if (refused != null) {
-      return Decision.of(refused);
+  /** Decides on a record other than a reversal: returns its transfers, or its rejection. */
+  public Judged judge(Presentment record) {
+    Optional<Rejection> refused = refuseSender(record, isOwn(record.arn()));
+    if (refused.isPresent()) {
+      return refused.get();
     }
     Optional<BinRange> card = tables.bins().find(record.card().first());
     if (card.isEmpty()) {
-      return rejected(
+      return Rejection.of(
           record, Field.CARD, "card_unknown", "no member issues cards in this BIN range");
     }
     String issuer = card.get().member();
     if (issuer.equals(file.member())) {
-      return rejected(record, Field.CARD, "on_us", "on-us transaction: not cleared");
+      return Rejection.of(record, Field.CARD, "on_us", "on-us transaction: not cleared");
     }
     boolean isRefund = !record.kind().isDebit();
     if (tables.members().get(issuer).left() && (isRefund || file.hasFirstRules())) {
-      return rejected(record, Field.CARD, "issuer_left", "the issuer has left the scheme");
+      return Rejection.of(record, Field.CARD, "issuer_left", "the issuer has left the scheme");
     }
     if (isRefund && suspended.contains(file.member())) {
-      return rejected(
+      return Rejection.of(
           record, Field.KIND, "member_suspended", "a suspended member sends no refunds");
     }
     if (!clears(issuer, record.currency()) || !clears(file.member(), record.currency())) {
-      return rejected(
+      return Rejection.of(
           record,
           Field.CURRENCY,
           "currency_not_cleared",
@@ -83,15 +84,15 @@ public final class Clearing {
     Transaction transaction = Transaction.of(record, card.get());
     long fee = interchange.fee(transaction, record.amount());
     if (fee == Interchange.NO_RULE) {
-      return rejected(
+      return Rejection.of(
           record, Field.KIND, "fee_rule_missing", "no row of the interchange table applies");
     }
-    return Decision.of(chain(record, issuer, transaction, fee));
+    return chain(record, issuer, transaction, fee);
   }
 
   /**
    * The rejection of an accepted sale or cash withdrawal in case it presents no approval; empty if
-   * it clears without one. Thread-safe.
+   * it clears without one.
    */
   public Optional<Rejection> unlessApproved(RecordTransfers sale) {
     Presentment record = sale.presentment();
@@ -117,7 +118,7 @@ public final class Clearing {
    *
    * @param cleared by ARN, what was cleared under its own and its original ARN
    */
-  public Decision judgeReversal(Presentment sent, Map<String, Original> cleared) {
+  public Judged judgeReversal(Presentment sent, Map<String, Original> cleared) {
     // The reversal of a refund may repeat all of its fields, including the sale that it names.
     boolean hasArnOfRefund =
         !file.hasFirstRules()
@@ -125,30 +126,30 @@ public final class Clearing {
     Presentment record = hasArnOfRefund ? sent.withoutOriginalArn() : sent;
     Optional<Original> original = ofSender(cleared, record.reversedArn());
     // A member with digits of its own may reverse sales from before it was given them.
-    Rejection refused = refuseSender(record, ownDigits.isPresent() || isOwn(record.reversedArn()));
-    if (refused != null) {
-      return Decision.of(refused);
+    Optional<Rejection> refused =
+        refuseSender(record, ownDigits.isPresent() || isOwn(record.reversedArn()));
+    if (refused.isPresent()) {
+      return refused.get();
     }
     if (original.isEmpty()) {
-      return rejected(
+      return Rejection.of(
           record, Field.ORIGINAL_ARN, "original_not_found", "nothing was cleared under this ARN");
     }
     Original moved = original.get();
     if (!moved.isOf(record)) {
-      return rejected(
+      return Rejection.of(
           record,
           Field.AMOUNT,
           "original_differs",
           "a reversal has the kind, amount and currency of its original");
     }
-    return Decision.of(
-        new RecordTransfers(
-            record,
-            file.member(),
-            moved.issuer(),
-            null,
-            moved.principal().movement().back(),
-            moved.interchange().movement().back()));
+    return new RecordTransfers(
+        record,
+        file.member(),
+        moved.issuer(),
+        Optional.empty(),
+        moved.principal().movement().back(),
+        moved.interchange().movement().back());
   }
 
   private Optional<Original> ofSender(Map<String, Original> cleared, String arn) {
@@ -164,7 +165,7 @@ public final class Clearing {
         record,
         file.member(),
         issuer,
-        transaction,
+        Optional.of(transaction),
         movement(kind.payer(), issuer, record.amount(), currency),
         movement(kind.interchangePayer(), issuer, fee, currency));
   }
@@ -183,17 +184,19 @@ public final class Clearing {
     return tables.members().get(member).currencies().contains(currency);
   }
 
-  private Rejection refuseSender(Presentment record, boolean isOwnArn) {
+  private Optional<Rejection> refuseSender(Presentment record, boolean isOwnArn) {
     if (hasSenderLeft) {
-      return Rejection.of(
-          record, Field.ARN, "member_left", "a member that has left sends only disputes");
+      return Optional.of(
+          Rejection.of(
+              record, Field.ARN, "member_left", "a member that has left sends only disputes"));
     }
     if (isOwnArn) {
-      return null;
+      return Optional.empty();
     }
     String rule =
         ownDigits.map(own -> "the sender's arn_digits, " + own).orElse("a BIN of the sender");
-    return Rejection.of(record, Field.ARN, "arn_not_yours", "digits 2 to 7 of an ARN are " + rule);
+    return Optional.of(
+        Rejection.of(record, Field.ARN, "arn_not_yours", "digits 2 to 7 of an ARN are " + rule));
   }
 
   private boolean isOwn(String arn) {
@@ -203,9 +206,5 @@ public final class Clearing {
       latestBin = bin;
     }
     return latestBinIsOwn;
-  }
-
-  private static Decision rejected(Presentment record, Field field, String code, String text) {
-    return Decision.of(Rejection.of(record, field, code, text));
   }
 }

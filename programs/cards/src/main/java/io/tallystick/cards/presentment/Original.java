@@ -1,8 +1,10 @@
 package io.tallystick.cards.presentment;
 
+import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.file.Payer;
 import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
@@ -34,6 +36,11 @@ public record Original(Settled principal, Settled interchange) {
     Movement moved = principal.movement();
     boolean paid = kind().payer() == role;
     return Accounts.memberOf(paid ? moved.debit() : moved.credit());
+  }
+
+  /** The token of its card. */
+  public String token() {
+    return RecordNote.field(principal.note(), Field.CARD);
   }
 
   public Kind kind() {

@@ -1,5 +1,6 @@
 package io.tallystick.cards.presentment;
 
+import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
@@ -9,6 +10,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Transfers of a record: principal and interchange, linked to settle together or not at all. The
@@ -17,7 +19,7 @@ import java.util.List;
  * @param presentment the record
  * @param acquirer the member that sent it
  * @param issuer the member that issued the card
- * @param transaction the attributes on which its fees depend; null for a reversal
+ * @param transaction the attributes on which its fees depend; empty for a reversal
  * @param principal the amount
  * @param interchange the fee between the two
  */
@@ -25,20 +27,25 @@ public record RecordTransfers(
     Presentment presentment,
     String acquirer,
     String issuer,
-    Transaction transaction,
+    Optional<Transaction> transaction,
     Movement principal,
-    Movement interchange) {
+    Movement interchange)
+    implements Judged {
   /** Number of transfers per record. */
   public static final int LEGS = 2;
 
   private static final String FIRST = "first";
   private static final String REVERSAL = "first-reversal";
 
+  @Override
+  public int line() {
+    return presentment.line();
+  }
+
   /** The transfers with the ids of an attempt, counted from 0. */
   public List<Posting> postings(TakenFile file, Ids ids, int attempt) {
-    boolean reversal = presentment.reversal();
-    String arn = reversal ? presentment.reversedArn() : presentment.arn();
-    String cycle = reversal ? REVERSAL : FIRST;
+    String arn = presentment.keyArn();
+    String cycle = presentment.reversal() ? REVERSAL : FIRST;
     return List.of(
         new Posting(
             ids.presentment(arn, cycle, attempt, 0),

@@ -33,7 +33,7 @@ public final class RefundReads {
 
   /** Clears the file's sales ahead of their turn, since a refund may precede its sale. */
   public interface LaterSales {
-    void clearAfter(int line) throws IOException;
+    void book() throws IOException;
   }
 
   public RefundReads(
@@ -122,7 +122,7 @@ public final class RefundReads {
     if (!areSalesCleared
         && arns.stream().anyMatch(arn -> !found.containsKey(arn) && rules.isOwn(arn))) {
       areSalesCleared = true;
-      laterSales.clearAfter(records.get(0).line());
+      laterSales.book();
       return named(records);
     }
     return new Sales(ledger).read(found);

@@ -6,7 +6,6 @@ import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.file.Presentment;
-import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.presentment.Original;
@@ -84,8 +83,7 @@ public final class RefundRules {
       return rejected(
           refund, Field.ORIGINAL_ARN, "reversed_before", "the acquirer has reversed this sale");
     }
-    String card = RecordNote.field(sale.original().principal().note(), Field.CARD);
-    if (!card.equals(RecordNote.field(refund.note(), Field.CARD))) {
+    if (!sale.original().token().equals(refund.card().token())) {
       return rejected(
           refund,
           Field.CARD,

@@ -42,7 +42,8 @@ public final class UnfundedDebits {
    */
   public static long beforePayOut(Ledger ledger, String member, String currency) {
     long unfunded = read(ledger, member, List.of(currency)).get(currency);
-    if (new KeptCards(ledger, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE)).isEmpty()) {
+    if (KeptCards.issuerAccounts(ledger, new Catalogue(ledger).membersAsOf(Long.MAX_VALUE))
+        .isEmpty()) {
       return unfunded;
     }
     UnbackedSales.Unsettled unsettled = new UnbackedSales(ledger).read(member, currency);

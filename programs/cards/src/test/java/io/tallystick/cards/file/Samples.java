@@ -74,9 +74,7 @@ public final class Samples {
         new RecordRules((digits, from, to) -> new SealedCard("TOKEN", "", "411111"), BINS, TAKEN);
     for (SecondPass.Part part : SecondPass.Part.values()) {
       try (SecondPass pass = new SecondPass(stream(file), rules, part)) {
-        for (Judged next = pass.next(); next != null; next = pass.next()) {
-          all.add(next);
-        }
+        all.addAll(pass.next(Integer.MAX_VALUE));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -38,7 +38,7 @@ class FormerRefundsTest {
         new RecordRules(new CardTokens(Clearer.KEYS, first -> "B"), Samples.BINS, taken.taken());
     for (SecondPass.Part part : List.of(SecondPass.Part.PRESENTMENTS, SecondPass.Part.REVERSALS)) {
       try (SecondPass pass = new SecondPass(Samples.stream(file), rules, part)) {
-        for (Judged next = pass.next(); next != null; next = pass.next()) {
+        for (Judged next : pass.next(Integer.MAX_VALUE)) {
           assertThat(scheme.ledger.submit(rows((Presentment) next, taken)).join())
               .allMatch(RowResult::isCreated);
         }

@@ -1,0 +1,166 @@
+package io.tallystick.cards.card;
+
+import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.protocol.Id;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The holds that a presentment can post without reading its card's history: those that still hold
+ * exactly what their request was approved for. Not thread-safe.
+ *
+ * <p>Invariants:
+ *
+ * <ol>
+ *   <li>Every change of an authorisation ends its hold. So if the ledger accepts the post, the
+ *       authorisation was as it is stated here, however old this state is.
+ *   <li>An absence proves nothing. The hold may be newer, may have replaced another, or may not
+ *       have fitted, and only the card's history shows that there is none.
+ * </ol>
+ */
+public final class PostableHolds implements Projection.State {
+  /** A hold takes about 100 bytes, so holds never fill more than a third of the heap. */
+  private static final int HEAP_BYTES_PER_HOLD = 300;
+
+  private final long holdsMax;
+  private final Map<Long, Hold> byNetworkId = new HashMap<>();
+  private final Ids ids = new Ids();
+
+  /**
+   * @param parties a digest of its accounts and its acquirer
+   * @param amount minor units
+   */
+  public record Hold(
+      long idHigh, long idLow, long parties, long amount, int tolerancePpm, long expiresNs) {
+    PublicId id() {
+      return new PublicId(new Id(idHigh, idLow));
+    }
+  }
+
+  record Definition(long holdsMax) implements Projection.Definition<PostableHolds> {
+    static Definition withinHeap() {
+      return new Definition(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HOLD);
+    }
+
+    @Override
+    public String name() {
+      return "postable-holds-1";
+    }
+
+    /** Holds, posts and voids, as far back as a hold can be open. */
+    @Override
+    public Feed feed() {
+      return (ledger, fromNs, toNs, each) -> {
+        long reachNs = CardHistories.reachNs(Instant.ofEpochSecond(0, toNs));
+        return Feed.ofCodes(Code.HOLD).read(ledger, Math.max(fromNs, reachNs), toNs, each);
+      };
+    }
+
+    @Override
+    public PostableHolds empty() {
+      return new PostableHolds(holdsMax);
+    }
+
+    @Override
+    public PostableHolds read(DataInput in) throws IOException {
+      PostableHolds holds = empty();
+      for (int left = in.readInt(); left > 0; left--) {
+        holds.add(
+            in.readLong(),
+            new Hold(
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readInt(),
+                in.readLong()));
+      }
+      return holds;
+    }
+  }
+
+  private PostableHolds(long holdsMax) {
+    this.holdsMax = holdsMax;
+  }
+
+  @Override
+  public void apply(Settled row) {
+    long networkId = row.data().data64();
+    byNetworkId.remove(networkId);
+    if (CardHistory.isOrigin(row)) {
+      request(row)
+          .filter(note -> note.amount() == row.movement().amount() && note.amount() > 0)
+          .ifPresent(note -> add(networkId, hold(row, note)));
+    }
+  }
+
+  /** An acceptor's key can write any note, which must not stop the files of other cards. */
+  private static Optional<MessageNote> request(Settled origin) {
+    try {
+      return MessageNote.of(origin);
+    } catch (NumberFormatException | NoSuchElementException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private Hold hold(Settled origin, MessageNote request) {
+    Id id = origin.id().number();
+    return new Hold(
+        id.high(),
+        id.low(),
+        parties(origin.movement(), request.acquirer()),
+        request.amount(),
+        request.tolerancePpm(),
+        origin.timestampNs() + TimeUnit.SECONDS.toNanos(origin.phase().timeoutSeconds()));
+  }
+
+  private long parties(Movement held, String acquirer) {
+    return ids.digest(held.debit() + '|' + held.credit() + '|' + acquirer).low();
+  }
+
+  private void add(long networkId, Hold hold) {
+    if (byNetworkId.size() < holdsMax) {
+      byNetworkId.put(networkId, hold);
+    }
+  }
+
+  /** The hold with a network id, if an acquirer has placed it on a card. */
+  public Optional<Hold> find(long networkId, CardAccounts card, String acquirer) {
+    return Optional.ofNullable(byNetworkId.get(networkId))
+        .filter(hold -> hold.parties() == parties(card.debit(0), acquirer));
+  }
+
+  /** Expiries are no transfers of the program, so the feed lacks them. */
+  @Override
+  public void shorten(long cursorNs) {
+    byNetworkId.values().removeIf(hold -> hold.expiresNs() <= cursorNs);
+  }
+
+  @Override
+  public void write(DataOutput out) throws IOException {
+    out.writeInt(byNetworkId.size());
+    for (Map.Entry<Long, Hold> entry : byNetworkId.entrySet()) {
+      Hold hold = entry.getValue();
+      out.writeLong(entry.getKey());
+      out.writeLong(hold.idHigh());
+      out.writeLong(hold.idLow());
+      out.writeLong(hold.parties());
+      out.writeLong(hold.amount());
+      out.writeInt(hold.tolerancePpm());
+      out.writeLong(hold.expiresNs());
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package io.tallystick.cards.clearing;
+
+import io.tallystick.cards.card.CardAccounts;
+import io.tallystick.cards.card.KeptCards;
+import io.tallystick.cards.card.PresentmentNote;
+import io.tallystick.cards.card.RecordRows;
+import io.tallystick.cards.dispute.DisputeStep;
+import io.tallystick.cards.file.Field;
+import io.tallystick.cards.file.Judged;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.ChainOutcome;
+import io.tallystick.cards.presentment.RecordTransfers;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * An accepted presentment or reversal on its way into the ledger, and what its chains have shown.
+ */
+final class Booking implements Judged {
+  final RecordTransfers transfers;
+
+  /** Of the ids of its principal and interchange; refusals have used up the earlier ones. */
+  int attempt;
+
+  /** Whether its issuer receives a mark for it. */
+  boolean isOfKeptCard;
+
+  /** The card that it charges or credits. */
+  Optional<CardAccounts> card = Optional.empty();
+
+  /** Of a refund: the latest step of each case of its sale that was open when it cleared. */
+  List<DisputeStep> openCases = List.of();
+
+  /** How often the ledger has refused its rows on the card, or the mark that replaces them. */
+  private int cardRefusals;
+
+  private Optional<Rejection> rejection = Optional.empty();
+  private Optional<Cleared> cleared = Optional.empty();
+
+  /**
+   * @param principal the id of its first transfer
+   * @param timestampNs of that transfer, in nanoseconds since 1970
+   * @param isRepeat whether an earlier run of the file has booked it
+   */
+  record Cleared(Id principal, long timestampNs, PresentmentNote note, boolean isRepeat) {}
+
+  Booking(RecordTransfers transfers) {
+    this.transfers = transfers;
+  }
+
+  Presentment record() {
+    return transfers.presentment();
+  }
+
+  @Override
+  public int line() {
+    return transfers.line();
+  }
+
+  /** The card as the record names it. */
+  CardAccounts namedCard() {
+    return new CardAccounts(record().card().token(), transfers.issuer(), record().currency());
+  }
+
+  /** Finds out which records concern cards whose balances are on the ledger. */
+  static void findCards(KeptCards kept, List<Booking> bookings) {
+    Function<CardAccounts, KeptCards.Place> places =
+        kept.find(bookings.stream().map(Booking::namedCard).toList());
+    for (Booking one : bookings) {
+      KeptCards.Place place = places.apply(one.namedCard());
+      one.isOfKeptCard = place != KeptCards.Place.AT_ISSUER;
+      one.card = Optional.of(one.namedCard()).filter(any -> place == KeptCards.Place.ON_LEDGER);
+    }
+  }
+
+  /** Its rows on the card unless it presents an authorisation. */
+  RecordRows unmatched(Ids ids) {
+    return switch (cardRefusals) {
+      case 0 ->
+          card.map(accounts -> RecordRows.unmatched(record(), accounts, ids))
+              .orElseGet(() -> new RecordRows(PresentmentNote.unmatched(record()), List.of()));
+      case 1 -> RecordRows.unbooked(record(), ids);
+      default -> new RecordRows(PresentmentNote.unbooked(record()), List.of());
+    };
+  }
+
+  /** A card never stops a record, nor does the mark that replaces its rows. */
+  void cardRefused() {
+    cardRefusals++;
+    card = Optional.empty();
+  }
+
+  void clear(Cleared result) {
+    cleared = Optional.of(result);
+  }
+
+  void reject(Rejection reason) {
+    rejection = Optional.of(reason);
+  }
+
+  void rejectAsDuplicate() {
+    String why =
+        record().reversal()
+            ? "original already reversed"
+            : "another record was cleared under this ARN";
+    reject(Rejection.of(record(), Field.ARN, "arn_duplicate", why));
+  }
+
+  /** See {@link ChainOutcome#byAccount}. */
+  Optional<Rejection> rejectionBy(ChainOutcome outcome) {
+    return outcome.byAccount(line(), record().arn(), Field.CARD);
+  }
+
+  boolean isOpen() {
+    return cleared.isEmpty() && rejection.isEmpty();
+  }
+
+  Optional<Cleared> cleared() {
+    return cleared;
+  }
+
+  /**
+   * Each record's rejection, or else its booking. One that cleared before keeps the mark that it
+   * got then.
+   */
+  static List<Judged> results(Ledger ledger, List<Booking> bookings) {
+    Ids ids = new Ids();
+    List<Booking> repeats =
+        bookings.stream()
+            .filter(one -> one.isOfKeptCard && one.cleared.filter(Cleared::isRepeat).isPresent())
+            .toList();
+    List<Booking> withoutRows = readNotes(ledger, repeats, record -> RecordRows.id(record, ids));
+    readNotes(ledger, withoutRows, record -> RecordRows.unbookedId(record, ids))
+        .forEach(one -> one.setNote(PresentmentNote.unmatched(one.record())));
+    return bookings.stream().map(one -> one.rejection.map(Judged.class::cast).orElse(one)).toList();
+  }
+
+  /** Returns the records that have no note under the id. */
+  private static List<Booking> readNotes(
+      Ledger ledger, List<Booking> bookings, Function<Presentment, Id> id) {
+    Iterator<Lookup> stored =
+        ledger.findAll(bookings.stream().map(Booking::record).map(id).toList()).iterator();
+    List<Booking> missing = new ArrayList<>();
+    for (Booking one : bookings) {
+      stored
+          .next()
+          .transfer()
+          .flatMap(PresentmentNote::of)
+          .ifPresentOrElse(one::setNote, () -> missing.add(one));
+    }
+    return missing;
+  }
+
+  private void setNote(PresentmentNote note) {
+    cleared = cleared.map(old -> new Cleared(old.principal(), old.timestampNs(), note, true));
+  }
+}

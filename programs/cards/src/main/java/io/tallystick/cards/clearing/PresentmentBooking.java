@@ -1,0 +1,290 @@
+package io.tallystick.cards.clearing;
+
+import io.tallystick.base.Checks;
+import io.tallystick.cards.card.CardHistories;
+import io.tallystick.cards.card.CardHistory;
+import io.tallystick.cards.card.KeptCards;
+import io.tallystick.cards.card.MessageRows;
+import io.tallystick.cards.card.PostableHolds;
+import io.tallystick.cards.card.RecordRows;
+import io.tallystick.cards.card.References;
+import io.tallystick.cards.file.Judged;
+import io.tallystick.cards.file.Presentment;
+import io.tallystick.cards.file.Rejection;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.ChainOutcome;
+import io.tallystick.cards.presentment.Clearing;
+import io.tallystick.cards.presentment.RecordTransfers;
+import io.tallystick.cards.presentment.TakenFile;
+import io.tallystick.cards.refund.RefundMarks;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Phase;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.TransferResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Books a group of presentments that no limit on refunds concerns, with their rows on cards.
+ *
+ * <p>A sale whose hold is among the {@link PostableHolds} posts it without a read. If the hold has
+ * ended, the ledger refuses the chain, which uses up no id. Then, as for every other sale that
+ * names an authorisation, the card's history decides. So only a history makes such a sale late or
+ * unmatched. A post may be refused, so no record of its card follows it in the same round.
+ *
+ * <p>It also decides the sales that clear only {@linkplain Clearing#unlessApproved with an
+ * approval}. Holds change, so either their chain or their rejection takes the id of their line, and
+ * every run of the file has the same result.
+ */
+final class PresentmentBooking implements Pipeline.Group {
+  /** An authorised sale has five rows, so the chains of this many usually fit into a request. */
+  static final int TOGETHER_MAX = Ledger.ROWS_MAX / 5;
+
+  /** Each rebuild means that a message or an expiry has just ended the hold. */
+  private static final int REBUILDS_MAX = 1_000;
+
+  private final Ledger ledger;
+  private final TakenFile file;
+  private final RefundMarks marks;
+  private final Ids ids = new Ids();
+  private final List<Booking> bookings;
+  private final List<Item> open = new ArrayList<>();
+
+  /** By token, for the cards that are kept here. */
+  private final Map<String, CardView> cards = new HashMap<>();
+
+  /** Those whose line's id another run of the file has taken. */
+  private final List<Item> decidedBefore = new ArrayList<>();
+
+  /** The ledger's time when histories were last read, in nanoseconds since 1970. */
+  private long nowNs;
+
+  /** A record that has yet to clear. */
+  private static final class Item {
+    final Booking booking;
+    final String token;
+    final References references;
+
+    /** Applies unless the record presents an approval. Empty once it is known to have cleared. */
+    Optional<Rejection> unlessApproved;
+
+    Optional<PostableHolds.Hold> hold = Optional.empty();
+    boolean mayRenew = true;
+    int rebuilds;
+
+    Item(Booking booking, Clearing rules, KeptCards kept) {
+      Presentment record = booking.record();
+      this.booking = booking;
+      this.token = record.card().token();
+      this.unlessApproved = rules.unlessApproved(booking.transfers);
+      this.references =
+          record.kind().isDebit() && kept.hasIssuer(booking.transfers.issuer())
+              ? References.of(record.note())
+              : References.NONE;
+      // The ledger would not check a hold on which a rejection rests, and a renewal requires the
+      // history.
+      if (unlessApproved.isEmpty() && !references.isEmpty() && !record.hasMore()) {
+        hold = kept.hold(references.networkId(), booking.namedCard(), booking.transfers.acquirer());
+      }
+      if (hold.isPresent()) {
+        booking.isOfKeptCard = true;
+        booking.card = Optional.of(booking.namedCard());
+      }
+    }
+
+    boolean seeksHold() {
+      return booking.card.isPresent() && !references.isEmpty();
+    }
+  }
+
+  PresentmentBooking(
+      Ledger ledger,
+      TakenFile file,
+      Clearing rules,
+      KeptCards kept,
+      List<RecordTransfers> records) {
+    this.ledger = ledger;
+    this.file = file;
+    this.marks = new RefundMarks(file);
+    this.bookings = records.stream().map(Booking::new).toList();
+    bookings.forEach(booking -> open.add(new Item(booking, rules, kept)));
+    Booking.findCards(kept, bookings.stream().filter(booking -> !booking.isOfKeptCard).toList());
+    for (Item item : open) {
+      if (item.booking.isOfKeptCard) {
+        cards.computeIfAbsent(item.token, any -> new CardView());
+      }
+    }
+  }
+
+  @Override
+  public boolean has(String token) {
+    return cards.containsKey(token);
+  }
+
+  @Override
+  public void plan(Pipeline.Round round, Predicate<String> isBusy) {
+    List<Item> free =
+        open.stream().filter(item -> !has(item.token) || !isBusy.test(item.token)).toList();
+    readHistories(free);
+    Set<String> posting = new HashSet<>();
+    for (Item item : free) {
+      if (!posting.contains(item.token)) {
+        RecordRows onCard = onCard(item);
+        Optional<Rejection> rejection =
+            item.unlessApproved.filter(any -> !onCard.note().isApproved());
+        List<Posting> chain =
+            rejection.map(marks::of).map(List::of).orElseGet(() -> chain(item, onCard));
+        if (!round.add(chain, results -> take(item, rejection, onCard, chain, results))) {
+          return;
+        }
+        if (onCard.postsHold()) {
+          posting.add(item.token);
+        }
+      }
+    }
+  }
+
+  private void readHistories(List<Item> items) {
+    Map<String, List<Presentment>> byCard = new LinkedHashMap<>();
+    items.stream()
+        .filter(
+            item ->
+                item.seeksHold()
+                    && item.hold.isEmpty()
+                    && cards.get(item.token).history().isEmpty())
+        .forEach(item -> byCard.put(item.token, new ArrayList<>()));
+    if (byCard.isEmpty()) {
+      return;
+    }
+    items.stream()
+        .filter(item -> item.seeksHold() && byCard.containsKey(item.token))
+        .forEach(item -> byCard.get(item.token).add(item.booking.record()));
+    nowNs = ledger.newestNs();
+    Iterator<CardHistory> found =
+        new CardHistories(ledger)
+            .read(byCard.values().stream().map(records -> CardView.wanted(records, file)).toList())
+            .iterator();
+    byCard.keySet().forEach(token -> cards.get(token).use(found.next()));
+  }
+
+  private RecordRows onCard(Item item) {
+    Booking booking = item.booking;
+    Presentment record = booking.record();
+    if (!item.seeksHold()) {
+      return booking.unmatched(ids);
+    }
+    Optional<CardHistory> history = cards.get(item.token).history();
+    if (history.isEmpty()) {
+      return RecordRows.matched(
+          record,
+          booking.card.orElseThrow(),
+          item.references.networkId(),
+          item.hold.orElseThrow(),
+          ids);
+    }
+    return history
+        .get()
+        .match(booking.transfers.acquirer(), item.references)
+        .map(found -> RecordRows.matched(record, found, nowNs, ids))
+        .map(rows -> item.mayRenew ? rows : rows.withoutRenewal())
+        .orElseGet(() -> booking.unmatched(ids));
+  }
+
+  private List<Posting> chain(Item item, RecordRows onCard) {
+    List<Posting> rows =
+        new ArrayList<>(item.booking.transfers.postings(file, ids, item.booking.attempt));
+    rows.addAll(onCard.rows());
+    if (item.unlessApproved.isPresent()) {
+      rows.add(RefundMarks.mark(marks.lineId(item.booking.line())));
+    }
+    return Ops.chain(rows);
+  }
+
+  private void take(
+      Item item,
+      Optional<Rejection> rejection,
+      RecordRows onCard,
+      List<Posting> chain,
+      List<RowResult> results) {
+    Booking booking = item.booking;
+    ChainResult decisive = ChainResult.of(results);
+    if (item.unlessApproved.isPresent()
+        && results.get(results.size() - 1).is(TransferResult.EXISTS)) {
+      decidedBefore.add(item);
+    } else if (rejection.isPresent()) {
+      Answers.allSettled(results);
+      booking.reject(rejection.get());
+    } else if (decisive.row() >= RecordTransfers.LEGS) {
+      refusedOnCard(item, chain.get(decisive.row()), decisive.result());
+    } else {
+      RowResult principal = results.get(0);
+      ChainOutcome outcome = ChainOutcome.of(results);
+      switch (outcome) {
+        case CLEARED ->
+            booking.clear(
+                new Booking.Cleared(
+                    chain.get(0).id(),
+                    principal.timestampNs(),
+                    onCard.note(),
+                    !principal.isCreated()));
+        case NEXT_ATTEMPT -> booking.attempt++;
+        case DUPLICATE -> booking.rejectAsDuplicate();
+        default -> booking.reject(booking.rejectionBy(outcome).orElseThrow());
+      }
+      if (principal.isCreated() && booking.isOfKeptCard) {
+        cards.get(item.token).settled(onCard);
+      }
+    }
+  }
+
+  /** Learns from the refusal of a record's row on the card; that row never stops the record. */
+  private void refusedOnCard(Item item, Posting row, RowResult result) {
+    if (row.phase().endsHold() && MessageRows.isOvertaken(result)) {
+      Checks.that(++item.rebuilds <= REBUILDS_MAX, "a card's history shows how its holds ended");
+      item.hold = Optional.empty();
+      cards.get(item.token).overtaken(row, result);
+    } else if (row.phase().type() == Phase.Type.HOLD) {
+      item.mayRenew = false;
+    } else {
+      item.booking.cardRefused();
+    }
+  }
+
+  @Override
+  public boolean conclude() {
+    Iterator<Lookup> found =
+        ledger
+            .findAll(decidedBefore.stream().map(item -> marks.lineId(item.booking.line())).toList())
+            .iterator();
+    for (Item item : decidedBefore) {
+      Settled line = found.next().transfer().orElseThrow();
+      if (line.note().isEmpty()) {
+        item.unlessApproved = Optional.empty();
+      } else {
+        item.booking.reject(RefundMarks.rejection(item.booking.record(), line));
+      }
+    }
+    decidedBefore.clear();
+    open.removeIf(item -> !item.booking.isOpen());
+    return open.isEmpty();
+  }
+
+  @Override
+  public List<Judged> results() {
+    return Booking.results(ledger, bookings);
+  }
+}
