@@ -59,7 +59,7 @@ final class FormerEntriesTest {
                 key, member.isEmpty() ? "OPEN" : "PAY_IN", member, DAY.plusDays(day), reference);
     submit(
         row("entry/" + key, Codes.BANK_ENTRY, WORLD, BANK, euros)
-            .with(new UserData(Id.ZERO, 0, kind.number()))
+            .with(new UserData(Id.ZERO, 0, kind == ReportKind.STATEMENT ? 1 : 2))
             .with(note));
     submit(
         member.isEmpty()

@@ -2,15 +2,16 @@ package io.tallystick.nostro.booking;
 
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.register.EntryNote.Purpose;
 import io.tallystick.nostro.register.EntryRows;
 import io.tallystick.nostro.register.Register;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Collects the rows of a load and submits many entries as one chain: with a request for each, a
@@ -23,10 +24,7 @@ final class EntryBatch {
 
   static final long NO_ENTRY = -1;
 
-  private final Ledger ledger;
   private final Register register;
-  private final EntryRows records;
-  private final String nostro;
   private final Consumer<Purpose> results;
   private final List<Posting> rows = new ArrayList<>();
 
@@ -54,29 +52,33 @@ final class EntryBatch {
   }
 
   /** A batch that passes the purposes of new entries to {@code results} once they are settled. */
-  EntryBatch(
-      Ledger ledger,
-      Register register,
-      EntryRows records,
-      String nostro,
-      Consumer<Purpose> results) {
-    this.ledger = ledger;
+  EntryBatch(Register register, Consumer<Purpose> results) {
     this.register = register;
-    this.records = records;
-    this.nostro = nostro;
     this.results = results;
+  }
+
+  Register register() {
+    return register;
+  }
+
+  NostroBooks books() {
+    return register.books();
+  }
+
+  EntryRows records() {
+    return new EntryRows(register.account());
   }
 
   /** A key for ids that no settled chain has used. Valid for rows added before the next flush. */
   String nextKey() {
     begin();
     keys++;
-    return nostro + "/#" + register.turns() + '.' + keys;
+    return register.account().nostro().name() + "/#" + register.turns() + '.' + keys;
   }
 
   private void begin() {
     if (rows.isEmpty()) {
-      Posting turn = records.turn(register.turns() + 1);
+      Posting turn = records().turn(register.turns() + 1);
       rows.add(turn);
       owners.add(NO_ENTRY);
       register.anticipate(turn);
@@ -87,6 +89,11 @@ final class EntryBatch {
   void record(Posting row, long entry) {
     add(List.of(row), entry);
     register.anticipate(row);
+  }
+
+  /** Adds a row that records something about a statement, with a key for its id. */
+  void record(Function<String, Posting> row) {
+    record(row.apply(nextKey()), NO_ENTRY);
   }
 
   /** Adds rows that move money for an entry. */
@@ -116,7 +123,7 @@ final class EntryBatch {
     if (rows.isEmpty()) {
       return;
     }
-    List<RowResult> settled = ledger.submit(Ops.chain(rows)).join();
+    List<RowResult> settled = register.account().ledger().submit(Ops.chain(rows)).join();
     if (!settled.get(0).isCreated()) {
       throw refusal(settled);
     }
@@ -132,7 +139,7 @@ final class EntryBatch {
     int at = ChainResult.of(settled).row();
     if (settled.get(at).isBurnt()) {
       // Skips the turn, from which the used-up id derives. Another program may take it instead.
-      ledger.submit(List.of(rows.get(0))).join();
+      register.account().ledger().submit(List.of(rows.get(0))).join();
     }
     return new Refused(owners.get(at), settled.get(at).result());
   }

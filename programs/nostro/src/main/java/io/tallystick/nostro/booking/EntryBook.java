@@ -1,5 +1,6 @@
 package io.tallystick.nostro.booking;
 
+import io.tallystick.nostro.booking.EntryClassifier.Decision;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.LineRule;
 import io.tallystick.nostro.match.Payer;
@@ -11,16 +12,14 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.match.Verdict;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
-import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.CreditRequest;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.EntryNote;
 import io.tallystick.nostro.register.EntryNote.Purpose;
-import io.tallystick.nostro.register.EntryRows;
+import io.tallystick.nostro.register.EntryNote.Wording;
 import io.tallystick.nostro.register.MoneyRows;
 import io.tallystick.nostro.register.Register;
-import io.tallystick.nostro.table.Nostro;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +31,7 @@ import java.util.function.IntFunction;
 final class EntryBook {
   private static final int TEXT_MAX = 140;
 
-  private final Register register;
   private final EntryBatch batch;
-  private final EntryRows records;
-  private final MoneyRows moneyRows;
   private final ReversalRule reversals;
   private final EntryClassifier classifier;
   private final ForgottenEntries forgotten;
@@ -66,38 +62,22 @@ final class EntryBook {
    *
    * @param today in the account's time zone
    */
-  EntryBook(
-      MemberMoney money,
-      BankTables tables,
-      Nostro nostro,
-      Register register,
-      OrderBook orders,
-      EntryBatch batch,
-      Map<Long, String> suspended,
-      LocalDate today) {
-    this.today = today;
-    this.former =
-        new FormerPayments(
-            money.ledger(), money.program(), tables.nostros(), nostro, register.firstNs());
-    this.register = register;
+  EntryBook(EntryBatch batch, BankTables tables, Map<Long, String> suspended, LocalDate today) {
+    Register register = batch.register();
+    NostroAccount account = register.account();
+    Debts debts = new Debts(account.money());
+    DuplicateCredits duplicates = new DuplicateCredits(account, one -> !register.isMatched(one));
+    MoneyRows.Guard guard =
+        (member, amount, row) -> duplicates.supersede(member, amount, CreditRequest::isPayIn, row);
     this.batch = batch;
     this.suspended = suspended;
-    this.records = new EntryRows(money.program(), nostro);
-    Debts debts = new Debts(money);
-    DuplicateCredits duplicates =
-        new DuplicateCredits(money, nostro, one -> !register.isMatched(one));
-    this.moneyRows =
-        new MoneyRows(
-            money,
-            debts,
-            nostro,
-            (member, amount, row) ->
-                duplicates.supersede(member, amount, CreditRequest::isPayIn, row));
+    this.today = today;
+    this.former = new FormerPayments(account, tables, register.firstNs());
     this.reversals = new ReversalRule(register.books());
-    this.classifier = new EntryClassifier(money, nostro, orders, duplicates, reversals);
-    this.forgotten = new ForgottenEntries(money, tables, nostro, orders);
-    this.moves = new PaymentMoves(register, batch, records, moneyRows);
-    this.valueDates = new ValueDates(register.books(), batch, moves, classifier, suspended, today);
+    this.classifier = new EntryClassifier(account, duplicates, reversals);
+    this.forgotten = new ForgottenEntries(account, tables);
+    this.moves = new PaymentMoves(batch, new MoneyRows(account, debts, guard));
+    this.valueDates = new ValueDates(batch, moves, classifier, suspended, today);
     batch.afterFlush(forgotten::readAgain);
     batch.afterFlush(debts::readAgain);
     batch.afterFlush(duplicates::readAgain);
@@ -140,15 +120,11 @@ final class EntryBook {
     } else if (entry.report().source() == Source.STATEMENT) {
       Report report =
           Report.of(Source.STATEMENT, payment.unsplit(), entry.reported(), Payer.SEVERAL);
-      Placement open =
-          new Placement(Place.SUSPENSE, "", "rest of a batch whose load was interrupted", true);
-      String key = batch.nextKey();
-      batch.record(
-          records.entry(
-              new EntryNote(
-                  key, open, report, entry.reported(), 0, payment.key(), EntryNote.Wording.NONE)),
-          entry.number());
-      batch.add(moneyRows.place(report.amount(), open, key, ""), entry.number());
+      Placement open = Placement.alarm("", "rest of a batch whose load was interrupted");
+      EntryNote note =
+          new EntryNote(
+              batch.nextKey(), open, report, entry.reported(), 0, payment.key(), Wording.NONE);
+      moves.add(note, "", entry.number());
       batch.count(Purpose.OPEN);
     }
   }
@@ -161,12 +137,10 @@ final class EntryBook {
       batch.flush();
     }
     String key = batch.nextKey();
-    EntryClassifier.Decision decision =
+    Decision decision =
         isNew ? decide(entry, key).from(entry.report().forwardTo(today)) : hold(entry, alarm);
-    batch.record(records.entry(note(key, decision.placement(), entry, position)), entry.number());
-    BankPayment payment = register.books().payment(key).orElseThrow();
-    batch.add(
-        moneyRows.place(payment.amount(), decision.placement(), key, text(entry)), entry.number());
+    BankPayment payment =
+        moves.add(note(key, decision.placement(), entry, position), text(entry), entry.number());
     finish(payment, decision, entry);
     trace(payment, entry);
     listener.accept(payment, entry.report());
@@ -186,21 +160,19 @@ final class EntryBook {
         .ifPresent(row -> batch.add(List.of(row), entry.number()));
   }
 
-  private EntryClassifier.Decision decide(ReportedEntry entry, String key) {
+  private Decision decide(ReportedEntry entry, String key) {
     if (suspended.containsKey(entry.number())) {
-      return EntryClassifier.Decision.refused(suspended.get(entry.number()));
+      return Decision.refused(suspended.get(entry.number()));
     }
     if (!entry.details().isEmpty()) {
-      return EntryClassifier.Decision.BATCH;
+      return Decision.BATCH;
     }
-    EntryClassifier.Decision decision =
+    Decision decision =
         forgotten
             .decide(entry, key)
             .orElseGet(() -> classifier.decide(entry.entry(), entry.report(), key));
     return decision.purpose() == Purpose.PAY_IN && caution.isPresent()
-        ? EntryClassifier.Decision.of(
-            Purpose.OPEN,
-            new Placement(Place.SUSPENSE, decision.placement().subject(), caution.get(), true))
+        ? Decision.alarm(decision.placement().subject(), caution.get())
         : decision;
   }
 
@@ -213,24 +185,22 @@ final class EntryBook {
             .map(name -> "possibly booked under the account's former name " + name);
   }
 
-  private EntryClassifier.Decision hold(ReportedEntry entry, Optional<String> alarm) {
+  private Decision hold(ReportedEntry entry, Optional<String> alarm) {
     String member = classifier.payer(entry.entry(), entry.report()).orElse("");
-    return EntryClassifier.Decision.of(
+    return Decision.of(
         Purpose.HELD, new Placement(Place.HELD, member, alarm.orElse(""), alarm.isPresent()));
   }
 
   /** Applies a placed payment to its order, or to the payment that it cancels. */
-  private void finish(BankPayment payment, EntryClassifier.Decision decision, ReportedEntry entry) {
-    long number = entry.number();
+  private void finish(BankPayment payment, Decision decision, ReportedEntry entry) {
+
     decision.opposite().stream()
         .flatMap(opposite -> ReversalRule.holders(opposite).stream())
         .forEach(opposite -> cancel(opposite, decision.placement().subject(), entry));
+    Wording wording = Wording.of(entry.entry());
     decision
         .order()
-        .ifPresent(
-            order ->
-                moves.step(
-                    payment, order, entry.reported(), EntryNote.Wording.of(entry.entry()), number));
+        .ifPresent(order -> moves.step(payment, order, entry.reported(), wording, entry.number()));
     batch.count(decision.purpose());
     reversals.add(payment);
   }
@@ -249,21 +219,20 @@ final class EntryBook {
             ? "pay-in of " + member + ", reversed"
             : "reversed by the bank";
     Placement to =
-        new Placement(
-            Place.OFFSET, group, opposite.first().isReversal() ? "reversal" : what, false);
+        Placement.of(Place.OFFSET, group)
+            .because(opposite.first().isReversal() ? "reversal" : what);
     moves.move(opposite, from, to, text(entry), entry.number());
   }
 
   private BankPayment repeat(BankPayment payment, ReportedEntry entry, Position position) {
     boolean isToPlace = isToPlace(payment, entry);
-    boolean isAlone = isToPlace && readsLedger(entry);
     List<BankPayment> redated = valueDates.redated(payment, entry.report());
-    isAlone |= !redated.isEmpty();
+    boolean isAlone = (isToPlace && readsLedger(entry)) || !redated.isEmpty();
     if (isAlone) {
       batch.flush();
     }
     EntryNote note = note(payment.key(), payment.placement(), entry, position);
-    batch.record(records.repeat(payment, note, batch.nextKey()), entry.number());
+    batch.record(batch.records().repeat(payment, note, batch.nextKey()), entry.number());
     listener.accept(payment, entry.report());
     redated.forEach(one -> valueDates.redate(one, entry.report().forwardTo(today), entry.number()));
     if (isToPlace) {
@@ -288,13 +257,13 @@ final class EntryBook {
     }
     return payment.placement().atOnce().equals(Placement.SUSPENSE)
         && !payment.isMoved()
-        && !register.isFormer(payment)
+        && !batch.register().isFormer(payment)
         && entry.details().isEmpty()
         && (confirms || payment.sharesReference(entry.report()));
   }
 
   private void place(BankPayment payment, ReportedEntry entry) {
-    EntryClassifier.Decision decision = decide(entry, payment.key()).from(payment.forwardTo(today));
+    Decision decision = decide(entry, payment.key()).from(payment.forwardTo(today));
     if (!decision.placement().equals(payment.placement())) {
       moves.move(payment, payment.placement(), decision.placement(), text(entry), entry.number());
       finish(payment, decision, entry);
@@ -304,19 +273,16 @@ final class EntryBook {
   /** Books held lines once no unconfirmed notice is left that they may repeat. */
   void releaseLines() {
     List<BankPayment> notices =
-        register.books().awaitingStatement().stream()
+        batch.books().awaitingStatement().stream()
             .filter(one -> one.place() != Place.HELD)
             .toList();
-    for (BankPayment line : register.books().heldLines()) {
+    for (BankPayment line : batch.books().heldLines()) {
       if (!line.placement().isAlarm()
           && notices.stream().noneMatch(one -> LineRule.mayConfirm(one, line.first()))) {
         batch.flushIfFull();
         long number = PaymentMoves.number(line);
-        EntryClassifier.Decision decision =
-            classifier
-                .payIn(
-                    suspended.containsKey(number) ? "" : line.placement().subject(), line.first())
-                .from(line.forwardTo(today));
+        String member = suspended.containsKey(number) ? "" : line.placement().subject();
+        Decision decision = classifier.payIn(member, line.first()).from(line.forwardTo(today));
         moves.move(line, line.placement(), decision.placement(), "", number);
         batch.count(decision.purpose());
       }
@@ -332,7 +298,7 @@ final class EntryBook {
         entry.reported(),
         position.statement(),
         position.batch(),
-        EntryNote.Wording.of(entry.entry()));
+        Wording.of(entry.entry()));
   }
 
   private static String text(ReportedEntry entry) {

@@ -8,6 +8,7 @@ import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.EntryNote.Purpose;
@@ -40,7 +41,7 @@ public final class EntryClassifier {
       Placement placement,
       Optional<OrderBook.OrderEntry> order,
       Optional<BankPayment> opposite) {
-    static final Decision BATCH = of(Purpose.BATCH, Placement.of(Place.BATCH, ""));
+    static final Decision BATCH = of(Purpose.BATCH, Placement.BATCH);
 
     static Decision of(Purpose purpose, Placement placement) {
       return new Decision(purpose, placement, Optional.empty(), Optional.empty());
@@ -60,23 +61,22 @@ public final class EntryClassifier {
 
     /** Suspense for money that the ledger refused to book in its place. */
     static Decision refused(String result) {
-      return open("the ledger refused to book it: " + result, /* isAlarm= */ true);
+      return alarm("", "the ledger refused to book it: " + result);
     }
 
-    static Decision open(String remark, boolean isAlarm) {
-      return of(Purpose.OPEN, new Placement(Place.SUSPENSE, "", remark, isAlarm));
+    static Decision open(String remark) {
+      return of(Purpose.OPEN, Placement.SUSPENSE.because(remark));
+    }
+
+    static Decision alarm(String member, String remark) {
+      return of(Purpose.OPEN, Placement.alarm(member, remark));
     }
   }
 
-  EntryClassifier(
-      MemberMoney money,
-      Nostro nostro,
-      OrderBook orders,
-      DuplicateCredits duplicates,
-      ReversalRule reversals) {
-    this.money = money;
-    this.nostro = nostro;
-    this.orders = orders;
+  EntryClassifier(NostroAccount account, DuplicateCredits duplicates, ReversalRule reversals) {
+    this.money = account.money();
+    this.nostro = account.nostro();
+    this.orders = OrderBook.of(money);
     this.duplicates = duplicates;
     this.reversals = reversals;
   }
@@ -90,7 +90,7 @@ public final class EntryClassifier {
 
   Decision decide(BankEntry entry, Report report, String key) {
     if (entry.amount() == 0) {
-      return Decision.open("", false);
+      return Decision.open("");
     }
     if (entry.isReversal()
         && reversals.reversedBy(report).filter(one -> one.placement().isForward()).isPresent()) {
@@ -110,10 +110,10 @@ public final class EntryClassifier {
       return offset(Purpose.REVERSAL, key, "reversed by the bank", reversal.get());
     }
     if (report.amount() < 0) {
-      return Decision.open("", false);
+      return Decision.open("");
     }
     return entry.isReturn()
-        ? Decision.open("return of an unknown payment", false)
+        ? Decision.open("return of an unknown payment")
         : payIn(report.payer().member(), report);
   }
 
@@ -130,10 +130,10 @@ public final class EntryClassifier {
   /** A credit of a member, or an unidentified one if the member is empty. */
   Decision payIn(String member, Report report) {
     if (member.isEmpty()) {
-      return Decision.open("", false);
+      return Decision.open("");
     }
     if (!money.has(member, nostro.currency())) {
-      return Decision.open("credit for " + member + ", which has no " + nostro.currency(), false);
+      return Decision.open("credit for " + member + ", which has no " + nostro.currency());
     }
     return typedBy(member, report).isEmpty()
         ? Decision.of(Purpose.PAY_IN, Placement.of(Place.PAID_IN, member))
@@ -164,7 +164,7 @@ public final class EntryClassifier {
         if (!e.code().equals("order_does_not_fit")) {
           throw e;
         }
-        return Decision.open("second credit for the order: " + to.subject(), /* isAlarm= */ true);
+        return Decision.alarm("", "second credit for the order: " + to.subject());
       }
     }
     if (to.place().isOfMember() && !money.has(to.subject(), nostro.currency())) {
@@ -190,7 +190,7 @@ public final class EntryClassifier {
             .reversedBy(report)
             .filter(one -> ReversalRule.holders(one).stream().noneMatch(EntryClassifier::isDraw));
     if (reversed.isEmpty()) {
-      return Decision.open("reversal of an unknown entry", /* isAlarm= */ true);
+      return Decision.alarm("", "reversal of an unknown entry");
     }
     List<String> typed =
         ReversalRule.holders(reversed.get()).stream()
@@ -202,9 +202,7 @@ public final class EntryClassifier {
       // If the two entries cancelled out, the manual pay-in would stand without its money.
       String remark =
           "reversal of a credit that may be a manual pay-in of " + String.join(" or ", typed);
-      return Decision.of(
-          Purpose.OPEN,
-          new Placement(Place.SUSPENSE, typed.size() == 1 ? typed.get(0) : "", remark, true));
+      return Decision.alarm(typed.size() == 1 ? typed.get(0) : "", remark);
     }
     String member =
         ReversalRule.holders(reversed.get()).stream()
@@ -231,10 +229,7 @@ public final class EntryClassifier {
   }
 
   private static Decision offset(Purpose purpose, String key, String remark, BankPayment opposite) {
-    return new Decision(
-        purpose,
-        new Placement(Place.OFFSET, key, remark, false),
-        Optional.empty(),
-        Optional.of(opposite));
+    Placement offset = Placement.of(Place.OFFSET, key).because(remark);
+    return new Decision(purpose, offset, Optional.empty(), Optional.of(opposite));
   }
 }

@@ -9,6 +9,7 @@ import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -24,7 +25,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,11 +52,11 @@ final class ForgottenEntries {
 
   private boolean isRead;
 
-  ForgottenEntries(MemberMoney money, BankTables tables, Nostro nostro, OrderBook orders) {
-    this.money = money;
+  ForgottenEntries(NostroAccount account, BankTables tables) {
+    this.money = account.money();
     this.tables = tables;
-    this.nostro = nostro;
-    this.orders = orders;
+    this.nostro = account.nostro();
+    this.orders = OrderBook.of(money);
     this.payOuts = orders.forgotten().payOuts();
   }
 
@@ -104,15 +104,13 @@ final class ForgottenEntries {
         || isContradicted(terms, entry)) {
       return open("debit for a forgotten order: " + terms.key());
     }
-    return Optional.of(
-        Decision.of(
-            Purpose.ORDER_EXECUTED,
-            new Placement(
-                Place.ASSIGNED, terms.member(), "forgotten order " + terms.key(), false)));
+    Placement assigned =
+        Placement.of(Place.ASSIGNED, terms.member()).because("forgotten order " + terms.key());
+    return Optional.of(Decision.of(Purpose.ORDER_EXECUTED, assigned));
   }
 
   private static Optional<Decision> open(String remark) {
-    return Optional.of(Decision.open(remark, /* isAlarm= */ true));
+    return Optional.of(Decision.alarm("", remark));
   }
 
   /**
@@ -146,7 +144,7 @@ final class ForgottenEntries {
             key,
             nostro.name(),
             nostro.currency(),
-            entry.side().signed(entry.amount()),
+            entry.signed(),
             "",
             names(entry),
             references(entry));
@@ -168,8 +166,8 @@ final class ForgottenEntries {
   }
 
   private boolean isRecent(LocalDate day) {
-    long dayNs = TimeUnit.SECONDS.toNanos(day.atStartOfDay(nostro.zone()).toEpochSecond());
-    return restore.get().filter(last -> last.isRecentAt(dayNs)).isPresent();
+
+    return restore.get().filter(last -> last.isRecentAt(nostro.startNs(day))).isPresent();
   }
 
   /** An order that was released and placed again is the order book's. */
@@ -188,9 +186,7 @@ final class ForgottenEntries {
   }
 
   private boolean isContradicted(PayOutTerms terms, BankEntry entry) {
-    return tables.instructions().stream()
-        .filter(one -> one.member().equals(terms.member()))
-        .filter(one -> one.currency().equals(terms.currency()))
+    return tables.findInstruction(terms.member(), terms.currency()).stream()
         .map(payee -> new PaymentOrder(terms.amount(), 0, terms.reference(), payee, nostro))
         .anyMatch(order -> order.isContradictedBy(entry.counterparty()));
   }

@@ -6,17 +6,17 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.message.StatementBalances.Balance;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.FormerEntries;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KeptTransfers;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,19 +28,15 @@ import java.util.stream.LongStream;
  * thread-safe.
  */
 public final class FormerNames {
-  private final Ledger ledger;
-  private final BankAccounts accounts;
+  private final MemberMoney money;
   private final BankTables tables;
-  private final BankBooks books;
   private final Lazy<List<Booked>> booked = new Lazy<>(this::readBooked);
 
   private record Booked(String nostro, String currency, StatementHead head) {}
 
   public FormerNames(MemberMoney money, BankTables tables) {
-    this.ledger = money.ledger();
-    this.accounts = new BankAccounts(money.program());
+    this.money = money;
     this.tables = tables;
-    this.books = money.books();
   }
 
   /**
@@ -106,24 +102,26 @@ public final class FormerNames {
   }
 
   private List<Booked> readBooked() {
-    List<String> present = tables.nostros().stream().map(accounts::bank).toList();
-    return books
-        .kept(
-            ledger,
-            "former-statements-1/" + accounts.bankPrefix(),
-            Feed.ofCodes(Codes.BANK_STATEMENT))
-        .between(0, Long.MAX_VALUE)
-        .stream()
-        .filter(row -> row.movement().credit().startsWith(accounts.bankPrefix()))
-        .filter(row -> !present.contains(row.movement().credit()))
-        .map(this::read)
-        .toList();
-  }
-
-  private Booked read(Settled row) {
-    return new Booked(
-        row.movement().credit().substring(accounts.bankPrefix().length()),
-        row.movement().ledger(),
-        FormerEntries.head(row, 0));
+    String prefix = NostroAccount.bankPrefix(money);
+    KeptTransfers statements =
+        money
+            .books()
+            .kept(
+                money.ledger(),
+                "former-statements-1/" + prefix,
+                Feed.ofCodes(Codes.BANK_STATEMENT));
+    List<Booked> all = new ArrayList<>();
+    for (Settled row : statements.between(0, Long.MAX_VALUE)) {
+      String bank = row.movement().credit();
+      if (bank.startsWith(prefix)
+          && tables.nostros().stream().noneMatch(one -> bank.equals(prefix + one.name()))) {
+        all.add(
+            new Booked(
+                bank.substring(prefix.length()),
+                row.movement().ledger(),
+                FormerEntries.head(row, 0)));
+      }
+    }
+    return all;
   }
 }

@@ -7,11 +7,10 @@ import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.NoticeRule;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Verdict;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.register.Register;
-import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.register.Registers;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Payments that were booked under a name which {@code nostros} no longer has, by releases that
@@ -33,10 +31,8 @@ final class FormerPayments {
   /** The most days by which a report is dated after the load of its first notice. */
   private static final int AHEAD_DAYS_MAX = 31;
 
-  private final Ledger ledger;
-  private final String program;
-  private final List<Nostro> table;
-  private final Nostro nostro;
+  private final NostroAccount account;
+  private final BankTables tables;
   private final long beforeNs;
 
   /** By former name; read only once a report is old enough. */
@@ -45,11 +41,9 @@ final class FormerPayments {
   private record Former(NoticeRule notices, List<BankPayment> unconfirmed) {}
 
   /** The payments booked until {@code beforeNs}, when the present name was first used. */
-  FormerPayments(Ledger ledger, String program, List<Nostro> table, Nostro nostro, long beforeNs) {
-    this.ledger = ledger;
-    this.program = program;
-    this.table = table;
-    this.nostro = nostro;
+  FormerPayments(NostroAccount account, BankTables tables, long beforeNs) {
+    this.account = account;
+    this.tables = tables;
     this.beforeNs = beforeNs;
   }
 
@@ -79,7 +73,7 @@ final class FormerPayments {
     Map<String, Former> byName = new LinkedHashMap<>();
     for (String name : names()) {
       NostroBooks books =
-          new Register(ledger, program, nostro.named(name)).recall().catchUp().books();
+          new Registers(account.money()).recall(account.nostro().named(name)).books();
       Set<Long> amounts =
           books.payments().stream().map(BankPayment::amount).collect(Collectors.toSet());
       byName.put(name, new Former(new NoticeRule(books, amounts), books.awaitingStatement()));
@@ -88,19 +82,22 @@ final class FormerPayments {
   }
 
   private Set<String> names() {
-    String prefix = new BankAccounts(program).bankPrefix();
+    String prefix = NostroAccount.bankPrefix(account.money());
+    long fromNs = Math.min(earliestNs(account.nostro().from().toEpochDay()), beforeNs);
     Set<String> names = new TreeSet<>();
-    ledger.forEach(
-        Query.of(Codes.BANK_ENTRY)
-            .between(Math.min(earliestNs(nostro.from().toEpochDay()), beforeNs), beforeNs),
-        row ->
-            Stream.of(row.movement().debit(), row.movement().credit())
-                .filter(
-                    account ->
-                        account.startsWith(prefix)
-                            && row.movement().ledger().equals(nostro.currency()))
-                .forEach(account -> names.add(account.substring(prefix.length()))));
-    table.forEach(present -> names.remove(present.name()));
+    account
+        .ledger()
+        .forEach(
+            Query.of(Codes.BANK_ENTRY).between(fromNs, beforeNs),
+            row -> {
+              for (String name : List.of(row.movement().debit(), row.movement().credit())) {
+                if (name.startsWith(prefix)
+                    && row.movement().ledger().equals(account.nostro().currency())) {
+                  names.add(name.substring(prefix.length()));
+                }
+              }
+            });
+    tables.nostros().forEach(present -> names.remove(present.name()));
     return names;
   }
 }

@@ -2,10 +2,9 @@ package io.tallystick.nostro.booking;
 
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.match.Findings;
-import io.tallystick.nostro.money.BankAccounts;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
@@ -46,21 +45,21 @@ public final class ForwardCredits {
     if (tables.nostros().isEmpty()) {
       return List.of();
     }
-    BankAccounts accounts = new BankAccounts(money.program());
+    List<NostroAccount> accounts =
+        tables.nostros().stream().map(nostro -> new NostroAccount(money, nostro)).toList();
     Map<String, Balances> balances =
-        money
-            .ledger()
-            .balances(tables.nostros().stream().map(accounts::forward).toList(), Ledger.NOW);
+        money.ledger().balances(accounts.stream().map(NostroAccount::forward).toList(), Ledger.NOW);
     List<Credit> booked = new ArrayList<>();
-    for (Nostro nostro : tables.nostros()) {
-      String forward = accounts.forward(nostro);
+    for (NostroAccount account : accounts) {
+      Nostro nostro = account.nostro();
+      String forward = account.forward();
       LocalDate today = LocalDate.ofInstant(clock.instant(), nostro.zone());
       Checked state = new Checked(today, balances.get(forward));
       if (state.balances().net() == 0 || state.equals(checked.get(forward))) {
         continue;
       }
       if (isDue(money.ledger(), forward, today)) {
-        new NostroLoad(money, tables, nostro, OrderBook.of(money), today, purpose -> {})
+        new NostroLoad(account, tables, today, purpose -> {})
             .releaseDue()
             .forEach(one -> booked.add(new Credit(nostro, one.amount(), Findings.describe(one))));
       } else {

@@ -2,12 +2,12 @@ package io.tallystick.nostro.booking;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Finding;
-import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.NoticeRule;
@@ -18,18 +18,14 @@ import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.match.StatementLine;
 import io.tallystick.nostro.match.StatementPlan;
 import io.tallystick.nostro.match.Verdict;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.register.EntryNote.Purpose;
-import io.tallystick.nostro.register.EntryRows;
-import io.tallystick.nostro.register.Register;
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.nostro.register.Registers;
 import io.tallystick.program.ledger.NoteText;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,28 +52,20 @@ public final class NostroLoad {
   /** The first refusal of an entry may come from a balance that changed after it was read. */
   private static final int REFUSALS_MAX = 3;
 
-  private final Ledger ledger;
-  private final MemberMoney money;
+  private final NostroAccount account;
   private final BankTables tables;
-  private final Nostro nostro;
-  private final OrderBook orders;
   private final LocalDate today;
   private final Consumer<Purpose> results;
-  private final EntryRows records;
   private final Map<Long, Integer> refusals = new HashMap<>();
   private final Map<Long, String> suspended = new HashMap<>();
-
-  /** Empty only while it is being replaced. */
-  private Optional<Pass> pass = Optional.empty();
-
-  private boolean isOpened;
-  private boolean isRecalled;
 
   /**
    * One reading of the books with the rows that follow from it. A refusal invalidates all of it.
    */
-  private record Pass(
-      Register register, EntryBatch batch, EntryBook entries, StatementBook statements) {}
+  private Lazy<StatementBook> pass = new Lazy<>(this::read);
+
+  private boolean isOpened;
+  private boolean isRecalled;
 
   /**
    * A load that passes the purpose of each new entry to {@code results}.
@@ -85,50 +73,36 @@ public final class NostroLoad {
    * @param today in the account's time zone
    */
   public NostroLoad(
-      MemberMoney money,
-      BankTables tables,
-      Nostro nostro,
-      OrderBook orders,
-      LocalDate today,
-      Consumer<Purpose> results) {
-    this.ledger = money.ledger();
-    this.money = money;
+      NostroAccount account, BankTables tables, LocalDate today, Consumer<Purpose> results) {
+    this.account = account;
     this.tables = tables;
-    this.nostro = nostro;
-    this.orders = orders;
     this.today = today;
     this.results = results;
-    this.records = new EntryRows(money.program(), nostro);
-    read();
   }
 
-  private void read() {
-    // Released first, since two copies of long books may not fit the heap.
-    pass = Optional.empty();
-    Register register = new Register(ledger, money.program(), nostro);
-    (isRecalled ? register.recall() : register).catchUp();
-    orders.beginFile();
-    EntryBatch batch = new EntryBatch(ledger, register, records, nostro.name(), results);
-    EntryBook entries =
-        new EntryBook(money, tables, nostro, register, orders, batch, suspended, today);
-    pass =
-        Optional.of(
-            new Pass(
-                register,
-                batch,
-                entries,
-                new StatementBook(register.books(), batch, entries, records)));
+  private StatementBook read() {
+    EntryBatch batch = new EntryBatch(Registers.detached(account, isRecalled), results);
+    OrderBook.of(account.money()).catchUp();
+    return new StatementBook(batch, new EntryBook(batch, tables, suspended, today));
   }
 
-  private Pass pass() {
-    return pass.orElseThrow();
+  private void readAgain() {
+    pass = new Lazy<>(this::read);
+  }
+
+  private EntryBatch batch() {
+    return pass.get().batch();
+  }
+
+  private EntryBook entries() {
+    return pass.get().entries();
   }
 
   /** Reads the whole books if the recent ones do not suffice. */
   private void recallIf(Predicate<NostroBooks> mayLack) {
-    if (pass().register().books().isShortened() && mayLack.test(pass().register().books())) {
+    if (batch().books().isShortened() && mayLack.test(batch().books())) {
       isRecalled = true;
-      read();
+      readAgain();
     }
   }
 
@@ -142,7 +116,7 @@ public final class NostroLoad {
                   books.mayLack(head.opened())
                       || lines.stream()
                           .anyMatch(line -> mayLack(books, line.report(), line.details())));
-          return pass().statements().book(head, lines, source);
+          return pass.get().book(head, lines, source);
         });
   }
 
@@ -157,23 +131,22 @@ public final class NostroLoad {
    * @param messages each gives the entries of one notice
    */
   public void notices(Set<Long> amounts, List<Supplier<Stream<ReportedEntry>>> messages) {
-    attempt(
-        () -> {
-          recallIf(
-              books ->
-                  messages.stream()
-                      .flatMap(Supplier::get)
-                      .anyMatch(entry -> mayLack(books, entry.report(), entry.details())));
-          NoticeRule rule = new NoticeRule(pass().register().books(), amounts);
-          pass().entries().listen(rule::add);
-          for (Supplier<Stream<ReportedEntry>> message : messages) {
-            rule.beginMessage();
-            message.get().forEach(entry -> notice(rule, entry));
-          }
-          pass().entries().listen((payment, report) -> {});
-          pass().batch().flush();
-          return rule;
-        });
+    book(() -> addNotices(amounts, messages));
+  }
+
+  private void addNotices(Set<Long> amounts, List<Supplier<Stream<ReportedEntry>>> messages) {
+    recallIf(
+        books ->
+            messages.stream()
+                .flatMap(Supplier::get)
+                .anyMatch(entry -> mayLack(books, entry.report(), entry.details())));
+    NoticeRule rule = new NoticeRule(batch().books(), amounts);
+    entries().listen(rule::add);
+    for (Supplier<Stream<ReportedEntry>> message : messages) {
+      rule.beginMessage();
+      message.get().forEach(entry -> notice(rule, entry));
+    }
+    entries().listen((payment, report) -> {});
   }
 
   private void notice(NoticeRule rule, ReportedEntry entry) {
@@ -184,31 +157,26 @@ public final class NostroLoad {
     if (same.isPresent()) {
       rule.add(same.get(), entry.report());
       same.get().parts().forEach(rule::exclude);
-      pass().entries().split(same.get(), entry, details);
+      entries().split(same.get(), entry, details);
     } else {
-      pass().entries().book(entry, verdict, EntryBook.Position.NONE, details);
+      entries().book(entry, verdict, EntryBook.Position.NONE, details);
     }
-    pass().batch().flushIfFull();
+    batch().flushIfFull();
   }
 
   /** Books the forward-dated credits whose value date has begun, and returns them. */
   List<BankPayment> releaseDue() {
-    return attempt(() -> pass().entries().valueDates().releaseDue());
+    return attempt(() -> entries().valueDates().releaseDue());
   }
 
   /** The texts of the pages that wait for the rest of their statement, by key. */
   public Map<String, String> waitingPages() {
-    BankIds ids = new BankIds(money.program());
     Map<String, String> pages = new LinkedHashMap<>();
-    for (Dispute page : pass().register().books().openDisputes()) {
+    for (Dispute page : batch().books().openDisputes()) {
       if (page.kind() == ItemKind.INCOMPLETE) {
-        List<String> parts =
-            IntStream.iterate(0, number -> number + 1)
-                .mapToObj(number -> ledger.find(ids.pagePart(page.key(), number)))
-                .takeWhile(Optional::isPresent)
-                .map(part -> part.orElseThrow().note())
-                .toList();
-        pages.put(page.key(), NoteText.join(parts));
+        List<Settled> parts =
+            account.findNumbered(number -> account.ids().pagePart(page.key(), number));
+        pages.put(page.key(), NoteText.join(parts.stream().map(Settled::note).toList()));
       }
     }
     return pages;
@@ -217,7 +185,7 @@ public final class NostroLoad {
   /** Whether a loaded statement closes on a day, or goes on after it. */
   public boolean hasStatementOf(LocalDate day) {
     recallIf(books -> books.mayLack(day));
-    return pass().register().books().statements().stream()
+    return batch().books().statements().stream()
         .map(Statement::head)
         .anyMatch(
             one ->
@@ -227,57 +195,43 @@ public final class NostroLoad {
 
   /** Whether a page is part of a statement that was loaded. */
   public boolean hasUsed(String page) {
-    return pass().register().books().endOf(page).equals(Optional.of(Dispute.End.BOOKED));
+    return batch().books().endOf(page).equals(Optional.of(Dispute.End.BOOKED));
   }
 
   /** Keeps the text of a page, as an open item, until the rest of its statement arrives. */
   public void keep(Dispute page, String text) {
-    ledger.open(new BankAccounts(money.program()).of(nostro));
+    account.open();
     List<String> parts = NoteText.split(text);
     for (int from = 0; from < parts.size(); from += EntryBatch.ROWS_MAX) {
       List<Posting> rows =
           IntStream.range(from, Math.min(parts.size(), from + EntryBatch.ROWS_MAX))
-              .mapToObj(number -> records.pagePart(page.key(), number, parts.get(number)))
+              .mapToObj(number -> batch().records().pagePart(page.key(), number, parts.get(number)))
               .toList();
       Checks.that(
-          ledger.submit(rows).join().stream().allMatch(RowResult::isSettled), "a page is stored");
+          account.ledger().submit(rows).join().stream().allMatch(RowResult::isSettled),
+          "a page is stored");
     }
-    attempt(
-        () -> {
-          pass().statements().dispute(page);
-          pass().batch().flush();
-          return page;
-        });
+    book(() -> pass.get().dispute(page));
   }
 
   /** Records that pages are part of a statement that is loaded. */
   public void used(List<String> pages) {
-    attempt(
-        () -> {
-          for (String page : pages) {
-            if (!hasUsed(page)) {
-              pass()
-                  .batch()
-                  .record(
-                      records.end(
-                          page,
-                          Dispute.End.BOOKED,
-                          pass().batch().nextKey(),
-                          "all pages have arrived"),
-                      EntryBatch.NO_ENTRY);
-              pass().batch().flushIfFull();
-            }
-          }
-          pass().batch().flush();
-          return pages;
-        });
+    book(() -> pages.stream().filter(page -> !hasUsed(page)).forEach(this::use));
+  }
+
+  private void use(String page) {
+    batch()
+        .record(
+            key -> batch().records().end(page, Dispute.End.BOOKED, key, "all pages have arrived"));
+    batch().flushIfFull();
   }
 
   /** The open items that are alarms, without their payers and texts. */
   public List<OpenItem> alarms() {
-    NostroBooks books = pass().register().books();
-    return new Findings(books, nostro.name(), pass().register()::name)
-        .all(books.chain()).stream().map(Finding::item).filter(OpenItem::isAlarm).toList();
+    return batch().register().findings(batch().books().chain()).stream()
+        .map(Finding::item)
+        .filter(OpenItem::isAlarm)
+        .toList();
   }
 
   /** Sends an entry into suspense from now on, or gives up if the ledger refuses that too. */
@@ -287,17 +241,24 @@ public final class NostroLoad {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "entry_refused",
-          "the ledger refuses an entry of "
-              + nostro.name()
-              + " even for suspense ("
-              + refused.result
-              + "): check the program's accounts, then load the file again");
+          "the ledger refuses an entry of %s even for suspense (%s): check the program's accounts, then load the file again"
+              .formatted(account.nostro().name(), refused.result));
     }
+  }
+
+  /** Runs a step that adds rows, and submits them. */
+  private void book(Runnable step) {
+    attempt(
+        () -> {
+          step.run();
+          batch().flush();
+          return this;
+        });
   }
 
   private <T> T attempt(Supplier<T> step) {
     if (!isOpened) {
-      ledger.open(new BankAccounts(money.program()).of(nostro));
+      account.open();
       isOpened = true;
     }
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -308,14 +269,13 @@ public final class NostroLoad {
             && refusals.merge(refused.entry, 1, Integer::sum) >= REFUSALS_MAX) {
           suspend(refused);
         }
-        read();
+        readAgain();
       }
     }
     throw TallystickException.of(
         ErrorKind.UNAVAILABLE,
         "entry_not_booked",
-        "the books of "
-            + nostro.name()
-            + " kept changing while the file was booked: load it again");
+        "the books of %s kept changing while the file was booked: load it again"
+            .formatted(account.nostro().name()));
   }
 }

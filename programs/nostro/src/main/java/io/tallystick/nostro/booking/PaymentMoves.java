@@ -7,25 +7,34 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.register.EntryNote;
 import io.tallystick.nostro.register.EntryNote.Purpose;
-import io.tallystick.nostro.register.EntryRows;
+import io.tallystick.nostro.register.EntryNote.Wording;
 import io.tallystick.nostro.register.MoneyRows;
-import io.tallystick.nostro.register.Register;
 import java.time.LocalDate;
 
 /**
  * Adds the rows that move a booked payment to a batch. Each {@code number} identifies the entry of
  * the load that a refusal is attributed to.
  */
-record PaymentMoves(Register register, EntryBatch batch, EntryRows records, MoneyRows moneyRows) {
+record PaymentMoves(EntryBatch batch, MoneyRows moneyRows) {
   /** Stands for the entry's number where a payment moves without an entry of this load. */
   static long number(BankPayment payment) {
     return Hashes.of(payment.key()) | Long.MIN_VALUE;
   }
 
+  /** Records a new payment, and books its money where the note places it. */
+  BankPayment add(EntryNote note, String text, long number) {
+    batch.record(batch.records().entry(note), number);
+    batch.add(moneyRows.place(note.report().amount(), note.placement(), note.key(), text), number);
+    return batch.books().payment(note.key()).orElseThrow();
+  }
+
   void move(BankPayment payment, Placement from, Placement to, String text, long number) {
     batch.add(moneyRows.move(payment.amount(), from, to, batch.nextKey(), text), number);
     batch.record(
-        records.move(payment, register.nextMove(payment), to, "by the bank's report"), number);
+        batch
+            .records()
+            .move(payment, batch.register().nextMove(payment), to, "by the bank's report"),
+        number);
   }
 
   /** Books an order's step, and puts what the order does not explain into suspense. */
@@ -33,14 +42,13 @@ record PaymentMoves(Register register, EntryBatch batch, EntryRows records, Mone
       BankPayment payment,
       OrderBook.OrderEntry order,
       LocalDate reported,
-      EntryNote.Wording wording,
+      Wording wording,
       long number) {
     batch.add(order.rows(), number);
     if (order.isPlaced() && order.rest() != 0) {
       String key = BankPayment.restKey(payment.key(), payment.moves());
       Placement open = new Placement(Place.SUSPENSE, "", order.remark(), order.isAlarm());
-      batch.record(records.internal(key, order.rest(), open, reported, wording), number);
-      batch.add(moneyRows.place(order.rest(), open, key, ""), number);
+      add(EntryNote.internal(key, order.rest(), open, reported, wording), "", number);
       batch.count(Purpose.OPEN);
     }
   }

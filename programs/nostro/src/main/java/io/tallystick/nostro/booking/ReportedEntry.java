@@ -54,7 +54,7 @@ public record ReportedEntry(
 
   private static Report report(
       BankEntry entry, Source source, long origin, LocalDate reported, PayerRule members) {
-    long amount = entry.side().signed(entry.amount());
+    long amount = entry.signed();
     Payer payer =
         entry.details().isEmpty()
             ? Payer.of(entry.counterparty(), members.payer(entry).orElse(""))

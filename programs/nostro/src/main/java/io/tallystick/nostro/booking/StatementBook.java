@@ -11,7 +11,6 @@ import io.tallystick.nostro.match.StatementLine;
 import io.tallystick.nostro.match.StatementPlan;
 import io.tallystick.nostro.match.StatementRule;
 import io.tallystick.nostro.match.Verdict;
-import io.tallystick.nostro.register.EntryRows;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -20,18 +19,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /** Books statements of one nostro account, or records why one is not booked. */
-final class StatementBook {
-  private final NostroBooks books;
-  private final EntryBatch batch;
-  private final EntryBook entries;
-  private final EntryRows records;
-
-  StatementBook(NostroBooks books, EntryBatch batch, EntryBook entries, EntryRows records) {
-    this.books = books;
-    this.batch = batch;
-    this.entries = entries;
-    this.records = records;
-  }
+record StatementBook(EntryBatch batch, EntryBook entries) {
 
   /**
    * Books what is new in a statement.
@@ -40,11 +28,11 @@ final class StatementBook {
    */
   StatementPlan.Kind book(
       StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
-    StatementPlan plan = new StatementRule(books, head, lines).decide();
+    StatementPlan plan = new StatementRule(batch.books(), head, lines).decide();
     if (plan.kind() == StatementPlan.Kind.CONFLICT) {
       dispute(conflict(head, plan.others()));
     } else if (plan.kind() == StatementPlan.Kind.BOOK) {
-      book(head, plan, new LineRule(books, lines, plan), source);
+      book(head, plan, new LineRule(batch.books(), lines, plan), source);
       entries.releaseLines();
     }
     batch.flush();
@@ -60,10 +48,10 @@ final class StatementBook {
         fillsBookedGap(head)
             ? Optional.of("operators have booked the gap that its statement fills")
             : Optional.empty());
-    int number = plan.resumed().map(Statement::number).orElse(books.nextStatement());
+    int number = plan.resumed().map(Statement::number).orElse(batch.books().nextStatement());
     Set<BankPayment> done = new HashSet<>(plan.resumed().map(Statement::lines).orElse(List.of()));
     if (plan.resumed().isEmpty()) {
-      batch.record(records.statement(head, plan.others(), batch.nextKey()), EntryBatch.NO_ENTRY);
+      batch.record(key -> batch.records().statement(head, plan.others(), key));
     }
     for (int at = 0; at < head.count(); at++) {
       int line = at;
@@ -82,15 +70,15 @@ final class StatementBook {
 
   /** Members may have the money of such a statement already. */
   private boolean fillsBookedGap(StatementHead head) {
-    return books.statements().stream().anyMatch(one -> !one.gapBookings().isEmpty())
-        && books.chain().isInBookedGap(head);
+    return batch.books().statements().stream().anyMatch(one -> !one.gapBookings().isEmpty())
+        && batch.books().chain().isInBookedGap(head);
   }
 
   private Dispute conflict(StatementHead head, List<Statement> rivals) {
     Optional<Statement> last =
         rivals.stream().max(Comparator.comparing(one -> one.head().closed()));
     return new Dispute(
-        books.disputeKey(head),
+        batch.books().disputeKey(head),
         ItemKind.CONFLICT,
         head.closed(),
         head.closing() - last.map(Statement::closing).orElse(head.opening()),
@@ -104,14 +92,11 @@ final class StatementBook {
 
   /** Opens a dispute, unless it is open with the same rivals. */
   void dispute(Dispute dispute) {
-    boolean isOpen =
-        books.endOf(dispute.key()).isEmpty()
-            && books
-                .dispute(dispute.key())
-                .filter(one -> one.rivals().equals(dispute.rivals()))
-                .isPresent();
-    if (!isOpen) {
-      batch.record(records.dispute(dispute, batch.nextKey()), EntryBatch.NO_ENTRY);
+    NostroBooks books = batch.books();
+    Optional<Dispute> same =
+        books.dispute(dispute.key()).filter(one -> one.rivals().equals(dispute.rivals()));
+    if (same.isEmpty() || books.endOf(dispute.key()).isPresent()) {
+      batch.record(key -> batch.records().dispute(dispute, key));
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.tallystick.nostro.booking;
 
+import io.tallystick.nostro.booking.EntryClassifier.Decision;
 import io.tallystick.nostro.match.BankPayment;
-import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.match.Source;
-import io.tallystick.nostro.register.EntryNote;
+import io.tallystick.nostro.register.EntryNote.Wording;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,6 @@ import java.util.Optional;
  * @param today in the account's time zone
  */
 record ValueDates(
-    NostroBooks books,
     EntryBatch batch,
     PaymentMoves moves,
     EntryClassifier classifier,
@@ -58,7 +57,7 @@ record ValueDates(
   /** Books the forward-dated credits whose value date has begun, and returns them. */
   List<BankPayment> releaseDue() {
     List<BankPayment> due =
-        books.payments().stream()
+        batch.books().payments().stream()
             .filter(
                 one -> one.placement().valueDate().filter(date -> !date.isAfter(today)).isPresent())
             .toList();
@@ -75,14 +74,12 @@ record ValueDates(
   }
 
   private void release(BankPayment credit, long number) {
-    EntryClassifier.Decision decision =
+    Decision decision =
         suspended.containsKey(number)
-            ? EntryClassifier.Decision.refused(suspended.get(number))
+            ? Decision.refused(suspended.get(number))
             : classifier.available(credit);
     String text = "value date " + credit.placement().valueDate().orElseThrow();
     moves.move(credit, credit.placement(), decision.placement(), text, number);
-    decision
-        .order()
-        .ifPresent(order -> moves.step(credit, order, today, EntryNote.Wording.NONE, number));
+    decision.order().ifPresent(order -> moves.step(credit, order, today, Wording.NONE, number));
   }
 }

@@ -38,7 +38,6 @@ public final class NostroAccounts {
   private final Path orderFolder;
   private final OrderBook orders;
   private final Registers registers;
-  private final Map<Nostro, Backlog> backlogs = new HashMap<>();
   private final Map<Nostro, OpenItems> items = new HashMap<>();
 
   /** An open item with its account. */
@@ -126,9 +125,7 @@ public final class NostroAccounts {
   }
 
   Backlog backlog(Nostro nostro) {
-    Backlog backlog = backlogs.computeIfAbsent(nostro, one -> new Backlog(money, one, registers));
-    backlog.catchUp();
-    return backlog;
+    return openItems(nostro).bank().backlog();
   }
 
   private OpenItems openItems(Nostro nostro) {

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.load.BankFileLoading;
@@ -41,9 +40,6 @@ public final class BankDesk {
   private final QuietFiles quiet;
   private final ForwardCredits valueDates;
 
-  /** Requires the tables, which may be loaded after the server has started. */
-  private final Lazy<OrderRequests> requests;
-
   private boolean hasStarted;
 
   /** The code of each pay-out's last refusal, which is reported once. */
@@ -75,7 +71,7 @@ public final class BankDesk {
     this.folder = folder;
     this.clock = clock;
     this.results = results;
-    this.requests = new Lazy<>(() -> new OrderRequests(program.money(ledger)));
+
     this.quiet = new QuietFiles(clock);
     this.valueDates = new ForwardCredits(clock);
   }
@@ -98,7 +94,7 @@ public final class BankDesk {
     ForgottenPayOuts forgotten = orders.forgotten().payOuts();
     // Statements still load meanwhile: they show what the bank has paid.
     if (forgotten.update().filter(Restore::holdsPayOuts).isEmpty()) {
-      out.finish(orders::find, requests.get()::isWithdrawn);
+      out.finish(orders::find, new OrderRequests(money)::isWithdrawn);
     }
     if (!tables.nostros().isEmpty()) {
       BankFileLoading loading =
@@ -109,7 +105,8 @@ public final class BankDesk {
     long newestNs = ledger.newestNs();
     if (!checkedNs.equals(OptionalLong.of(newestNs))) {
       program.collectDebts(ledger);
-      checkedNs = payApproved(tables, out, who) ? OptionalLong.of(newestNs) : OptionalLong.empty();
+      checkedNs =
+          payApproved(money, tables, out, who) ? OptionalLong.of(newestNs) : OptionalLong.empty();
       undecided = forgotten.undecided().size();
     }
   }
@@ -120,9 +117,11 @@ public final class BankDesk {
   }
 
   /** Returns whether every refusal will last until the ledger changes. */
-  private boolean payApproved(BankTables tables, OrderFolder out, String who) throws IOException {
+  private boolean payApproved(MemberMoney money, BankTables tables, OrderFolder out, String who)
+      throws IOException {
     List<PaymentOrder> due =
-        requests.get().unpaid().stream().filter(Unpaid::isDue).map(Unpaid::order).toList();
+        new OrderRequests(money)
+            .unpaid().stream().filter(Unpaid::isDue).map(Unpaid::order).toList();
     refusals.keySet().retainAll(due.stream().map(PayOut::of).toList());
     boolean isLasting = true;
     for (PaymentOrder order : due) {
@@ -138,7 +137,7 @@ public final class BankDesk {
                 .payingFrom(payOut.currency(), order.nostro().use())
                 .orElseThrow(() -> nostroMissing(order));
         PayOuts payOuts = new PayOuts(ledger, program, tables, out);
-        Supplier<Due> requested = () -> OrderBook.of(program.money(ledger)).due(order.payOut());
+        Supplier<Due> requested = () -> OrderBook.of(money).due(order.payOut());
         if (!payOuts.isPaidByBank(payOut, nostro.use(), requested)) {
           report(order, payOuts.pay(payOut, nostro, who));
         }

@@ -5,10 +5,10 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.money.AccountClaims;
 import io.tallystick.nostro.money.Approvals;
-import io.tallystick.nostro.money.BankAccounts;
 import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
@@ -16,9 +16,6 @@ import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,8 +30,10 @@ import java.util.stream.Collectors;
  * Guards changes of the tables {@code nostros} and {@code settlement-instructions}. The first
  * decides whether pay-outs need a second person, and an account's name identifies what was booked
  * on it. The second decides where a member's money goes.
+ *
+ * @param scales decimal places of a currency
  */
-public final class NostroChanges {
+public record NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
   /** A chain that waits for approval has at most 256 rows. */
   private static final int NOTES_MAX = 250;
 
@@ -42,21 +41,6 @@ public final class NostroChanges {
 
   /** Their evidence must fit into the same chain. */
   private static final int PAYEES_SHOWN_MAX = 100;
-
-  private final Ledger ledger;
-  private final MemberMoney money;
-  private final ToIntFunction<String> scales;
-
-  /**
-   * Creates the guard of one program.
-   *
-   * @param scales decimal places of a currency
-   */
-  public NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
-    this.ledger = money.ledger();
-    this.money = money;
-    this.scales = scales;
-  }
 
   /**
    * Checks a change, and requests its approval if {@code control} has approvers.
@@ -81,10 +65,8 @@ public final class NostroChanges {
         throw TallystickException.of(
             ErrorKind.UNPROCESSABLE,
             "nostro_lost",
-            "nostros: "
-                + nostro.name()
-                + " has entries or orders, so its row must stay, with the same name, currency, use"
-                + " and account. Add a row above it for a new account");
+            "nostros: %s has entries or orders, so its row must stay, with the same name, currency, use and account. Add a row above it for a new account"
+                .formatted(nostro.name()));
       }
     }
     new AccountClaims(money).refuseShared(before, after);
@@ -142,8 +124,7 @@ public final class NostroChanges {
   }
 
   private boolean isInUse(Nostro nostro) {
-    String bank = new BankAccounts(money.program()).bank(nostro);
-    Balances balance = ledger.balances(List.of(bank), Ledger.NOW).get(bank);
+    Balances balance = money.balances(new NostroAccount(money, nostro).bank());
     return balance.debitsPosted() != 0
         || balance.creditsPosted() != 0
         || OrderBook.of(money).hasOrders(nostro);
@@ -183,13 +164,13 @@ public final class NostroChanges {
   }
 
   private List<Posting> rows(List<String> notes, String version, String content) {
-    BankIds ids = new BankIds(money.program());
+    BankIds ids = money.ids();
     String key = "nostros/" + version + '/' + KeyedIds.hex(ids.digest(content)) + '/';
-    Movement none = Ops.none(money.approval().credit(), Ops.CONTROL);
+
     List<Posting> rows = new ArrayList<>();
     for (String note : notes) {
       rows.add(
-          Posting.of(ids.of(key + rows.size()), Codes.BANK_NOSTROS, none)
+          Posting.of(ids.of(key + rows.size()), Codes.BANK_NOSTROS, money.none())
               .with(IsoText.of(note.replaceAll("\\p{Cc}", " "), NOTE_CHARS_MAX)));
     }
     return rows;

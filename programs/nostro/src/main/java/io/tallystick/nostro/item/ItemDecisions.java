@@ -11,21 +11,17 @@ import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.money.BankAccounts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
-import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Evidence;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +34,6 @@ public final class ItemDecisions {
   private static final String NETWORK = "NETWORK";
 
   private final OpenItems items;
-  private final Ledger ledger;
   private final MemberMoney money;
   private final Nostro nostro;
   private final ItemRequests requests;
@@ -46,13 +41,12 @@ public final class ItemDecisions {
 
   /** Decisions of the operator {@code who}. */
   public ItemDecisions(OpenItems items, String who) {
-    this(items, new ItemRequests(items, who), /* isFurther= */ false);
+    this(items, new ItemRequests(items.bank(), who), /* isFurther= */ false);
   }
 
   private ItemDecisions(OpenItems items, ItemRequests requests, boolean isFurther) {
     this.items = items;
-    this.ledger = items.ledger();
-    this.money = items.money();
+    this.money = items.bank().account().money();
     this.nostro = items.nostro();
     this.requests = requests;
     this.isFurther = isFurther;
@@ -82,7 +76,7 @@ public final class ItemDecisions {
           rows.sameAs(payIn -> !isFurther);
           if (finding.item().kind() == ItemKind.DIFFERENCE) {
             rows.useDifference();
-            rows.money(finding.item().amount(), Placement.of(Place.HELD, ""), to);
+            rows.money(finding.item().amount(), Placement.HELD, to);
           } else {
             rows.move(rows.payment(finding), to);
           }
@@ -116,8 +110,8 @@ public final class ItemDecisions {
         assignment(finding, member, signed).typed("Amount", text(part), ENTRY, text(item.amount())),
         rows -> {
           rows.sameAs(payIn -> !isFurther);
-          rows.move(rows.payment(finding), new Placement(Place.CLOSED, "", "split", false));
-          Placement rest = new Placement(Place.SUSPENSE, "", "rest of " + item.name(), false);
+          rows.move(rows.payment(finding), Placement.closed("split"));
+          Placement rest = Placement.SUSPENSE.because("rest of " + item.name());
           String key = items.nostro().name() + "/split/" + item.name();
           Optional<LocalDate> valueDate = finding.payment().flatMap(rows::forwardTo);
           rows.internal(key + "/part", signed, to.from(valueDate), item.day());
@@ -152,19 +146,18 @@ public final class ItemDecisions {
   }
 
   private String text(long amount) {
-    int scale = ledger.scales(Set.of(nostro.currency())).get(nostro.currency());
-    return MinorUnits.format(Math.abs(amount), scale) + ' ' + nostro.currency();
+    return money.text(Math.abs(amount), nostro.currency());
   }
 
   private Placement owner(String member) {
     boolean hasAccount =
-        items.tables().members().contains(member) && money.has(member, nostro.currency());
+        items.bank().tables().members().contains(member) && money.has(member, nostro.currency());
     // The network has no collateral, and the currency desk need not list it as a member.
     if (member.equals(NETWORK) && (!hasAccount || nostro.use() == Use.COLLATERAL)) {
-      ledger.open(List.of(new BankAccounts(money.program()).network(nostro)));
+      money.ledger().open(List.of(items.bank().account().network()));
       return Placement.of(Place.NETWORK, "");
     }
-    if (!items.tables().members().contains(member)) {
+    if (!items.bank().tables().members().contains(member)) {
       throw TallystickException.of(
           ErrorKind.NOT_FOUND, "member_unknown", member + " is not in the table members");
     }
@@ -237,9 +230,7 @@ public final class ItemDecisions {
                 + ", so the bank has booked it: match, accept or assign it. If the member was credited manually, add --corrected");
       }
       return requests.submit(
-          why,
-          evidence,
-          rows -> rows.move(payment, new Placement(Place.CLOSED, "", "corrected manually", false)));
+          why, evidence, rows -> rows.move(payment, Placement.closed("corrected manually")));
     }
     return requests.submit(
         why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
@@ -247,7 +238,7 @@ public final class ItemDecisions {
 
   private static void dismiss(
       ItemRows rows, BankPayment payment, boolean isCorrected, LocalDate today) {
-    Placement nowhere = Placement.of(Place.VOID, "");
+    Placement nowhere = Placement.VOID;
     rows.unconfirmed(payment, "");
     rows.release(payment, today);
     if (isCorrected && payment.place().isOfMember() && !payment.placement().isForward()) {
@@ -326,11 +317,8 @@ public final class ItemDecisions {
         rows -> {
           rows.move(
               payment,
-              new Placement(
-                  Place.SUSPENSE,
-                  "",
-                  "taken back: " + Findings.describe(payment.placement(), payment.amount() > 0),
-                  false));
+              Placement.SUSPENSE.because(
+                  "taken back: " + Findings.describe(payment.placement(), payment.amount() > 0)));
           rows.release(payment, standing.today());
         });
   }
@@ -354,10 +342,7 @@ public final class ItemDecisions {
         Evidence.NONE,
         rows -> {
           rows.use(typed);
-          rows.money(
-              typed.amount(),
-              Placement.of(Place.PAID_IN, typed.member()),
-              Placement.of(Place.VOID, ""));
+          rows.money(typed.amount(), Placement.of(Place.PAID_IN, typed.member()), Placement.VOID);
         });
   }
 

@@ -18,20 +18,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Works out what {@code bank item match} means for an item and whatever else it names. */
-final class ItemMatch {
-  private final OpenItems items;
-  private final Standing standing;
-  private final Finding item;
-  private final Supplier<Placement> network;
-
-  /** A match of an item; {@code network} gives the place of charges. */
-  ItemMatch(OpenItems items, Standing standing, Finding item, Supplier<Placement> network) {
-    this.items = items;
-    this.standing = standing;
-    this.item = item;
-    this.network = network;
-  }
+/**
+ * Works out what {@code bank item match} means for an item and whatever else it names.
+ *
+ * @param network gives the place of charges
+ */
+record ItemMatch(OpenItems items, Standing standing, Finding item, Supplier<Placement> network) {
 
   /** Checks the match and returns what adds its rows. */
   Consumer<ItemRows> with(List<String> names) {
@@ -77,7 +69,7 @@ final class ItemMatch {
       }
       return rows -> {
         BankPayment line = rows.payment(lines.get(0));
-        rows.move(line, Placement.of(Place.BATCH, ""));
+        rows.move(line, Placement.BATCH);
         notices.forEach(notice -> rows.unconfirmed(notice.payment().orElseThrow(), line.key()));
       };
     }
@@ -89,7 +81,7 @@ final class ItemMatch {
     if (held.isPresent() && all.size() == 2 && amount(all.get(0)) == amount(all.get(1))) {
       return rows -> {
         rows.unconfirmed(held.get(), "");
-        rows.move(held.get(), Placement.of(Place.VOID, ""));
+        rows.move(held.get(), Placement.VOID);
       };
     }
     throw misfit(
@@ -117,8 +109,7 @@ final class ItemMatch {
       return rows -> {
         rows.move(rows.payment(item), ManualPayIn.placement(chosen.id().toString(), member));
         rows.use(chosen);
-        rows.show(
-            shown -> shown.typed("Member", member, ItemDecisions.ENTRY, item.item().member()));
+        rows.showMember(member, item.item());
       };
     }
     Optional<ManualPayIn> waiting =
@@ -147,9 +138,7 @@ final class ItemMatch {
     return rows -> {
       rows.move(rows.payment(item), Placement.of(Place.PAID_IN, payIn.member()));
       rows.sameAs(one -> one.name().equals(payIn.name()));
-      rows.show(
-          shown ->
-              shown.typed("Member", payIn.member(), ItemDecisions.ENTRY, item.item().member()));
+      rows.showMember(payIn.member(), item.item());
     };
   }
 

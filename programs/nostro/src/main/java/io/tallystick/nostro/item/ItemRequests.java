@@ -2,10 +2,11 @@ package io.tallystick.nostro.item;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Attempts;
-import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.Approvals;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.register.CreditRequest;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.EntryNote;
@@ -14,7 +15,6 @@ import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -29,21 +29,9 @@ import java.util.stream.Collectors;
  * Requests the approval of decisions on open items. A decision is checked before the ledger sees
  * it, and its ids follow from its content, so a mistyped command uses nothing up.
  */
-final class ItemRequests {
+record ItemRequests(BankLedger bank, String who) {
   /** A chain that waits for approval has at most so many rows. */
   private static final int ROWS_MAX = 256;
-
-  private final OpenItems items;
-  private final Ledger ledger;
-  private final BankIds ids;
-  private final String who;
-
-  ItemRequests(OpenItems items, String who) {
-    this.items = items;
-    this.ledger = items.ledger();
-    this.ids = new BankIds(items.money().program());
-    this.who = who;
-  }
 
   /**
    * Requests a decision.
@@ -52,14 +40,15 @@ final class ItemRequests {
    * @param decision adds its rows; called several times
    */
   PaymentOutcome submit(String what, Evidence evidence, Consumer<ItemRows> decision) {
-    ledger.open(new BankAccounts(items.money().program()).of(items.nostro()));
+    NostroAccount account = bank.account();
+    account.open();
     // A repeated command builds an equal chain, so it adds no second request for approval.
     List<Posting> draft = rows("draft", what, evidence, decision).all();
     String content =
         draft.stream()
             .map(row -> row.id() + " " + row.movement())
             .collect(Collectors.joining(" ", what, ""));
-    String stem = items.nostro().name() + '/' + KeyedIds.hex(ids.digest(content)) + '/';
+    String stem = bank.nostro().name() + '/' + KeyedIds.hex(account.ids().digest(content)) + '/';
     List<Posting> chain =
         Attempts.first(
             attempt ->
@@ -70,12 +59,13 @@ final class ItemRequests {
           "too_many_items",
           "one approval covers at most " + ROWS_MAX + " transfers: name fewer items");
     }
-    return outcome(what, ledger.submit(chain).join());
+    return Approvals.outcome(
+        account.ledger().submit(chain).join(),
+        "this (" + what + "): check bank item list, then repeat the command");
   }
 
   private ItemRows rows(String key, String what, Evidence evidence, Consumer<ItemRows> decision) {
-    ItemRows rows = new ItemRows(items, key, what + " by " + who);
-    rows.show(any -> evidence);
+    ItemRows rows = new ItemRows(bank, key, what + " by " + who, evidence);
     decision.accept(rows);
     return rows;
   }
@@ -83,12 +73,13 @@ final class ItemRequests {
   /** The chain of one attempt; empty if one of the ids that the next attempt changes is used up. */
   private Optional<List<Posting>> usable(
       String key, String what, ItemRows rows, List<Posting> draft) {
+    MemberMoney money = bank.account().money();
     List<Posting> chain = new ArrayList<>();
     chain.add(
-        Posting.of(ids.of("control/" + key), Codes.BANK_ASSIGNED, items.money().approval())
+        Posting.of(money.ids().of("control/" + key), Codes.BANK_ASSIGNED, money.approval())
             .with(EntryNote.line(what + " by " + who, 200)));
     chain.addAll(rows.all());
-    Optional<Id> usedUp = new ChainAttempts(ledger).firstUsedUp(chain);
+    Optional<Id> usedUp = new ChainAttempts(money.ledger()).firstUsedUp(chain);
     if (usedUp.filter(id -> draft.stream().anyMatch(row -> row.id().equals(id))).isPresent()) {
       throw ItemDecisions.refused(
           RowResult.ID_ALREADY_FAILED, "the ledger refused this before: " + what);
@@ -101,7 +92,8 @@ final class ItemRequests {
   }
 
   private boolean isSuperseded(CreditRequest credit) {
-    return ledger
+    return bank.account()
+        .ledger()
         .find(credit.decision())
         .filter(row -> row.code() == Codes.BANK_SUPERSEDED)
         .isPresent();
@@ -109,21 +101,17 @@ final class ItemRequests {
 
   /** Returns the rows that end the manual pay-ins which a credit duplicates. */
   private List<Posting> withoutDuplicates(CreditRequest credit, ItemRows rows) {
-    DuplicateCredits duplicates = items.bank().duplicates();
+    DuplicateCredits duplicates = bank.duplicates();
     duplicates.announce(credit);
     for (ManualPayIn twin : duplicates.manualPayIns(credit.member()::equals, credit.amount())) {
       if (!rows.isSameAs(twin)) {
         rows.show(
-            evidence ->
-                evidence.and(
-                    "Possible duplicate: %s also gets this amount by the manual pay-in %s. The requester states that these are two payments."
-                        .formatted(twin.member(), twin.reference())));
+            "Possible duplicate: %s also gets this amount by the manual pay-in %s. The requester states that these are two payments."
+                .formatted(twin.member(), twin.reference()));
       } else if (twin.isWaiting()) {
         rows.show(
-            evidence ->
-                evidence.and(
-                    "It replaces the waiting manual pay-in %s of %s: only one of the two can be booked."
-                        .formatted(twin.reference(), twin.member())));
+            "It replaces the waiting manual pay-in %s of %s: only one of the two can be booked."
+                .formatted(twin.reference(), twin.member()));
       } else {
         throw booked(twin);
       }
@@ -140,22 +128,5 @@ final class ItemRequests {
         "possible_duplicate",
         "%s was credited with this amount by the manual pay-in %s. If that is the same payment, match the item with %s. If it is a further payment, add --further"
             .formatted(twin.member(), twin.reference(), twin.name()));
-  }
-
-  private static PaymentOutcome outcome(String what, List<RowResult> results) {
-    if (results.get(0).isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (results.get(0).isSettled()) {
-      return results.get(0).isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
-    }
-    ChainResult cause = ChainResult.of(results);
-    throw ItemDecisions.refused(
-        cause.code(),
-        cause.is(Ops.NO_POLICY)
-            ? Ops.POLICY_MISSING
-            : "the ledger refused this ("
-                + what
-                + "): check bank item list, then repeat the command");
   }
 }

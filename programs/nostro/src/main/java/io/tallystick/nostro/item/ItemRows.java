@@ -13,8 +13,10 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.register.CreditRequest;
 import io.tallystick.nostro.register.EntryNote;
+import io.tallystick.nostro.register.EntryNote.Wording;
 import io.tallystick.nostro.register.EntryRows;
 import io.tallystick.nostro.register.ManualPayIn;
 import io.tallystick.nostro.register.MoneyRows;
@@ -26,12 +28,12 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /** Collects the rows of one decision of operators. They fail if what they concern has changed. */
 final class ItemRows {
-  private final OpenItems items;
+  private final BankLedger bank;
   private final Register register;
   private final EntryRows records;
   private final MoneyRows moneyRows;
@@ -40,7 +42,7 @@ final class ItemRows {
   private final List<Posting> rows = new ArrayList<>();
   private final List<CreditRequest> credits = new ArrayList<>();
   private Predicate<ManualPayIn> isSame = any -> true;
-  private Evidence evidence = Evidence.NONE;
+  private Evidence evidence;
 
   /**
    * An empty decision.
@@ -48,12 +50,12 @@ final class ItemRows {
    * @param key from which the ids of its money derive
    * @param why the decision and who made it, for the notes
    */
-  ItemRows(OpenItems items, String key, String why) {
-    this.items = items;
-    this.register = items.bank().register();
-    this.records = new EntryRows(items.money().program(), items.nostro());
-    this.moneyRows =
-        new MoneyRows(items.money(), new Debts(items.money()), items.nostro(), this::credit);
+  ItemRows(BankLedger bank, String key, String why, Evidence evidence) {
+    this.evidence = evidence;
+    this.bank = bank;
+    this.register = bank.register();
+    this.records = new EntryRows(bank.account());
+    this.moneyRows = new MoneyRows(bank.account(), new Debts(bank.account().money()), this::credit);
     this.key = key;
     this.why = EntryNote.line(why, 140);
   }
@@ -82,8 +84,13 @@ final class ItemRows {
   }
 
   /** Adds to what the approver reads. */
-  void show(UnaryOperator<Evidence> more) {
-    evidence = more.apply(evidence);
+  void show(String sentence) {
+    evidence = evidence.and(sentence);
+  }
+
+  /** Shows the approver a member that differs from the one which the item names. */
+  void showMember(String member, OpenItem item) {
+    evidence = evidence.typed("Member", member, ItemDecisions.ENTRY, item.member());
   }
 
   Evidence evidence() {
@@ -99,20 +106,13 @@ final class ItemRows {
     Report report =
         Report.of(
             Source.GAP, gap.amount(), gap.day(), new Payer(0, 0, "gap between statements", ""));
-    Placement held = Placement.of(Place.HELD, "");
-    EntryNote.Wording wording =
-        new EntryNote.Wording("", new Counterparty("", "", report.payer().name()), gap.what());
+    Wording wording = new Wording("", new Counterparty("", "", report.payer().name()), gap.what());
+    int statement = finding.statement().orElseThrow();
     rows.add(
         records.entry(
             new EntryNote(
-                finding.key(),
-                held,
-                report,
-                gap.day(),
-                finding.statement().orElseThrow(),
-                "",
-                wording)));
-    return new BankPayment(finding.key(), report, held, gap.day(), 0);
+                finding.key(), Placement.HELD, report, gap.day(), statement, "", wording)));
+    return new BankPayment(finding.key(), report, Placement.HELD, gap.day(), 0);
   }
 
   /** Moves a payment with its money. Returns the number of the move. */
@@ -125,7 +125,7 @@ final class ItemRows {
 
   /** The value date that a payment's money has to wait for, wherever it goes. */
   Optional<LocalDate> forwardTo(BankPayment payment) {
-    return payment.forwardTo(items.bank().day(register.readToNs()));
+    return payment.forwardTo(bank.nostro().dayAt(register.atNs()));
   }
 
   /** Makes a forward-dated credit available before its value date. */
@@ -146,7 +146,7 @@ final class ItemRows {
       throw ItemDecisions.refused(
           "credit_not_available",
           "%s has the value date %s: repeat the command on that day"
-              .formatted(register.name(payment.key()), valueDate.get()));
+              .formatted(bank.name(payment), valueDate.get()));
     }
   }
 
@@ -163,10 +163,9 @@ final class ItemRows {
 
   /** Books an amount that is no entry of the bank. */
   void internal(String entry, long amount, Placement to, LocalDate day) {
-    rows.add(
-        records.internal(
-            entry, amount, to, day, new EntryNote.Wording("", Counterparty.UNKNOWN, why)));
-    money(amount, Placement.of(Place.HELD, ""), to);
+    Wording wording = new Wording("", Counterparty.UNKNOWN, why);
+    rows.add(records.entry(EntryNote.internal(entry, amount, to, day, wording)));
+    money(amount, Placement.HELD, to);
   }
 
   /**
@@ -184,12 +183,12 @@ final class ItemRows {
   /** Ends a manual pay-in or draw. */
   void use(Typed typed) {
     String id = typed.id().toString();
-    rows.add(records.use(id, items.bank().uses(id), id, why));
+    rows.add(records.use(id, bank.uses(id), id, why));
   }
 
   /** Ends the unexplained difference. */
   void useDifference() {
-    rows.add(records.use("difference", items.bank().uses("difference"), "", why));
+    rows.add(records.use("difference", bank.uses("difference"), "", why));
   }
 
   void add(List<Posting> orderRows) {
@@ -208,29 +207,23 @@ final class ItemRows {
           .filter(other -> other.placement().subject().equals(from.subject()))
           .forEach(other -> move(other, Placement.SUSPENSE));
     } else if (from.place() == Place.ORDER && !from.isForward()) {
-      add(items.bank().orders().undo(from.subject(), payment.amount(), payment.key()).rows());
+      add(bank.orders().undo(from.subject(), payment.amount(), payment.key()).rows());
       String rest = BankPayment.restKey(payment.key(), payment.moves());
       register.books().payment(rest).ifPresent(difference -> cancelRest(difference, today));
     }
   }
 
   private void cancelRest(BankPayment rest, LocalDate today) {
-    if (rest.place() == Place.SUSPENSE
-        || rest.place() == Place.NETWORK
-        || rest.place() == Place.ASSIGNED) {
-      move(rest, new Placement(Place.CLOSED, "", "charges taken back", false));
+    String undone = rest.key() + "/undone";
+    if (Set.of(Place.SUSPENSE, Place.NETWORK, Place.ASSIGNED).contains(rest.place())) {
+      Placement closed = Placement.closed("charges taken back");
+      move(rest, closed);
       rows.add(
-          records.internal(
-              rest.key() + "/undone",
-              -rest.amount(),
-              new Placement(Place.CLOSED, "", "charges taken back", false),
-              today,
-              EntryNote.Wording.NONE));
+          records.entry(EntryNote.internal(undone, -rest.amount(), closed, today, Wording.NONE)));
     } else {
       Placement open =
-          new Placement(
-              Place.SUSPENSE, "", "difference to an order whose entry was taken back", false);
-      internal(rest.key() + "/undone", -rest.amount(), open, today);
+          Placement.SUSPENSE.because("difference to an order whose entry was taken back");
+      internal(undone, -rest.amount(), open, today);
     }
   }
 }

@@ -1,29 +1,30 @@
 package io.tallystick.nostro.item;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
-import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.register.EntryNote;
+import io.tallystick.nostro.register.EntryNote.Wording;
 import io.tallystick.nostro.register.Notes;
-import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -40,10 +41,6 @@ public final class OpenItems {
   private static final Pattern AUTOMATIC =
       Pattern.compile("\\b(?:OUT-\\d+(?:-\\d+)?|(?:DAY|REST)\\d*-\\d{4}-\\d\\d-\\d\\d)-([\\w-]+)");
 
-  private final Ledger ledger;
-  private final MemberMoney money;
-  private final BankTables tables;
-  private final Nostro nostro;
   private final BankLedger bank;
 
   public OpenItems(MemberMoney money, BankTables tables, Nostro nostro) {
@@ -52,10 +49,6 @@ public final class OpenItems {
 
   /** Shares its registers with the items of other accounts. */
   public OpenItems(MemberMoney money, BankTables tables, Nostro nostro, Registers registers) {
-    this.ledger = money.ledger();
-    this.money = money;
-    this.tables = tables;
-    this.nostro = nostro;
     this.bank = new BankLedger(money, nostro, tables, registers);
   }
 
@@ -71,7 +64,7 @@ public final class OpenItems {
         return items;
       }
     }
-    for (Nostro nostro : Register.isName(name) ? tables.nostros() : List.<Nostro>of()) {
+    for (Nostro nostro : BankIds.isItemName(name) ? tables.nostros() : List.<Nostro>of()) {
       OpenItems items = new OpenItems(money, tables, nostro);
       if (items.has(items.standingWith(List.of(name)), name)) {
         return items;
@@ -91,7 +84,7 @@ public final class OpenItems {
     Standing recent = bank.standing();
     boolean mayLack =
         recent.books().isShortened()
-            && names.stream().anyMatch(name -> Register.isName(name) && !has(recent, name));
+            && names.stream().anyMatch(name -> BankIds.isItemName(name) && !has(recent, name));
     return mayLack ? bank.recalled() : recent;
   }
 
@@ -111,23 +104,11 @@ public final class OpenItems {
   }
 
   public Nostro nostro() {
-    return nostro;
+    return bank.nostro();
   }
 
   public BankLedger bank() {
     return bank;
-  }
-
-  Ledger ledger() {
-    return ledger;
-  }
-
-  MemberMoney money() {
-    return money;
-  }
-
-  BankTables tables() {
-    return tables;
   }
 
   /** Faults of statements first, then payments in the order of booking. */
@@ -164,26 +145,23 @@ public final class OpenItems {
 
   /** The items with the parties and texts of their entries, which the books do not hold. */
   private List<OpenItem> worded(List<Finding> findings) {
-    BankIds ids = new BankIds(money.program());
-    Iterator<Lookup> entries =
-        ledger
-            .findAll(
-                findings.stream()
-                    .flatMap(one -> one.payment().stream())
-                    .map(payment -> ids.entry(payment.key()))
-                    .toList())
-            .iterator();
+    NostroAccount account = bank.account();
+    List<Id> ids =
+        findings.stream()
+            .flatMap(one -> one.payment().stream())
+            .map(payment -> account.ids().entry(payment.key()))
+            .toList();
+    Iterator<Lookup> entries = account.ledger().findAll(ids).iterator();
     List<OpenItem> items = new ArrayList<>();
     for (Finding finding : findings) {
       Optional<Settled> entry = finding.payment().flatMap(payment -> entries.next().transfer());
-      items.add(
-          entry.map(row -> worded(finding.item(), Notes.read(row.note()))).orElse(finding.item()));
+      items.add(entry.map(row -> worded(finding.item(), row)).orElse(finding.item()));
     }
     return items;
   }
 
-  private OpenItem worded(OpenItem item, JsonNode note) {
-    EntryNote.Wording wording = EntryNote.wording(note);
+  private OpenItem worded(OpenItem item, Settled entry) {
+    Wording wording = EntryNote.wording(Notes.read(entry.note()));
     OpenItem worded = item.with(wording.party(), wording.text());
     if (item.amount() > 0 || item.kind() != ItemKind.UNIDENTIFIED || !item.member().isEmpty()) {
       return worded;
@@ -193,7 +171,7 @@ public final class OpenItems {
             .matcher(wording.text().toUpperCase(Locale.ROOT))
             .results()
             .map(reference -> reference.group(1))
-            .filter(tables.members()::contains)
+            .filter(bank.tables().members()::contains)
             .distinct()
             .toList();
     return named.size() == 1 ? worded.naming(named.get(0)) : worded;
@@ -212,9 +190,10 @@ public final class OpenItems {
             .filter(one -> one.item().kind() == ItemKind.UNIDENTIFIED)
             .flatMap(Finding::payment)
             .orElseThrow(() -> notFound(name));
-    ItemRows rows = new ItemRows(this, payment.key() + "/closed/" + payment.moves(), why);
+    ItemRows rows =
+        new ItemRows(bank, payment.key() + "/closed/" + payment.moves(), why, Evidence.NONE);
     rows.requireAvailable(payment);
-    rows.move(payment, new Placement(Place.CLOSED, "", why, false));
+    rows.move(payment, Placement.closed(why));
     return rows.all();
   }
 }

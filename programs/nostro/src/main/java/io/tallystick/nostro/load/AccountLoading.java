@@ -19,8 +19,11 @@ import io.tallystick.nostro.match.StatementSum;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.message.StatementBalances.Balance;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.currency.MinorUnits;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,19 +56,13 @@ final class AccountLoading {
   private int position;
 
   AccountLoading(
-      NostroLoad load,
-      Nostro nostro,
-      PayerRule members,
-      OrderBook orders,
-      LocalDate today,
-      LongFunction<String> amounts,
-      LoadedFile result) {
-    this.amounts = amounts;
-    this.load = load;
-    this.nostro = nostro;
-    this.members = members;
-    this.orders = orders;
+      NostroAccount account, BankTables tables, LocalDate today, int scale, LoadedFile result) {
+    this.load = new NostroLoad(account, tables, today, result::booked);
+    this.nostro = account.nostro();
+    this.members = tables.payers(nostro.currency());
+    this.orders = OrderBook.of(account.money());
     this.today = today;
+    this.amounts = amount -> MinorUnits.format(amount, scale) + ' ' + nostro.currency();
     this.result = result;
   }
 
@@ -89,14 +86,7 @@ final class AccountLoading {
       Page statement = joined.statement();
       StatementSum.check(statement.name(), statement.balances(), statement.sum(), amounts);
       checkDate(statement);
-      names.refuseBooked(
-          nostro,
-          statement.balances(),
-          () ->
-              statement.entries().stream()
-                  .map(PackedEntry::unpack)
-                  .mapToLong(entry -> entry.side().signed(entry.amount())),
-          load::hasStatementOf);
+      names.refuseBooked(nostro, statement.balances(), statement::amounts, load::hasStatementOf);
     }
     return pages;
   }
@@ -129,13 +119,8 @@ final class AccountLoading {
     pages.waiting().forEach(this::keep);
     for (OpenItem alarm : load.alarms()) {
       result.addAlarm(
-          nostro.name()
-              + ' '
-              + alarm.name()
-              + ' '
-              + amounts.apply(alarm.amount())
-              + ": "
-              + alarm.what());
+          "%s %s %s: %s"
+              .formatted(nostro.name(), alarm.name(), amounts.apply(alarm.amount()), alarm.what()));
     }
   }
 
@@ -162,10 +147,10 @@ final class AccountLoading {
       BankEntry entry = unpack(packed);
       // The value date may lie before the booking, and says nothing about the balance.
       if (day.isBefore(nostro.from()) || entry.bookingDate().orElse(day).isBefore(nostro.from())) {
-        early += entry.side().signed(entry.amount());
+        early += entry.signed();
         result.addEarly();
       } else {
-        ReportedEntry line = ReportedEntry.of(position, entry, Source.STATEMENT, 0, day, members);
+        ReportedEntry line = line(position, entry, day);
         lines.add(
             new Numbered(new StatementLine(line.report(), line.details()), packed, position++));
         payments += 1 + line.details().size();
@@ -183,18 +168,15 @@ final class AccountLoading {
         load.statement(
             head(page, early, reports),
             reports,
-            at ->
-                ReportedEntry.of(
-                    lines.get(at).position(),
-                    unpack(lines.get(at).entry()),
-                    Source.STATEMENT,
-                    0,
-                    day,
-                    members));
+            at -> line(lines.get(at).position(), unpack(lines.get(at).entry()), day));
     if (kind != StatementPlan.Kind.CONFLICT) {
       result.addStatement();
       result.addRepeated(payments - (result.bookedCount() - before));
     }
+  }
+
+  private ReportedEntry line(int at, BankEntry entry, LocalDate day) {
+    return ReportedEntry.of(at, entry, Source.STATEMENT, 0, day, members);
   }
 
   /**
@@ -246,8 +228,8 @@ final class AccountLoading {
         if (isEarly(entry)) {
           result.addEarly();
         } else {
-          all.add(entry.side().signed(entry.amount()));
-          entry.details().forEach(detail -> all.add(detail.side().signed(detail.amount())));
+          all.add(entry.signed());
+          entry.details().forEach(detail -> all.add(detail.signed()));
           payments += 1 + entry.details().size();
         }
       }

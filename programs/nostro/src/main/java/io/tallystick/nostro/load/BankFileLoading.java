@@ -1,16 +1,16 @@
 package io.tallystick.nostro.load;
 
 import io.tallystick.nostro.booking.FormerNames;
-import io.tallystick.nostro.booking.NostroLoad;
 import io.tallystick.nostro.message.BankFile;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.orderbook.OrderAnswers;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.register.EntryNote.Purpose;
 import io.tallystick.nostro.table.Nostro;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -27,32 +27,17 @@ import java.util.function.ToIntFunction;
  * Loads a bank's file. It is read and checked whole, so that an incorrect statement refuses it
  * before anything is booked. Loading a file again changes nothing, and completes an interrupted
  * load.
+ *
+ * @param scales decimal places of a currency
  */
-public final class BankFileLoading {
-  private final MemberMoney money;
-  private final BankTables tables;
-  private final ToIntFunction<String> scales;
-  private final InstantSource clock;
-  private final OrderBook orders;
-
-  /**
-   * @param scales decimal places of a currency
-   */
-  public BankFileLoading(
-      MemberMoney money, BankTables tables, ToIntFunction<String> scales, InstantSource clock) {
-    this.orders = OrderBook.of(money);
-
-    this.money = money;
-    this.tables = tables;
-    this.scales = scales;
-    this.clock = clock;
-  }
+public record BankFileLoading(
+    MemberMoney money, BankTables tables, ToIntFunction<String> scales, InstantSource clock) {
 
   public LoadedFile load(Path file) throws IOException {
     try {
       return book(file);
     } finally {
-      orders.endFile();
+      OrderBook.of(money).release();
     }
   }
 
@@ -62,20 +47,14 @@ public final class BankFileLoading {
     LoadedFile result = new LoadedFile();
     Set<Nostro> nostros = new LinkedHashSet<>(content.statements().keySet());
     nostros.addAll(content.notices().keySet());
-    orders.beginFile();
+    OrderAnswers orders = OrderBook.of(money).catchUp().answers();
     FormerNames names = new FormerNames(money, tables);
     Map<AccountLoading, Pagination> checked = new LinkedHashMap<>();
     for (Nostro nostro : nostros) {
       LocalDate today = LocalDate.ofInstant(clock.instant(), nostro.zone());
+      int scale = scales.applyAsInt(nostro.currency());
       AccountLoading account =
-          new AccountLoading(
-              new NostroLoad(money, tables, nostro, orders, today, result::booked),
-              nostro,
-              tables.payers(nostro.currency()),
-              orders,
-              today,
-              amount -> text(amount, nostro.currency()),
-              result);
+          new AccountLoading(new NostroAccount(money, nostro), tables, today, scale, result);
       checked.put(
           account, account.check(content.statements().getOrDefault(nostro, List.of()), names));
     }
@@ -84,14 +63,8 @@ public final class BankFileLoading {
             account.book(content.notices().getOrDefault(account.nostro(), List.of()), pages));
     content.answers().forEach(answer -> result.addAnswer(answer.apply(orders)));
     if (result.entries().containsKey(Purpose.PAY_IN_TAKEN_BACK)) {
-      result.owe(new Debts(money).of(tables));
+      result.owe(new Debts(money).of(tables.members()));
     }
     return result;
-  }
-
-  private String text(long minorUnits, String currency) {
-    return BigDecimal.valueOf(minorUnits, scales.applyAsInt(currency)).toPlainString()
-        + ' '
-        + currency;
   }
 }

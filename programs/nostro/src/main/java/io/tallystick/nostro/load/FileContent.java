@@ -10,8 +10,8 @@ import io.tallystick.nostro.message.ReportHead;
 import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.orderbook.OrderAnswers;
 import io.tallystick.nostro.orderbook.OrderAnswers.OrderAnswer;
-import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Nostro;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ final class FileContent implements BankMessages {
   private final long heapBytesMax = Runtime.getRuntime().maxMemory();
   private final Map<Nostro, List<Page>> statements = new LinkedHashMap<>();
   private final Map<Nostro, List<Page>> notices = new LinkedHashMap<>();
-  private final List<Function<OrderBook, OrderAnswer>> answers = new ArrayList<>();
+  private final List<Function<OrderAnswers, OrderAnswer>> answers = new ArrayList<>();
   private Optional<Begun> current = Optional.empty();
   private final List<byte[]> entries = new ArrayList<>();
   private long sum;
@@ -54,7 +54,7 @@ final class FileContent implements BankMessages {
   }
 
   /** Each records one answer to an order. */
-  List<Function<OrderBook, OrderAnswer>> answers() {
+  List<Function<OrderAnswers, OrderAnswer>> answers() {
     return answers;
   }
 
@@ -68,7 +68,7 @@ final class FileContent implements BankMessages {
   @Override
   public void entry(BankEntry entry) {
     if (entry.isBooked()) {
-      sum = Page.add(sum, entry.side().signed(entry.amount()));
+      sum = Page.add(sum, entry.signed());
       byte[] packed = PackedEntry.pack(entry);
       entries.add(packed);
       heapBytes += packed.length + PAYMENT_BYTES * (1L + entry.details().size());
@@ -95,11 +95,11 @@ final class FileContent implements BankMessages {
 
   @Override
   public void status(OrderStatus status) {
-    answers.add(orders -> orders.answers().record(status));
+    answers.add(orders -> orders.record(status));
   }
 
   @Override
   public void returned(OrderReturn money) {
-    answers.add(orders -> orders.answers().record(money));
+    answers.add(orders -> orders.record(money));
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.nostro.load;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.ReportHead;
 import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.StatementBalances;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * A notice, a statement or some of its pages, as read from a file.
@@ -78,6 +80,11 @@ record Page(
   String name() {
     String number = head.number().replaceFirst("^0+(?=.)", "");
     return "statement " + (number.isEmpty() ? head.id() : number);
+  }
+
+  /** The amounts of its entries, negative for debits. */
+  LongStream amounts() {
+    return entries.stream().map(PackedEntry::unpack).mapToLong(BankEntry::signed);
   }
 
   /** Whether its header says that it is one of several pages. */

@@ -1,5 +1,7 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.nostro.message.Counterparty;
+import java.time.LocalDate;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -14,5 +16,14 @@ public record Finding(
     OpenItem item, String key, Optional<BankPayment> payment, OptionalInt statement) {
   public Finding(OpenItem item, String key, Optional<BankPayment> payment) {
     this(item, key, payment, OptionalInt.empty());
+  }
+
+  /** An alarm that is no payment. */
+  public static Finding fault(
+      String name, String key, ItemKind kind, LocalDate day, long amount, String what) {
+    OpenItem item =
+        new OpenItem(
+            name, kind, day, amount, Counterparty.UNKNOWN, "", what, "", /* isAlarm= */ true);
+    return new Finding(item, key, Optional.empty());
   }
 }

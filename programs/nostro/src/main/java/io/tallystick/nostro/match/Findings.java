@@ -37,14 +37,8 @@ public final class Findings {
       if (books.isInterrupted(statement, chain)) {
         StatementHead head = statement.head();
         String what = "the load of " + head.name() + " was interrupted: load it again";
-        all.add(
-            fault(
-                books.loadKey(statement),
-                ItemKind.INCOMPLETE,
-                head.closed(),
-                head.closing() - statement.closing(),
-                what,
-                OptionalInt.empty()));
+        long missing = head.closing() - statement.closing();
+        all.add(fault(books.loadKey(statement), ItemKind.INCOMPLETE, head.closed(), missing, what));
       }
     }
     for (Dispute dispute : books.openDisputes()) {
@@ -52,14 +46,7 @@ public final class Findings {
           books.endOf(dispute.key()).isPresent()
               ? "accepted, load its file again: " + dispute.what()
               : dispute.what();
-      all.add(
-          fault(
-              dispute.key(),
-              dispute.kind(),
-              dispute.day(),
-              dispute.amount(),
-              what,
-              OptionalInt.empty()));
+      all.add(fault(dispute.key(), dispute.kind(), dispute.day(), dispute.amount(), what));
     }
     books
         .payments()
@@ -79,24 +66,12 @@ public final class Findings {
       what = "gap before " + head.name() + ": a statement is missing";
     }
     String key = nostro + "/gap/" + statement.number() + '/' + statement.gapBookings().size();
-    return fault(
-        key, ItemKind.GAP, head.closed(), link.open(), what, OptionalInt.of(statement.number()));
+    OpenItem item = fault(key, ItemKind.GAP, head.closed(), link.open(), what).item();
+    return new Finding(item, key, Optional.empty(), OptionalInt.of(statement.number()));
   }
 
-  private Finding fault(
-      String key, ItemKind kind, LocalDate day, long amount, String what, OptionalInt statement) {
-    OpenItem item =
-        new OpenItem(
-            names.apply(key),
-            kind,
-            day,
-            amount,
-            Counterparty.UNKNOWN,
-            "",
-            what,
-            "",
-            /* isAlarm= */ true);
-    return new Finding(item, key, Optional.empty(), statement);
+  private Finding fault(String key, ItemKind kind, LocalDate day, long amount, String what) {
+    return Finding.fault(names.apply(key), key, kind, day, amount, what);
   }
 
   Optional<ItemKind> kind(BankPayment payment) {

@@ -15,6 +15,9 @@ import java.util.Optional;
 public record Placement(
     Place place, String subject, String remark, boolean isAlarm, Optional<LocalDate> valueDate) {
   public static final Placement SUSPENSE = of(Place.SUSPENSE, "");
+  public static final Placement HELD = of(Place.HELD, "");
+  public static final Placement VOID = of(Place.VOID, "");
+  public static final Placement BATCH = of(Place.BATCH, "");
 
   /** A placement whose money is there at once. */
   public Placement(Place place, String subject, String remark, boolean isAlarm) {
@@ -24,6 +27,19 @@ public record Placement(
   /** A placement without a remark. */
   public static Placement of(Place place, String subject) {
     return new Placement(place, subject, "", /* isAlarm= */ false);
+  }
+
+  public Placement because(String why) {
+    return new Placement(place, subject, why, isAlarm, valueDate);
+  }
+
+  public static Placement closed(String why) {
+    return of(Place.CLOSED, "").because(why);
+  }
+
+  /** Suspense for money that may be lost or paid twice; {@code member} is empty if unknown. */
+  public static Placement alarm(String member, String why) {
+    return new Placement(Place.SUSPENSE, member, why, /* isAlarm= */ true);
   }
 
   /** Defers it to a value date, unless that is empty or the place holds no money. */

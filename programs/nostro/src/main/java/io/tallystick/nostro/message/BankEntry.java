@@ -71,4 +71,9 @@ public record BankEntry(
   public boolean isReturn() {
     return returnReason.isPresent();
   }
+
+  /** Minor units, negative for a debit. */
+  public long signed() {
+    return side.signed(amount);
+  }
 }

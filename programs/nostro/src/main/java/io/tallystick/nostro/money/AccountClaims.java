@@ -3,13 +3,11 @@ package io.tallystick.nostro.money;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
-import io.tallystick.client.RowResult;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -21,22 +19,14 @@ import java.util.Set;
  * would credit the same statement. Neither reads the other's transfers, so a claim is a balance of
  * 1 in an account named after the bank account. Programs of two participants see none of this.
  */
-public final class AccountClaims {
+public record AccountClaims(MemberMoney money) {
   private static final int NAME_DIGITS = 16;
-
-  private final Ledger ledger;
-  private final MemberMoney money;
-
-  public AccountClaims(MemberMoney money) {
-    this.ledger = money.ledger();
-    this.money = money;
-  }
 
   /** Refuses a new row whose bank account the other program uses. */
   public void refuseShared(List<Nostro> before, List<Nostro> after) {
     String other = money.program().equals("fx") ? "cards" : "fx";
     for (Nostro nostro : after) {
-      if (!has(before, nostro) && balance(account(other, nostro)).net() > 0) {
+      if (!has(before, nostro) && money.balances(account(other, nostro)).net() > 0) {
         throw TallystickException.of(
             ErrorKind.UNPROCESSABLE,
             "nostro_shared",
@@ -59,32 +49,25 @@ public final class AccountClaims {
 
   private void set(Nostro nostro, boolean isClaimed) {
     String account = account(money.program(), nostro);
-    Balances balance = balance(account);
+    Balances balance = money.balances(account);
     if ((balance.net() > 0) == isClaimed) {
       return;
     }
-    ledger.open(
-        List.of(new AccountDraft(account, Ops.LEDGER, AccountKind.CARD_BANKS.code(), Set.of())));
+    money
+        .ledger()
+        .open(
+            List.of(
+                new AccountDraft(account, Ops.LEDGER, AccountKind.CARD_BANKS.code(), Set.of())));
     Movement claim = new Movement(money.approval().credit(), account, 1, Ops.LEDGER);
     String key = "claim/" + account + '/' + (balance.debitsPosted() + balance.creditsPosted());
     Posting row =
-        Posting.of(
-                new BankIds(money.program()).of(key),
-                Codes.BANK_NOSTROS,
-                isClaimed ? claim : claim.back())
+        Posting.of(money.ids().of(key), Codes.BANK_NOSTROS, isClaimed ? claim : claim.back())
             .with((isClaimed ? "uses " : "no longer uses ") + nostro.identity());
-    List<RowResult> results = ledger.submit(List.of(row)).join();
-    if (!results.get(0).isSettled()) {
-      throw Approvals.refusal(results, "the record of the account " + nostro.name());
-    }
+    Approvals.record(money, row, "the record of the account " + nostro.name());
   }
 
   private static String account(String program, Nostro nostro) {
-    String digest = KeyedIds.hex(new KeyedIds("").digest(nostro.identity()));
+    String digest = KeyedIds.hex(new BankIds(program).digest(nostro.identity()));
     return program + "-uses:" + digest.substring(0, NAME_DIGITS);
-  }
-
-  private Balances balance(String account) {
-    return ledger.balances(List.of(account), Ledger.NOW).get(account);
   }
 }

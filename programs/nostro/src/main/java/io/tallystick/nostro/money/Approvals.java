@@ -8,11 +8,12 @@ import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks the approvers of {@code control}, if it has any, for transfers that move no money. */
+/** Submits transfers that the approvers of {@code control} may have to approve. */
 public final class Approvals {
   private Approvals() {}
 
@@ -29,9 +30,7 @@ public final class Approvals {
     List<Posting> chain = new ArrayList<>(rows);
     chain.add(
         Posting.of(
-            new BankIds(money.program()).of("control/" + KeyedIds.hex(first.id())),
-            first.code(),
-            money.approval()));
+            money.ids().of("control/" + KeyedIds.hex(first.id())), first.code(), money.approval()));
     if (ledger.find(first.id()).isPresent()) {
       return true;
     }
@@ -42,10 +41,27 @@ public final class Approvals {
       }
       results = ledger.submit(Ops.chain(rows)).join();
     }
-    if (!results.get(0).isSettled() && !results.get(0).isWaiting()) {
-      throw refusal(results, "the request for approval");
+    return !outcome(results, "the request for approval").isWaiting();
+  }
+
+  /** Submits a transfer that needs no approval, and throws the {@link #refusal} if it fails. */
+  public static void record(MemberMoney money, Posting row, String what) {
+    List<RowResult> results = money.ledger().submit(List.of(row)).join();
+    if (!results.get(0).isSettled()) {
+      throw refusal(results, what);
     }
-    return results.get(0).isSettled();
+  }
+
+  /** What became of a chain; throws the {@link #refusal} if it neither waits nor has settled. */
+  public static PaymentOutcome outcome(List<RowResult> results, String what) {
+    RowResult first = results.get(0);
+    if (first.isWaiting()) {
+      return PaymentOutcome.WAITING;
+    }
+    if (!first.isSettled()) {
+      throw refusal(results, what);
+    }
+    return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
   }
 
   /** The error for a refused chain, with the result of the row that broke it. */

@@ -1,13 +1,16 @@
 package io.tallystick.nostro.money;
 
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The projections of one program's settlement banks. A process has one instance, which outlives
@@ -29,7 +32,12 @@ public final class BankBooks {
 
   /** The transfers of a feed; see {@link KeptTransfers#KeptTransfers}. */
   public KeptTransfers kept(Ledger from, String name, Feed feed) {
-    return (KeptTransfers) named(from, name, () -> new KeptTransfers(from, name, feed));
+    return kept(from, name, feed, all -> all);
+  }
+
+  public KeptTransfers kept(
+      Ledger from, String name, Feed feed, UnaryOperator<List<Settled>> recent) {
+    return (KeptTransfers) named(from, name, () -> new KeptTransfers(from, name, feed, recent));
   }
 
   private synchronized Object named(Ledger from, String name, Supplier<?> create) {

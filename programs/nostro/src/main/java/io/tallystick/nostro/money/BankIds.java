@@ -2,25 +2,33 @@ package io.tallystick.nostro.money;
 
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
+import java.util.HexFormat;
 
-/** Ids of transfers concerning settlement banks. Not thread-safe. */
-public final class BankIds {
-  private final KeyedIds ids;
-
-  public BankIds(String program) {
-    this.ids = new KeyedIds(program + ":bank:");
-  }
+/** Ids of transfers concerning settlement banks. */
+public record BankIds(String program) {
+  /** Digits of a name in commands. */
+  private static final int NAME_LENGTH = 12;
 
   public Id of(String key) {
-    return ids.of(key);
+    return new KeyedIds(program + ":bank:").of(key);
   }
 
   public Id digest(String text) {
-    return ids.digest(text);
+    return new KeyedIds("").digest(text);
   }
 
   public Id entry(String entry) {
     return of("entry/" + entry);
+  }
+
+  /** The name of a payment or open item in commands. */
+  public String itemName(String key) {
+    return KeyedIds.hex(entry(key)).substring(0, NAME_LENGTH);
+  }
+
+  /** Whether a text has the form of an {@link #itemName}. */
+  public static boolean isItemName(String text) {
+    return text.length() == NAME_LENGTH && text.chars().allMatch(HexFormat::isHexDigit);
   }
 
   /** The number-th payment of a batch, from 0. */
@@ -40,11 +48,6 @@ public final class BankIds {
 
   public Id order(String payOut, Id digest) {
     return of("order/" + payOut + '/' + KeyedIds.hex(digest));
-  }
-
-  /** Maps the number in an order's names to its pay-out. */
-  Id orderName(long number) {
-    return of("order-name/" + number);
   }
 
   /** The number-th state of a pay-out's order. */

@@ -45,19 +45,20 @@ public record BankTables(
 
   /** Settlement instructions of a member. Fails before money moves if there are none. */
   public Instruction instruction(String member, String currency) {
-    return instructions.stream()
-        .filter(one -> one.member().equals(member) && one.currency().equals(currency))
-        .findFirst()
+    return findInstruction(member, currency)
         .orElseThrow(
             () ->
                 TallystickException.of(
                     ErrorKind.UNPROCESSABLE,
                     "settlement_instruction_missing",
-                    "settlement-instructions has no row for "
-                        + member
-                        + " in "
-                        + currency
-                        + ": without BIC and account no bank could pay it"));
+                    "settlement-instructions has no row for %s in %s: without BIC and account no bank could pay it"
+                        .formatted(member, currency)));
+  }
+
+  public Optional<Instruction> findInstruction(String member, String currency) {
+    return instructions.stream()
+        .filter(one -> one.member().equals(member) && one.currency().equals(currency))
+        .findFirst();
   }
 
   /** Finds the members that pay in a currency. */

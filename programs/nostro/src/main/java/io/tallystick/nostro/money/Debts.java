@@ -10,14 +10,13 @@ import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Debts of members who had spent money that was then taken back. A debt is the negative balance of
@@ -27,8 +26,6 @@ import java.util.Set;
 public final class Debts {
   private final Ledger ledger;
   private final MemberMoney money;
-  private final BankAccounts accounts;
-  private final BankIds ids;
 
   /** Whether an account shows a debt, since the last {@link #readAgain}. */
   private final Map<String, Boolean> owing = new HashMap<>();
@@ -43,26 +40,24 @@ public final class Debts {
   public Debts(MemberMoney money) {
     this.ledger = money.ledger();
     this.money = money;
-    this.accounts = new BankAccounts(money.program());
-    this.ids = new BankIds(money.program());
   }
 
-  /** The debts of all members. */
-  public List<Debt> of(BankTables tables) {
-    return of(tables.members());
+  /** The account that is negative by a member's debt. */
+  public String account(String member, String currency) {
+    return SharedAccounts.debt(money.program(), member, currency).name();
   }
 
   /** The debts of these members in all their currencies, by one request. */
   public List<Debt> of(Collection<String> members) {
     List<String> names = new ArrayList<>();
     for (String member : members) {
-      money.currencies(member).forEach(currency -> names.add(accounts.owes(member, currency)));
+      money.currencies(member).forEach(currency -> names.add(account(member, currency)));
     }
     Map<String, Balances> balances = ledger.balances(names, Ledger.NOW);
     List<Debt> debts = new ArrayList<>();
     for (String member : members) {
       for (String currency : money.currencies(member)) {
-        long amount = -balances.get(accounts.owes(member, currency)).net();
+        long amount = -balances.get(account(member, currency)).net();
         if (amount > 0) {
           debts.add(new Debt(member, currency, amount));
         }
@@ -93,11 +88,12 @@ public final class Debts {
 
   private List<Posting> repayment(
       String member, String currency, String account, long amount, String key) {
-    String owes = accounts.owes(member, currency);
-    if (!owing.computeIfAbsent(owes, name -> balance(name).net() < 0)) {
+    String owes = account(member, currency);
+    if (!owing.computeIfAbsent(owes, name -> money.balances(name).net() < 0)) {
       return List.of();
     }
-    return List.of(repay(ids.of("repaid/" + key), new Movement(account, owes, amount, currency)));
+    return List.of(
+        repay(money.ids().of("repaid/" + key), new Movement(account, owes, amount, currency)));
   }
 
   /** The ledger moves at most the debt. */
@@ -117,11 +113,11 @@ public final class Debts {
    */
   public List<Posting> charge(String member, Nostro nostro, long amount, String key) {
     String currency = nostro.currency();
-    AccountDraft debt = accounts.debt(member, currency);
+    AccountDraft debt = SharedAccounts.debt(money.program(), member, currency);
     ledger.open(List.of(debt));
     owing.put(debt.name(), true);
     Movement movement = new Movement(debt.name(), money.account(member, nostro), amount, currency);
-    return List.of(Posting.of(ids.of("owed/" + key), Codes.BANK_DEBT, movement));
+    return List.of(Posting.of(money.ids().of("owed/" + key), Codes.BANK_DEBT, movement));
   }
 
   /**
@@ -137,18 +133,18 @@ public final class Debts {
 
   private void collect(Debt debt) {
     String account = money.account(debt.member(), debt.currency());
-    String owes = accounts.owes(debt.member(), debt.currency());
+    String owes = account(debt.member(), debt.currency());
     // Two programs that read the same debt use the same id, so that only one of them collects.
-    Balances owed = balance(owes);
+    Balances owed = money.balances(owes);
     String key = "collected/" + owes + '/' + owed.creditsPosted() + '/';
     long amount = Math.min(-owed.net(), own(debt.member(), debt.currency(), account));
     if (amount == 0) {
       return;
     }
-    int attempt = Attempts.firstUsable(number -> ledger.isRefused(ids.of(key + number)));
+    int attempt = Attempts.firstUsable(number -> ledger.isRefused(money.ids().of(key + number)));
     // If the ledger refuses, the debt remains for the next call.
     Movement movement = new Movement(account, owes, amount, debt.currency());
-    ledger.submit(List.of(repay(ids.of(key + attempt), movement))).join();
+    ledger.submit(List.of(repay(money.ids().of(key + attempt), movement))).join();
   }
 
   /**
@@ -160,24 +156,17 @@ public final class Debts {
     List<Debt> debts = collect(List.of(member));
     if (!debts.isEmpty()) {
       Debt debt = debts.get(0);
-      int scale = ledger.scales(Set.of(debt.currency())).get(debt.currency());
+
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "member_owes",
-          "%s owes %s %s: nothing is paid out until it has paid that in"
-              .formatted(
-                  member,
-                  BigDecimal.valueOf(debt.amount(), scale).toPlainString(),
-                  debt.currency()));
+          "%s owes %s: nothing is paid out until it has paid that in"
+              .formatted(member, money.text(debt.amount(), debt.currency())));
     }
   }
 
   /** The member's own money in an account, 0 or more: neither on hold nor its credit line. */
   private long own(String member, String currency, String account) {
-    return Math.max(0, balance(account).available() - money.creditLine(member, currency));
-  }
-
-  private Balances balance(String account) {
-    return ledger.balances(List.of(account), Ledger.NOW).get(account);
+    return Math.max(0, money.balances(account).available() - money.creditLine(member, currency));
   }
 }

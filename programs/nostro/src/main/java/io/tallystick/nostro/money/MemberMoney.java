@@ -1,13 +1,17 @@
 package io.tallystick.nostro.money;
 
+import io.tallystick.client.Balances;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.protocol.Id;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Transfers of members' money that settlement banks require. Card clearing and the currency desk
@@ -22,6 +26,22 @@ public interface MemberMoney {
 
   /** The ledger that keeps these accounts. */
   Ledger ledger();
+
+  default BankIds ids() {
+    return new BankIds(program());
+  }
+
+  /** The current balances of one account. */
+  default Balances balances(String account) {
+    return ledger().balances(List.of(account), Ledger.NOW).get(account);
+  }
+
+  /** Minor units as messages show them, such as {@code 12.50 EUR}. */
+  default String text(long amount, String currency) {
+    return MinorUnits.format(amount, ledger().scales(Set.of(currency)).get(currency))
+        + ' '
+        + currency;
+  }
 
   /** The currencies in which a member has accounts; empty for an unknown member. */
   Collection<String> currencies(String member);
@@ -72,6 +92,13 @@ public interface MemberMoney {
 
   /** The debit of {@code control}, which makes a chain wait for approval. */
   Movement approval();
+
+  /**
+   * The movement of a record: 0 from the account that identifies the program to {@code control}.
+   */
+  default Movement none() {
+    return Ops.none(approval().credit(), Ops.CONTROL);
+  }
 
   /**
    * An entry by an operator that the bank has yet to report: a pay-in or a draw of collateral.

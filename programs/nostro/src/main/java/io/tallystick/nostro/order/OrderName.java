@@ -1,7 +1,7 @@
 package io.tallystick.nostro.order;
 
 import io.tallystick.protocol.Id;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -48,22 +48,22 @@ public record OrderName(String instruction, String uetr, long number) {
   }
 
   /** The order's number in a bank's reference; empty for other references. */
-  public static OptionalLong number(String reference) {
+  public static Optional<Long> number(String reference) {
     if (UETR.matcher(reference).matches()) {
-      return OptionalLong.of(of(UUID.fromString(reference)).number());
+      return Optional.of(of(UUID.fromString(reference)).number());
     }
     if (reference.length() != LENGTH) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
     long number = 0;
     for (int at = NUMBER_LENGTH - 1; at >= 0; at--) {
       int letter = LETTERS.indexOf(reference.charAt(at));
       if (letter < 0) {
-        return OptionalLong.empty();
+        return Optional.empty();
       }
       number = number << BITS | letter;
     }
-    return OptionalLong.of(number);
+    return Optional.of(number);
   }
 
   /** Whether a text in capitals has the form of a name. Banks' own numbers have only digits. */

@@ -72,6 +72,11 @@ public record OrderProgress(OrderState state, long refunded, Set<Fact> facts) {
     return state == OrderState.REJECTED && awaitsCredit();
   }
 
+  /** Whether the bank has nothing left to book or answer. */
+  public boolean isOver() {
+    return !awaitsDebit() && !awaitsCredit() && !isInDoubt() && state != OrderState.ORDERED;
+  }
+
   /** Minor units that the bank has yet to book for an order of this amount; negative for debits. */
   public long unbooked(long amount) {
     return (awaitsCredit() ? refunded : 0) - (awaitsDebit() ? amount : 0);

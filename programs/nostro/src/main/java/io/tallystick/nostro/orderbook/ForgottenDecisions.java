@@ -3,7 +3,6 @@ package io.tallystick.nostro.orderbook;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.money.Approvals;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
@@ -14,7 +13,6 @@ import io.tallystick.program.forgotten.OperatorDecisions;
 import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.forgotten.Undecided;
 import io.tallystick.program.ledger.Evidence;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
@@ -25,14 +23,12 @@ public final class ForgottenDecisions {
   /** A chain that waits for approval has at most 256 rows. */
   private static final int RELEASES_MAX = 250;
 
-  private final Ledger ledger;
   private final MemberMoney money;
   private final BankTables tables;
   private final OperatorDecisions decisions;
 
   /** Decisions on what the program's {@link ForgottenPayOuts} has last read. */
   public ForgottenDecisions(MemberMoney money, BankTables tables) {
-    this.ledger = money.ledger();
     this.money = money;
     this.tables = tables;
     this.decisions = OrderBook.of(money).forgotten().payOuts().decisions();
@@ -55,7 +51,7 @@ public final class ForgottenDecisions {
     String key = payOut.terms().key();
     // The next return of the item then takes another number.
     if (payOut.terms().member().equals(PaymentOrder.PAYER)
-        && ledger.find(new BankIds(money.program()).state(key, 1)).isEmpty()) {
+        && money.ledger().find(money.ids().state(key, 1)).isEmpty()) {
       rows.add(new OrderRows(money).withdrawal(key, who));
     }
     return request(rows);

@@ -4,20 +4,18 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Place;
-import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.PaymentOrder;
-import io.tallystick.nostro.register.Register;
+import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.forgotten.BankTrace;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.util.HashMap;
@@ -35,27 +33,19 @@ import java.util.regex.Pattern;
 public final class ForgottenOrders {
   private static final Pattern PAY_OUT_NOTE = Pattern.compile("pay-out (.+) by .*", Pattern.DOTALL);
 
-  private final Ledger ledger;
   private final MemberMoney money;
   private final ForgottenPayOuts payOuts;
 
   /** Keys of debits that were found assigned, so that the books are not read for each pay-out. */
   private final Set<String> assigned = ConcurrentHashMap.newKeySet();
 
-  /** Guarded by itself. */
-  private final Map<Nostro, Register> registers = new HashMap<>();
-
   ForgottenOrders(MemberMoney money) {
-    this.ledger = money.ledger();
     this.money = money;
     this.payOuts =
         new ForgottenPayOuts(
-            ledger,
+            money.ledger(),
             new ForgottenPayOuts.Program(
-                money.program(),
-                Ops.none(money.approval().credit(), Ops.CONTROL),
-                money.program() + " bank reconcile",
-                this::among));
+                money.program(), money.none(), money.program() + " bank reconcile", this::among));
   }
 
   public ForgottenPayOuts payOuts() {
@@ -64,7 +54,7 @@ public final class ForgottenOrders {
 
   /** An order with the names that its file has, or would have. */
   public PayOutTerms terms(PaymentOrder order) {
-    return terms(order, new BankIds(money.program()).digest(OrderNote.write(order)));
+    return terms(order, money.ids().digest(OrderNote.write(order)));
   }
 
   private static PayOutTerms terms(PaymentOrder order, Id digest) {
@@ -88,7 +78,7 @@ public final class ForgottenOrders {
         approved.put(digest, row);
       } else if (row.code() == Codes.BANK_ORDER_TURN && isRecord) {
         Optional.ofNullable(approved.get(digest))
-            .or(() -> ledger.find(new BankIds(money.program()).order(row.note(), digest)))
+            .or(() -> money.ledger().find(money.ids().order(row.note(), digest)))
             .map(order -> terms(OrderNote.read(order.note()), digest))
             .ifPresent(terms -> found.put(terms.key(), terms));
       } else {
@@ -128,13 +118,12 @@ public final class ForgottenOrders {
             : debit ->
                 debit.mayPay(terms.member()) || debit.payOut().startsWith(terms.member() + '/');
     for (Nostro nostro : tables.nostros()) {
-      List<BankTrace> debits =
-          payOuts.traces().debitsIn(terms.currency()).stream()
-              .filter(debit -> debit.nostro().equals(nostro.name()) && mayBeItsOwn.test(debit))
-              .filter(debit -> !assigned.contains(debit.entry()))
-              .toList();
-      if (!debits.isEmpty()) {
-        requireAssigned(debits, new Register(ledger, money.program(), nostro).catchUp());
+      for (BankTrace debit : payOuts.traces().debitsIn(terms.currency())) {
+        if (debit.nostro().equals(nostro.name())
+            && mayBeItsOwn.test(debit)
+            && !assigned.contains(debit.entry())) {
+          requireAssigned(debit, nostro);
+        }
       }
     }
   }
@@ -143,33 +132,27 @@ public final class ForgottenOrders {
    * Whether a debit has found another owner, or ended so long ago that the books have dropped it.
    */
   public boolean isOfAnother(BankTrace debit, String member, BankTables tables) {
-    synchronized (registers) {
-      return tables.nostros().stream()
-          .filter(nostro -> nostro.name().equals(debit.nostro()))
-          .map(
-              nostro ->
-                  registers.computeIfAbsent(
-                      nostro, any -> new Register(ledger, money.program(), nostro)))
-          .flatMap(register -> register.catchUp().books().payment(debit.entry()).stream())
-          .map(BankPayment::placement)
-          .noneMatch(
-              at ->
-                  at.place().isOpen() || at.place() == Place.CLOSED || at.subject().equals(member));
-    }
+    return tables.nostros().stream()
+        .filter(nostro -> nostro.name().equals(debit.nostro()))
+        .flatMap(nostro -> placement(debit, nostro).stream())
+        .noneMatch(
+            at -> at.place().isOpen() || at.place() == Place.CLOSED || at.subject().equals(member));
   }
 
-  private void requireAssigned(List<BankTrace> debits, Register register) {
-    for (BankTrace debit : debits) {
-      if (register.books().payment(debit.entry()).filter(one -> one.place().isOpen()).isPresent()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            ForgottenPayOuts.UNDECIDED,
-            "the open item "
-                + register.name(debit.entry())
-                + " may be the debit of an order that a recovery has lost: end it first; see"
-                + " bank item list");
-      }
-      assigned.add(debit.entry());
+  private void requireAssigned(BankTrace debit, Nostro nostro) {
+    if (placement(debit, nostro).filter(at -> at.place().isOpen()).isPresent()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          ForgottenPayOuts.UNDECIDED,
+          "the open item %s may be the debit of an order that a recovery has lost: end it first; see bank item list"
+              .formatted(money.ids().itemName(debit.entry())));
     }
+    assigned.add(debit.entry());
+  }
+
+  private Optional<Placement> placement(BankTrace debit, Nostro nostro) {
+    return Registers.query(
+        money,
+        all -> all.catchUp(nostro).books().payment(debit.entry()).map(BankPayment::placement));
   }
 }

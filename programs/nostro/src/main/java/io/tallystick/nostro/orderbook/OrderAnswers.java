@@ -7,26 +7,23 @@ import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OrderStatus;
 import io.tallystick.nostro.message.OriginalOrder;
 import io.tallystick.nostro.money.Approvals;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderEvent;
 import io.tallystick.nostro.order.OrderEvent.Kind;
 import io.tallystick.nostro.order.OrderRules;
 import io.tallystick.nostro.order.OrderRules.Effect;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Records a bank's status reports and returns as steps of the orders that they name. */
 public final class OrderAnswers {
   private static final int ATTEMPTS_MAX = 5;
 
-  private final Ledger ledger;
-  private final OrderRows rows;
+  private final MemberMoney money;
   private final OrderSearch search;
-  private final Function<String, Optional<Placed>> find;
 
   /**
    * The result of a pacs.002 or pacs.004.
@@ -36,12 +33,9 @@ public final class OrderAnswers {
    */
   public record OrderAnswer(Optional<Placed> order, String alarm) {}
 
-  OrderAnswers(
-      Ledger ledger, OrderRows rows, OrderSearch search, Function<String, Optional<Placed>> find) {
-    this.ledger = ledger;
-    this.rows = rows;
+  OrderAnswers(MemberMoney money, OrderSearch search) {
+    this.money = money;
     this.search = search;
-    this.find = find;
   }
 
   /** Records a bank's pacs.002. */
@@ -99,14 +93,14 @@ public final class OrderAnswers {
     Placed order = found;
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Effect effect = OrderRules.decide(order.order().amount(), order.progress(), event);
-      List<Posting> step = rows.step(order, effect.next(), why);
+      List<Posting> step = new OrderRows(money).step(order, effect.next(), why);
       String alarm =
           effect.remark().isEmpty() ? "" : "order " + order.payOut() + ": " + effect.remark();
       if (step.isEmpty()) {
         return new OrderAnswer(Optional.of(order), alarm);
       }
-      List<RowResult> results = ledger.submit(Ops.chain(step)).join();
-      order = find.apply(order.payOut()).orElseThrow();
+      List<RowResult> results = money.ledger().submit(Ops.chain(step)).join();
+      order = search.book().find(order.payOut()).orElseThrow();
       if (results.get(0).isSettled()) {
         return new OrderAnswer(Optional.of(order), alarm);
       }

@@ -4,8 +4,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderEvent;
 import io.tallystick.nostro.order.OrderEvent.Kind;
@@ -17,18 +15,23 @@ import io.tallystick.nostro.order.OrderRules.Effect;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.order.StepNote;
-import io.tallystick.nostro.orderbook.OrderJournal.Records;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Payment orders whose money has moved, and the bank's entries for them. From its first step on an
@@ -37,13 +40,17 @@ import java.util.Optional;
  */
 public final class OrderBook {
 
-  private final Ledger ledger;
-  private final BankIds ids;
-  private final OrderRows rows;
-  private final OrderJournal journal;
-  private final FormerOrders former;
-  private final OrderSearch search;
+  private final MemberMoney money;
+  private final String debited;
+  private final Projection<OrderIndex> orders;
   private final ForgottenOrders forgotten;
+  private final OrderSearch search = new OrderSearch(this);
+
+  /** All orders, from a search that may find an old one until {@link #release}. */
+  private Optional<Projection<OrderIndex>> recalled = Optional.empty();
+
+  /** Orders without a turn that were looked up by id. A further step replaces their key. */
+  private final Map<PayOutRecords, Placed> former = new WeakHashMap<>();
 
   /** An order's progress from a time on, in nanoseconds since 1970. */
   public record Step(long timestampNs, OrderProgress progress) {}
@@ -77,6 +84,15 @@ public final class OrderBook {
           .filter(step -> step.timestampNs() <= atNs)
           .map(Step::progress)
           .reduce(OrderProgress.NEW, (earlier, later) -> later);
+    }
+
+    boolean isFrom(Nostro nostro) {
+      return order.nostro().name().equals(nostro.name());
+    }
+
+    Placed with(Step next) {
+      return new Placed(
+          order, name, number + 1, Stream.concat(steps.stream(), Stream.of(next)).toList());
     }
   }
 
@@ -120,25 +136,23 @@ public final class OrderBook {
   }
 
   private OrderBook(MemberMoney money, boolean isWhole) {
-    this.ledger = money.ledger();
-    this.ids = new BankIds(money.program());
-    this.rows = new OrderRows(money);
-    this.journal =
-        new OrderJournal(
-            money.ledger(), new OrderIndex.Definition(money.approval().credit(), isWhole));
-    this.former = new FormerOrders(ledger, new BankAccounts(money.program()));
-    this.search = new OrderSearch(journal, this::find);
+    this.money = money;
+    this.debited = money.approval().credit();
+    this.orders = new Projection<>(money.ledger(), new OrderIndex.Definition(debited, isWhole));
     this.forgotten = new ForgottenOrders(money);
   }
 
-  /** Makes the next search include the orders placed since the last file. */
-  public void beginFile() {
-    search.readAgain();
+  /** Makes searches include the orders that were placed since the last call. */
+  public synchronized OrderBook catchUp() {
+    orders.catchUp();
+    orders.saveIfDue();
+    recalled.ifPresent(Projection::catchUp);
+    return this;
   }
 
   /** Frees the memory of the old orders that a file has named. */
-  public void endFile() {
-    journal.release();
+  public synchronized void release() {
+    recalled = Optional.empty();
   }
 
   public ForgottenOrders forgotten() {
@@ -147,9 +161,8 @@ public final class OrderBook {
 
   /** When an unpaid pay-out was first requested; now if it never was. */
   public Due due(String payOut) {
-    journal.catchUp();
-    return journal
-        .find(payOut)
+    return catchUp()
+        .query(index -> index.find(payOut))
         .map(records -> Due.at(records.rows.get(0).timestampNs()))
         .orElse(Due.NOW);
   }
@@ -159,54 +172,65 @@ public final class OrderBook {
     return search.ofEntry(nostro, entry).isNamed();
   }
 
-  OrderJournal journal() {
-    return journal;
+  /** Queries the recent orders as they were last read. */
+  synchronized <T> T query(Function<OrderIndex, T> query) {
+    return query.apply(orders.state());
   }
 
-  /** The order of a pay-out; empty if its money has not moved. */
-  public Optional<Placed> find(String payOut) {
-    List<Settled> steps = new ArrayList<>();
-    Optional<Settled> step =
-        ledger.find(ids.state(payOut, 1)).filter(first -> first.code() == Codes.BANK_STATE);
-    while (step.isPresent()) {
-      steps.add(step.get());
-      step = ledger.find(ids.state(payOut, steps.size() + 1));
+  /** Queries all orders if the recent ones may lack the answer. */
+  synchronized <T> T query(Predicate<OrderIndex> mayLack, Function<OrderIndex, T> query) {
+    if (!mayLack.test(orders.state())) {
+      return query(query);
     }
-    if (steps.isEmpty()) {
+    OrderIndex.Definition whole = new OrderIndex.Definition(debited, /* isWhole= */ true);
+    recalled = recalled.or(() -> Optional.of(new Projection<>(money.ledger(), whole)));
+    return query.apply(recalled.orElseThrow().state());
+  }
+
+  /**
+   * The order of a pay-out, however old; empty if its money has not moved. It is looked up by id.
+   */
+  public Optional<Placed> find(String payOut) {
+    Ledger ledger = money.ledger();
+    List<Settled> states = new ArrayList<>();
+    List<Step> later = new ArrayList<>();
+    Optional<Settled> next =
+        ledger.find(money.ids().state(payOut, 1)).filter(first -> first.code() == Codes.BANK_STATE);
+    for (int number = 2; next.isPresent(); number++) {
+      Settled row = next.get();
+      if (row.code() == Codes.BANK_STATE) {
+        states.add(row);
+      } else {
+        later.add(new Step(row.timestampNs(), StepNote.read(row.note()).progress()));
+      }
+      next = ledger.find(money.ids().state(payOut, number));
+    }
+    if (states.isEmpty()) {
       return Optional.empty();
     }
-    Id digest = steps.get(0).data().data128();
+    Id digest = states.get(0).data().data128();
     PaymentOrder order =
-        OrderNote.read(ledger.find(ids.order(payOut, digest)).orElseThrow().note());
-    List<Settled> states = steps.stream().filter(row -> row.code() == Codes.BANK_STATE).toList();
-    List<Settled> later = steps.subList(states.size(), steps.size());
+        OrderNote.read(ledger.find(money.ids().order(payOut, digest)).orElseThrow().note());
     long toNs = later.isEmpty() ? Long.MAX_VALUE : later.get(0).timestampNs();
+    List<Step> steps = FormerOrders.steps(money, order, states, toNs);
+    steps.addAll(later);
     return Optional.of(
-        assemble(order, digest, steps.size(), former.steps(order, states, toNs), later));
+        new Placed(order, OrderName.of(digest), states.size() + later.size(), steps));
   }
 
-  /** Makes no request if the journal has all steps. */
-  Optional<Placed> find(Records records) {
-    if (records.turn.isEmpty()) {
-      return records.isApproved() && !records.isWithdrawn ? find(records.payOut) : Optional.empty();
+  /** Makes no request, unless the order is approved and was not found placed before. */
+  synchronized Optional<Placed> find(PayOutRecords records) {
+    if (!records.mayBeFormer()) {
+      return records.placed;
     }
-    Id digest = records.turn.get().data().data128();
-    List<Step> first = List.of(new Step(records.turn.get().timestampNs(), OrderProgress.NEW));
-    PaymentOrder order = records.requests.get(digest).order();
-    return Optional.of(assemble(order, digest, records.steps.size() + 1, first, records.steps));
-  }
-
-  private static Placed assemble(
-      PaymentOrder order, Id digest, int number, List<Step> first, List<Settled> later) {
-    List<Step> steps = new ArrayList<>(first);
-    later.forEach(
-        row -> steps.add(new Step(row.timestampNs(), StepNote.read(row.note()).progress())));
-    return new Placed(order, OrderName.of(digest), number, steps);
+    return Optional.ofNullable(
+        former.computeIfAbsent(records, any -> find(records.payOut).orElse(null)));
   }
 
   /** Whether money has ever moved for an order from an account. */
   public boolean hasOrders(Nostro nostro) {
-    return !placed(nostro, 0, Long.MAX_VALUE).isEmpty() || journal.lastTurn(nostro) > 0;
+    return !placed(nostro, 0, Long.MAX_VALUE).isEmpty()
+        || query(index -> index.lastTurn(nostro.name())) > 0;
   }
 
   /**
@@ -215,20 +239,25 @@ public final class OrderBook {
    * #whole}.
    */
   public List<Placed> placed(Nostro nostro, long fromNs, long toNs) {
-    journal.catchUp();
-    return journal.all().stream()
-        .filter(records -> records.uses(nostro))
-        .flatMap(records -> find(records).stream())
-        .filter(one -> one.order().nostro().name().equals(nostro.name()))
+    return activeSince(nostro, 0)
         .filter(one -> one.orderedNs() >= fromNs && one.orderedNs() <= toNs)
-        .sorted(Comparator.comparingLong(Placed::orderedNs))
         .toList();
+  }
+
+  /** The orders from an account that were not over before a time, oldest first. */
+  public Stream<Placed> activeSince(Nostro nostro, long timestampNs) {
+    return catchUp()
+        .query(index -> index.select(one -> !one.isOverBefore(timestampNs) && one.uses(nostro)))
+        .stream()
+        .flatMap(records -> find(records).stream())
+        .filter(one -> one.isFrom(nostro))
+        .sorted(Comparator.comparingLong(Placed::orderedNs));
   }
 
   /** Orders by which members' money differed from the bank's balance at a time. */
   public List<InFlight> inFlight(Nostro nostro, long atNs) {
     List<InFlight> all = new ArrayList<>();
-    for (Placed order : placed(nostro, 0, atNs)) {
+    for (Placed order : activeSince(nostro, atNs).filter(one -> one.orderedNs() <= atNs).toList()) {
       OrderProgress progress = order.progressAt(atNs);
       long amount = progress.unbooked(order.order().amount());
       if (amount != 0) {
@@ -253,7 +282,7 @@ public final class OrderBook {
   /** The number of orders that the bank has neither answered nor executed. */
   public int unanswered(Nostro nostro) {
     return (int)
-        placed(nostro, 0, Long.MAX_VALUE).stream()
+        activeSince(nostro, Long.MAX_VALUE)
             .filter(order -> order.progress().equals(OrderProgress.NEW))
             .count();
   }
@@ -264,7 +293,7 @@ public final class OrderBook {
    * @throws TallystickException {@code order_ambiguous}
    */
   public Optional<Placed> called(Nostro nostro, String text) {
-    return search.called(text, order -> order.nostro().name().equals(nostro.name()));
+    return search.called(text, order -> order.isFrom(nostro));
   }
 
   /** Like {@link #called(Nostro, String)}, among the orders from all accounts. */
@@ -302,7 +331,7 @@ public final class OrderBook {
     if (found.orders().isEmpty()) {
       return Optional.empty();
     }
-    long signed = entry.side().signed(entry.amount());
+    long signed = entry.signed();
     if (found.orders().size() > 1) {
       return Optional.of(
           new OrderEntry("", false, List.of(), signed, "fits several orders", false));
@@ -322,7 +351,7 @@ public final class OrderBook {
     return new OrderEntry(
         order.payOut(),
         effect.fits(),
-        rows.step(order, effect.next(), key),
+        new OrderRows(money).step(order, effect.next(), key),
         effect.rest(),
         effect.remark().isEmpty() ? "" : effect.remark() + ": " + order.payOut(),
         effect.isAlarm());
@@ -359,6 +388,6 @@ public final class OrderBook {
 
   /** Records pacs.002 and pacs.004 in this book. */
   public OrderAnswers answers() {
-    return new OrderAnswers(ledger, rows, search, this::find);
+    return new OrderAnswers(money, search);
   }
 }

@@ -2,9 +2,7 @@ package io.tallystick.nostro.orderbook;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
 import io.tallystick.nostro.money.Approvals;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderEvent;
@@ -14,7 +12,6 @@ import io.tallystick.nostro.order.OrderRules.Effect;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -25,14 +22,7 @@ import java.util.List;
  * Ends orders that the bank's messages leave open. A second person approves each decision. It takes
  * the order's next step, so it fails if the bank reports something before the approval.
  */
-public final class OrderDecisions {
-  private final Ledger ledger;
-  private final MemberMoney money;
-
-  public OrderDecisions(MemberMoney money) {
-    this.ledger = money.ledger();
-    this.money = money;
-  }
+public record OrderDecisions(MemberMoney money) {
 
   /** States that the bank will not pay an order that it has not debited, and refunds it. */
   public PaymentOutcome reject(Placed order, String who) {
@@ -62,16 +52,9 @@ public final class OrderDecisions {
     }
     List<Posting> chain = new ArrayList<>(new OrderRows(money).step(order, effect.next(), why));
     String key = "control/" + kind + '/' + order.payOut() + '/' + order.number();
-    chain.add(
-        Posting.of(new BankIds(money.program()).of(key), Codes.BANK_ORDER_STEP, money.approval()));
-    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
-    if (results.get(0).isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (!results.get(0).isSettled()) {
-      throw Approvals.refusal(
-          results, "the decision on " + order.payOut() + ": see bank order list");
-    }
-    return results.get(0).isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+    chain.add(Posting.of(money.ids().of(key), Codes.BANK_ORDER_STEP, money.approval()));
+    return Approvals.outcome(
+        money.ledger().submit(Ops.chain(chain)).join(),
+        "the decision on " + order.payOut() + ": see bank order list");
   }
 }

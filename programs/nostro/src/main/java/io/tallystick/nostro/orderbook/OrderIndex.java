@@ -6,11 +6,11 @@ import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.OrderProgress;
-import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.order.StepNote;
-import io.tallystick.nostro.orderbook.OrderJournal.Records;
-import io.tallystick.nostro.orderbook.OrderJournal.Request;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderBook.Step;
+import io.tallystick.nostro.orderbook.PayOutRecords.Request;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Settled;
@@ -32,11 +32,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The state of an {@link OrderJournal}. Of an old order that the bank has finished, it keeps only
+ * The projection of a program's orders. Their records credit {@code control}, whose history is
+ * short compared with a nostro account's. Of an old order that the bank has finished, it keeps only
  * traces of the keys, unless it is whole.
  */
 final class OrderIndex implements Projection.State {
@@ -49,7 +52,7 @@ final class OrderIndex implements Projection.State {
           Codes.BANK_ORDER_TURN);
 
   private final boolean isWhole;
-  private final Map<String, Records> payOuts = new LinkedHashMap<>();
+  private final Map<String, PayOutRecords> payOuts = new LinkedHashMap<>();
   private final Map<Long, String> byNumber = new HashMap<>();
   private final Map<String, Set<String>> byReference = new HashMap<>();
   private final Map<String, Integer> turns = new TreeMap<>();
@@ -111,38 +114,45 @@ final class OrderIndex implements Projection.State {
 
   @Override
   public void apply(Settled row) {
-    String payOut = payOut(row);
-    Records known = payOuts.get(payOut);
-    needsReplay |= known == null && dropped.mayHave(Hashes.of(payOut));
-    if (needsReplay) {
-      return;
-    }
-    Records records = known == null ? new Records(payOut) : known.copy();
-    payOuts.put(payOut, records);
-    records.rows.add(row);
     switch (row.code()) {
-      case Codes.BANK_ORDER_STEP -> records.steps.add(row);
-      case Codes.BANK_ORDER_WITHDRAWN -> records.isWithdrawn = true;
-      case Codes.BANK_ORDER_TURN -> {
-        records.turn = Optional.of(row);
-        String nostro = records.requests.get(row.data().data128()).order().nostro().name();
-        turns.put(nostro, row.data().data32());
+      case Codes.BANK_ORDER_STEP -> {
+        StepNote note = StepNote.read(row.note());
+        Step step = new Step(row.timestampNs(), note.progress());
+        change(
+            note.payOut(),
+            row,
+            records -> records.placed = records.placed.map(order -> order.with(step)));
       }
-      default -> request(records, row);
+      case Codes.BANK_ORDER_WITHDRAWN ->
+          change(OrderRows.withdrawn(row), row, records -> records.isWithdrawn = true);
+      case Codes.BANK_ORDER_TURN -> change(row.note(), row, records -> turn(records, row));
+      default -> {
+        PaymentOrder order = OrderNote.read(row.note());
+        change(order.payOut(), row, records -> request(records, order, row));
+      }
     }
   }
 
-  private static String payOut(Settled row) {
-    return switch (row.code()) {
-      case Codes.BANK_ORDER_STEP -> StepNote.read(row.note()).payOut();
-      case Codes.BANK_ORDER_WITHDRAWN -> OrderRows.withdrawn(row);
-      case Codes.BANK_ORDER_TURN -> row.note();
-      default -> OrderNote.read(row.note()).payOut();
-    };
+  private void change(String payOut, Settled row, Consumer<PayOutRecords> change) {
+    needsReplay |= !payOuts.containsKey(payOut) && dropped.mayHave(Hashes.of(payOut));
+    if (!needsReplay) {
+      PayOutRecords records =
+          find(payOut).map(PayOutRecords::copy).orElseGet(() -> new PayOutRecords(payOut));
+      records.rows.add(row);
+      change.accept(records);
+      payOuts.put(payOut, records);
+    }
   }
 
-  private void request(Records records, Settled row) {
-    PaymentOrder order = OrderNote.read(row.note());
+  private void turn(PayOutRecords records, Settled row) {
+    Id digest = row.data().data128();
+    PaymentOrder order = records.requests.get(digest).order();
+    List<Step> first = List.of(new Step(row.timestampNs(), OrderProgress.NEW));
+    records.placed = Optional.of(new Placed(order, OrderName.of(digest), 1, first));
+    turns.put(order.nostro().name(), row.data().data32());
+  }
+
+  private void request(PayOutRecords records, PaymentOrder order, Settled row) {
     Id digest = row.data().data128();
     Map<Id, Request> requests = records.requests;
     OptionalLong earlierNs =
@@ -177,7 +187,8 @@ final class OrderIndex implements Projection.State {
       return;
     }
     long beforeNs = cursorNs - BankBooks.KEPT.toNanos();
-    List<Records> old = payOuts.values().stream().filter(one -> isOver(one, beforeNs)).toList();
+    List<PayOutRecords> old =
+        payOuts.values().stream().filter(one -> one.isOverBefore(beforeNs)).toList();
     dropped = dropped.with(old.stream().flatMapToLong(OrderIndex::traces));
     old.forEach(records -> payOuts.remove(records.payOut));
     byNumber.values().retainAll(payOuts.keySet());
@@ -185,21 +196,7 @@ final class OrderIndex implements Projection.State {
     byReference.values().removeIf(Set::isEmpty);
   }
 
-  private static boolean isOver(Records records, long beforeNs) {
-    if (records.turn.isEmpty()
-        || records.steps.isEmpty()
-        || records.rows.get(records.rows.size() - 1).timestampNs() >= beforeNs) {
-      return false;
-    }
-    OrderProgress last =
-        StepNote.read(records.steps.get(records.steps.size() - 1).note()).progress();
-    return !last.awaitsDebit()
-        && !last.awaitsCredit()
-        && !last.isInDoubt()
-        && last.state() != OrderState.ORDERED;
-  }
-
-  private static LongStream traces(Records records) {
+  private static LongStream traces(PayOutRecords records) {
     Stream<String> references =
         records.requests.values().stream().flatMap(request -> keys(request.order()));
     return LongStream.concat(
@@ -207,11 +204,12 @@ final class OrderIndex implements Projection.State {
         records.requests.keySet().stream().mapToLong(digest -> OrderName.of(digest).number()));
   }
 
-  List<Records> all() {
-    return List.copyOf(payOuts.values());
+  /** Among the pay-outs in memory, which include all that are not finished. */
+  List<PayOutRecords> select(Predicate<PayOutRecords> test) {
+    return payOuts.values().stream().filter(test).toList();
   }
 
-  Optional<Records> find(String payOut) {
+  Optional<PayOutRecords> find(String payOut) {
     return Optional.ofNullable(payOuts.get(payOut));
   }
 

@@ -4,12 +4,10 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.money.Approvals;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
-import io.tallystick.nostro.orderbook.OrderJournal.Records;
-import io.tallystick.nostro.orderbook.OrderJournal.Request;
+import io.tallystick.nostro.orderbook.PayOutRecords.Request;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
@@ -19,16 +17,14 @@ import io.tallystick.program.ledger.Posting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Orders before their money moves. An order starts as a transfer of 0 whose note two people
- * approve; then it is either paid or withdrawn. Not thread-safe.
+ * approve; then it is either paid or withdrawn.
  */
 public final class OrderRequests {
   /** Older approvals are not paid automatically; repeating the command still pays them. */
@@ -38,13 +34,8 @@ public final class OrderRequests {
 
   private final Ledger ledger;
   private final MemberMoney money;
-  private final BankIds ids;
   private final OrderRows rows;
-  private final OrderJournal journal;
-  private final ForgottenOrders forgotten;
-
-  /** Pay-outs whose first step is known to exist, although the journal lacks it. */
-  private final Set<String> paid = new HashSet<>();
+  private final OrderBook orders;
 
   /**
    * A pay-out whose money has not moved.
@@ -67,13 +58,10 @@ public final class OrderRequests {
   }
 
   public OrderRequests(MemberMoney money) {
-    OrderBook orders = OrderBook.of(money);
+    this.orders = OrderBook.of(money);
     this.ledger = money.ledger();
     this.money = money;
-    this.ids = new BankIds(money.program());
     this.rows = new OrderRows(money);
-    this.journal = orders.journal();
-    this.forgotten = orders.forgotten();
   }
 
   /**
@@ -86,11 +74,7 @@ public final class OrderRequests {
     if (Approvals.request(money, List.of(rows.order(order)), evidence)) {
       return true;
     }
-    Posting request = rows.request(order, ledger.newestNs() / DAY_NS);
-    List<RowResult> results = ledger.submit(List.of(request)).join();
-    if (!results.get(0).isSettled()) {
-      throw Approvals.refusal(results, "the payment order");
-    }
+    Approvals.record(money, rows.request(order, ledger.newestNs() / DAY_NS), "the payment order");
     return false;
   }
 
@@ -101,25 +85,25 @@ public final class OrderRequests {
    * @param writer distinguishes two programs that place the same order
    */
   public List<Posting> placing(PaymentOrder order, long writer) {
-    journal.catchUp();
-    return List.of(
-        rows.turn(order, journal.lastTurn(order.nostro()) + 1, writer), rows.first(order));
+    int last = orders.catchUp().query(index -> index.lastTurn(order.nostro().name()));
+    return List.of(rows.turn(order, last + 1, writer), rows.first(order));
   }
 
   public boolean isWithdrawn(String payOut) {
     return ledger
-        .find(ids.state(payOut, 1))
+        .find(money.ids().state(payOut, 1))
         .filter(first -> first.code() == Codes.BANK_ORDER_WITHDRAWN)
         .isPresent();
   }
 
   /** Pay-outs whose money has not moved, oldest first; one for each amount that was requested. */
   public List<Unpaid> unpaid() {
-    journal.catchUp();
+    List<PayOutRecords> unplaced =
+        orders.catchUp().query(index -> index.select(one -> one.placed.isEmpty()));
     long validFromNs = ledger.newestNs() - VALID.toNanos();
     List<Unpaid> all = new ArrayList<>();
-    for (Records records : journal.all()) {
-      if (!isPaid(records)) {
+    for (PayOutRecords records : unplaced) {
+      if (orders.find(records).isEmpty()) {
         Map<Long, List<Request>> byAmount =
             records.requests.values().stream()
                 .collect(Collectors.groupingBy(request -> request.order().amount()));
@@ -127,6 +111,7 @@ public final class OrderRequests {
       }
     }
     all.removeIf(one -> one.stage() == Stage.AWAITING_APPROVAL && one.requestedNs() < validFromNs);
+    ForgottenOrders forgotten = orders.forgotten();
     if (!all.isEmpty() && forgotten.payOuts().read().isPresent()) {
       all.removeIf(one -> forgotten.payOuts().isEnded(forgotten.terms(one.order())));
     }
@@ -134,18 +119,7 @@ public final class OrderRequests {
     return all;
   }
 
-  private boolean isPaid(Records records) {
-    if (records.turn.isPresent() || paid.contains(records.payOut)) {
-      return true;
-    }
-    return records.isApproved()
-        && !records.isWithdrawn
-        && ledger.find(ids.state(records.payOut, 1)).isPresent()
-        && !isWithdrawn(records.payOut)
-        && paid.add(records.payOut);
-  }
-
-  private Unpaid unpaid(Records records, List<Request> requests, long validFromNs) {
+  private Unpaid unpaid(PayOutRecords records, List<Request> requests, long validFromNs) {
     Request last =
         requests.stream().max(Comparator.comparingLong(Request::requestedNs)).orElseThrow();
     Stage stage = last.approvedNs().isPresent() ? Stage.APPROVED : Stage.AWAITING_APPROVAL;
@@ -204,16 +178,12 @@ public final class OrderRequests {
     List<Posting> chain = new ArrayList<>(following);
     chain.add(0, rows.withdrawal(payOut, who));
     List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
-    RowResult result = results.get(0);
-    if (result.isSettled()) {
-      return result.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
-    }
-    if (result.isTakenOtherwise()) {
+    if (results.get(0).isTakenOtherwise()) {
       throw TallystickException.of(
           ErrorKind.CONFLICT,
           "order_sent",
           "the order " + payOut + " was just paid: only the bank can stop it now");
     }
-    throw Approvals.refusal(results, "the withdrawal");
+    return Approvals.outcome(results, "the withdrawal");
   }
 }

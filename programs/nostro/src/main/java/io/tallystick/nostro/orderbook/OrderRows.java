@@ -2,10 +2,9 @@ package io.tallystick.nostro.orderbook;
 
 import io.tallystick.client.UserData;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.order.Creditor;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
@@ -19,16 +18,12 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.ReferenceNote;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,29 +31,17 @@ import java.util.List;
  * The transfers of orders. The steps of an order are numbered from 1, and each id takes effect
  * once: of two programs that change an order at the same time, one fails and decides again.
  */
-final class OrderRows {
+record OrderRows(MemberMoney money) {
   private static final String WITHDRAWAL = "withdrawal of";
 
-  private final Ledger ledger;
-  private final MemberMoney money;
-  private final BankIds ids;
-  private final BankAccounts accounts;
-
-  OrderRows(MemberMoney money) {
-    this.ledger = money.ledger();
-    this.money = money;
-    this.ids = new BankIds(money.program());
-    this.accounts = new BankAccounts(money.program());
-  }
-
   Id digest(PaymentOrder order) {
-    return ids.digest(OrderNote.write(order));
+    return money.ids().digest(OrderNote.write(order));
   }
 
   /** The row that two people approve. */
   Posting order(PaymentOrder order) {
     Id digest = digest(order);
-    return Posting.of(ids.order(order.payOut(), digest), Codes.BANK_ORDER, record())
+    return Posting.of(money.ids().order(order.payOut(), digest), Codes.BANK_ORDER, money.none())
         .with(new UserData(digest, OrderName.of(digest).number(), 0))
         .with(OrderNote.write(order));
   }
@@ -70,19 +53,18 @@ final class OrderRows {
    */
   Posting request(PaymentOrder order, long day) {
     Id digest = digest(order);
-    Id id = ids.of("order-request/" + KeyedIds.hex(digest) + '/' + day);
-    return Posting.of(id, Codes.BANK_ORDER_REQUEST, record())
+    Id id = money.ids().of("order-request/" + KeyedIds.hex(digest) + '/' + day);
+    return Posting.of(id, Codes.BANK_ORDER_REQUEST, money.none())
         .with(new UserData(digest, 0, 0))
         .with(OrderNote.write(order));
   }
 
   /** The first step, to be linked with the money. */
   Posting first(PaymentOrder order) {
-    Nostro nostro = order.nostro();
-    ledger.open(accounts.of(nostro));
-    Movement none =
-        new Movement(accounts.world(nostro), accounts.bank(nostro), 0, nostro.currency());
-    return Posting.of(ids.state(order.payOut(), 1), Codes.BANK_STATE, none)
+    NostroAccount account = new NostroAccount(money, order.nostro());
+    account.open();
+    Movement none = account.into(account.bank(), 0);
+    return Posting.of(money.ids().state(order.payOut(), 1), Codes.BANK_STATE, none)
         .with(new UserData(digest(order), 0, OrderState.ORDERED.number()))
         .with(order.payOut() + ' ' + OrderState.ORDERED);
   }
@@ -93,8 +75,8 @@ final class OrderRows {
    * @param writer distinguishes two programs that place the same order
    */
   Posting turn(PaymentOrder order, int number, long writer) {
-    Id id = ids.of("order-turn/" + order.nostro().name() + '/' + number);
-    return Posting.of(id, Codes.BANK_ORDER_TURN, record())
+    Id id = money.ids().of("order-turn/" + order.nostro().name() + '/' + number);
+    return Posting.of(id, Codes.BANK_ORDER_TURN, money.none())
         .with(new UserData(digest(order), writer, number))
         .with(order.payOut());
   }
@@ -102,7 +84,7 @@ final class OrderRows {
   /** Takes the id of the first step, so that the money can never move. */
   Posting withdrawal(String payOut, String who) {
     return ReferenceNote.on(
-        Posting.of(ids.state(payOut, 1), Codes.BANK_ORDER_WITHDRAWN, record()),
+        Posting.of(money.ids().state(payOut, 1), Codes.BANK_ORDER_WITHDRAWN, money.none()),
         WITHDRAWAL,
         payOut,
         who);
@@ -119,10 +101,10 @@ final class OrderRows {
       return List.of();
     }
     int number = placed.number() + 1;
-    Id digest = ids.digest(new StepNote(placed.payOut(), next, "").write());
+    Id digest = money.ids().digest(new StepNote(placed.payOut(), next, "").write());
     List<Posting> rows = new ArrayList<>();
     rows.add(
-        Posting.of(ids.state(placed.payOut(), number), Codes.BANK_ORDER_STEP, record())
+        Posting.of(money.ids().state(placed.payOut(), number), Codes.BANK_ORDER_STEP, money.none())
             .with(new UserData(digest, 0, number))
             .with(new StepNote(placed.payOut(), next, why).write()));
     long refund = next.refunded() - placed.progress().refunded();
@@ -142,20 +124,18 @@ final class OrderRows {
   private List<Posting> reopen(PaymentOrder order, long amount, String key) {
     Instruction payee = order.payee();
     Creditor creditor = order.creditor();
-    return EntryRows.opening(
-        money,
-        order.nostro(),
-        "back " + key,
-        amount,
+    Counterparty payer =
         new Counterparty(
             payee.account(),
             payee.bic(),
             creditor.name(),
             payee.agent(),
             creditor.address(),
-            creditor.isCustomer() && !payee.bic().isEmpty()),
-        "the return " + order.reference() + (amount > 0 ? " came back" : " was paid after all"),
-        LocalDate.ofInstant(Instant.ofEpochSecond(0, ledger.newestNs()), order.nostro().zone()));
+            creditor.isCustomer() && !payee.bic().isEmpty());
+    String text =
+        "the return " + order.reference() + (amount > 0 ? " came back" : " was paid after all");
+    return new EntryRows(new NostroAccount(money, order.nostro()))
+        .opening("back " + key, amount, payer, text);
   }
 
   private List<Posting> refund(PaymentOrder order, long amount, String key) {
@@ -163,7 +143,7 @@ final class OrderRows {
     Nostro nostro = order.nostro();
     List<Posting> rows = new ArrayList<>();
     rows.add(
-        Posting.of(ids.back(key), Codes.BANK_BACK, in(order, amount))
+        Posting.of(money.ids().back(key), Codes.BANK_BACK, in(order, amount))
             .with("pay-out " + order.reference() + " came back"));
     rows.addAll(money.beside(true, amount, nostro, "back " + key));
     rows.addAll(new Debts(money).repayment(member, nostro, amount, "back " + key));
@@ -176,7 +156,7 @@ final class OrderRows {
     List<Posting> rows =
         new ArrayList<>(new Debts(money).charge(member, nostro, amount, "paid " + key));
     rows.add(
-        Posting.of(ids.back(key), Codes.BANK_BACK, in(order, amount).back())
+        Posting.of(money.ids().back(key), Codes.BANK_BACK, in(order, amount).back())
             .with("pay-out " + order.reference() + " was paid after all"));
     rows.addAll(money.beside(false, amount, nostro, "paid " + key));
     return rows;
@@ -190,10 +170,5 @@ final class OrderRows {
         money.account(member, order.nostro()),
         amount,
         currency);
-  }
-
-  /** Moves no money, and appears in the {@link OrderJournal}. */
-  private Movement record() {
-    return Ops.none(money.approval().credit(), Ops.CONTROL);
   }
 }

@@ -18,23 +18,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the orders that a message may mean. An order's name and UETR identify it. Its reference
  * counts only together with the amount, since several members may have used it.
  */
-final class OrderSearch {
+record OrderSearch(OrderBook book) {
   /** A word of the length of an order's name or UETR. */
   private static final Pattern NAME_IN_TEXT =
       Pattern.compile("(?<![0-9A-Za-z])([0-9A-Z]{16}|[-0-9A-Fa-f]{36})(?![0-9A-Za-z])");
-
-  private final OrderJournal journal;
-  private final Function<String, Optional<Placed>> find;
-  private volatile boolean isRead;
 
   /**
    * The orders that fit an entry.
@@ -43,21 +39,9 @@ final class OrderSearch {
    */
   record Found(List<Placed> orders, boolean isNamed) {}
 
-  OrderSearch(OrderJournal journal, Function<String, Optional<Placed>> find) {
-    this.journal = journal;
-    this.find = find;
-  }
-
-  void readAgain() {
-    isRead = false;
-  }
-
   Found ofEntry(Nostro nostro, BankEntry entry) {
-    if (!isRead) {
-      journal.catchUp();
-      isRead = true;
-    }
-    if (journal.isEmpty()) {
+
+    if (book.query(OrderIndex::hasNoOrders)) {
       return new Found(List.of(), false);
     }
     List<String> references = new ArrayList<>(entry.references());
@@ -72,30 +56,28 @@ final class OrderSearch {
     }
     return new Found(
         withReference(references).stream()
-            .filter(one -> one.order().nostro().name().equals(nostro.name()))
-            .filter(one -> fits(one, entry))
+            .filter(one -> one.isFrom(nostro) && fits(one, entry))
             .toList(),
         false);
   }
 
   private static boolean fits(Placed placed, BankEntry entry) {
     PaymentOrder order = placed.order();
+    if (order.isContradictedBy(entry.counterparty())) {
+      return false;
+    }
     if (entry.side() == Side.DEBIT) {
       // A UETR of this order would have named it.
-      return entry.amount() == order.amount()
-          && entry.uetr().isEmpty()
-          && !order.isContradictedBy(entry.counterparty());
+      return entry.amount() == order.amount() && entry.uetr().isEmpty();
     }
-    boolean isRefund =
-        placed.progress().awaitsCredit() && entry.amount() == placed.progress().refunded();
-    return (isRefund || entry.amount() == order.amount())
-        && !order.isContradictedBy(entry.counterparty());
+    return entry.amount() == order.amount()
+        || (placed.progress().awaitsCredit() && entry.amount() == placed.progress().refunded());
   }
 
   /** Why an entry must wait for a person although it fits only this order; empty if it need not. */
   static Optional<String> doubt(
       Nostro nostro, BankEntry entry, boolean isReturn, Placed placed, boolean isNamed) {
-    if (!placed.order().nostro().name().equals(nostro.name())) {
+    if (!placed.isFrom(nostro)) {
       return Optional.of("names an order from another account");
     }
     if (entry.amount() == 0) {
@@ -128,7 +110,7 @@ final class OrderSearch {
    * @param amounts tried if the message does not state the order's amount
    */
   List<Placed> ofAnswer(OriginalOrder original, List<Amount> amounts) {
-    journal.catchUp();
+    book.catchUp();
     List<Placed> named = named(List.of(original.instruction(), original.uetr()));
     if (!named.isEmpty()) {
       return named;
@@ -140,9 +122,7 @@ final class OrderSearch {
     List<Placed> byReference = withReference(List.of(original.endToEndId()));
     List<Placed> byMessage = named(List.of(original.messageId()));
     if (!byMessage.isEmpty() && !byReference.isEmpty() && !byReference.contains(byMessage.get(0))) {
-      List<Placed> both = new ArrayList<>(byMessage);
-      both.addAll(byReference);
-      return both;
+      return Stream.concat(byMessage.stream(), byReference.stream()).toList();
     }
     if (!byMessage.isEmpty()) {
       return byMessage;
@@ -164,13 +144,13 @@ final class OrderSearch {
     return !original.uetr().isEmpty() || OrderName.number(original.instruction()).isPresent();
   }
 
-  Optional<Placed> called(String text, Predicate<PaymentOrder> isEligible) {
-    journal.catchUp();
+  Optional<Placed> called(String text, Predicate<Placed> isEligible) {
+    book.catchUp();
     List<Placed> orders = named(List.of(text));
     if (orders.isEmpty()) {
-      orders = find.apply(text).map(List::of).orElseGet(() -> withReference(List.of(text)));
+      orders = book.find(text).map(List::of).orElseGet(() -> withReference(List.of(text)));
     }
-    orders = orders.stream().filter(one -> isEligible.test(one.order())).toList();
+    orders = orders.stream().filter(isEligible).toList();
     if (orders.size() > 1) {
       throw ambiguous(text, orders.stream().map(Placed::payOut).toList());
     }
@@ -191,25 +171,29 @@ final class OrderSearch {
     Map<String, Placed> orders = new LinkedHashMap<>();
     for (String text : names) {
       String name = text.toUpperCase(Locale.ROOT);
-      OrderName.number(name)
-          .ifPresent(
-              number ->
-                  journal
-                      .numbered(number)
-                      .filter(payOut -> !orders.containsKey(payOut))
-                      .flatMap(find)
-                      .filter(order -> order.name().isNamedBy(name))
-                      .ifPresent(order -> orders.put(order.payOut(), order)));
+      numbered(name)
+          .filter(payOut -> !orders.containsKey(payOut))
+          .flatMap(book::find)
+          .filter(order -> order.name().isNamedBy(name))
+          .ifPresent(order -> orders.put(order.payOut(), order));
     }
     return List.copyOf(orders.values());
+  }
+
+  /** The pay-out whose number is in a name, however old. */
+  private Optional<String> numbered(String name) {
+    return OrderName.number(name)
+        .flatMap(
+            number -> book.query(index -> index.mayLack(number), index -> index.numbered(number)));
   }
 
   private List<Placed> withReference(List<String> references) {
     return references.stream()
         .filter(reference -> !reference.isEmpty())
-        .flatMap(reference -> journal.withReference(reference).stream())
+        .map(text -> book.query(index -> index.mayLack(text), index -> index.withReference(text)))
+        .flatMap(List::stream)
         .distinct()
-        .flatMap(payOut -> find.apply(payOut).stream())
+        .flatMap(payOut -> book.find(payOut).stream())
         .toList();
   }
 }

@@ -6,17 +6,17 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
-import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.ItemKind;
-import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.money.BankAccounts;
 import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.InFlight;
 import io.tallystick.nostro.register.CreditRequest;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.EntryRows;
@@ -27,14 +27,11 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.ledger.Evidence;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -49,14 +46,9 @@ public final class BankLedger {
   /** How long a credit of the bank refuses an equal manual pay-in. */
   private static final Duration LAG = Duration.ofDays(5);
 
-  private static final long NANOS_PER_SECOND = 1_000_000_000;
-
-  private final Ledger ledger;
   private final MemberMoney money;
   private final Nostro nostro;
-  private final BankAccounts accounts;
-  private final Collection<String> members;
-  private final Register register;
+  private final BankTables tables;
   private final OrderBook orders;
 
   /** The accounts of this currency and use, in the table's order. */
@@ -71,17 +63,14 @@ public final class BankLedger {
   public BankLedger(MemberMoney money, Nostro nostro, BankTables tables, Registers registers) {
     this.registers = registers;
     this.orders = OrderBook.of(money);
-    this.ledger = money.ledger();
     this.money = money;
+    this.tables = tables;
     this.nostro = nostro;
-    this.accounts = new BankAccounts(money.program());
-    this.members = tables.members();
     this.pool =
         tables.nostros().stream()
             .filter(one -> one.currency().equals(nostro.currency()) && one.use() == nostro.use())
             .toList();
     Checks.that(pool.contains(nostro), "the account is in the table");
-    this.register = registers.of(nostro);
   }
 
   public Nostro nostro() {
@@ -92,13 +81,22 @@ public final class BankLedger {
     return orders;
   }
 
+  public BankTables tables() {
+    return tables;
+  }
+
+  public NostroAccount account() {
+    return new NostroAccount(money, nostro);
+  }
+
+  /** The account's register as it was last read. */
   public Register register() {
-    return register;
+    return registers.last(nostro);
   }
 
   /** The register of an account in the pool, read to the same moment as this account's. */
   private Register register(Nostro one) {
-    return one.equals(nostro) ? register : registers.of(one).catchUp(register.readToNs());
+    return registers.catchUp(one, register().atNs());
   }
 
   /** How often decisions about any account of this currency and use have used a key. */
@@ -108,7 +106,7 @@ public final class BankLedger {
 
   /** The name of a payment in commands. */
   public String name(BankPayment payment) {
-    return register.name(payment.key());
+    return money.ids().itemName(payment.key());
   }
 
   /** {@link #standing()} with all statements and payments of a day, however old. */
@@ -119,75 +117,78 @@ public final class BankLedger {
 
   /** {@link #standing()} with all payments, however old. */
   public Standing recalled() {
-    register.recall();
+    registers.recall(nostro);
     return standing();
   }
 
   /** Reads what is new, and compares the bank's books with the ledger's as of one moment. */
   public Standing standing() {
-    long atNs = register.catchUp().readToNs();
-    NostroBooks books = register.books();
-    StatementChain chain = books.chain();
-    List<OrderBook.InFlight> orders = inFlight(atNs);
-    List<Typed> typed = new ArrayList<>(unmatched(money.typedPayIns(nostro, firstNs(), atNs)));
+    Register register = registers.catchUp(nostro);
+    long atNs = register.atNs();
+    StatementChain chain = register.books().chain();
+    List<InFlight> inFlight = inFlight(atNs);
+    List<Typed> typed = new ArrayList<>(typedPayIns(atNs));
     typed.addAll(unmatched(money.draws(nostro, firstNs(), atNs)));
     boolean answersForAll =
         pool.stream()
             .takeWhile(one -> !one.equals(nostro))
             .allMatch(one -> register(one).books().statements().isEmpty());
-    long difference = 0;
-    if (answersForAll) {
-      difference =
-          typed.stream().mapToLong(Typed::amount).sum()
-              - (membersMoney(atNs) - membersMoney(firstNs()));
-      for (Nostro one : pool) {
-        difference +=
-            one.equals(nostro)
-                ? ofMembers(one, chain, orders)
-                : ofMembers(one, register(one).books().chain(), this.orders.inFlight(one, atNs));
-      }
-    }
-    List<Finding> findings =
-        new ArrayList<>(new Findings(books, nostro.name(), register::name).all(chain));
-    LocalDate today = day(atNs);
-    orders.stream()
-        .filter(OrderBook.InFlight::isOpenItem)
-        .forEach(order -> findings.add(finding(order)));
+    long difference = answersForAll ? difference(chain, inFlight, typed, atNs) : 0;
+    List<Finding> findings = new ArrayList<>(register.findings(chain));
+    inFlight.stream().filter(InFlight::isOpenItem).forEach(order -> findings.add(finding(order)));
+    LocalDate today = nostro.dayAt(atNs);
     if (difference != 0 && !chain.links().isEmpty()) {
       String key = nostro.name() + "/difference/" + uses("difference") + '/' + difference;
       String what = "members' money differs from the bank's balance";
-      OpenItem item =
-          new OpenItem(
-              register.name(key),
-              ItemKind.DIFFERENCE,
-              today,
-              difference,
-              Counterparty.UNKNOWN,
-              "",
-              what,
-              "",
-              true);
-      findings.add(new Finding(item, key, Optional.empty()));
+      findings.add(
+          Finding.fault(
+              money.ids().itemName(key), key, ItemKind.DIFFERENCE, today, difference, what));
     }
-    return new Standing(books, chain, findings, orders, typed, difference, answersForAll, today);
+    return new Standing(
+        register.books(), chain, findings, inFlight, typed, difference, answersForAll, today);
+  }
+
+  /** Reads what is new, but no balances of members. */
+  public Backlog backlog() {
+    Register register = registers.catchUp(nostro);
+    int inDoubt = (int) inFlight(register.atNs()).stream().filter(InFlight::isOpenItem).count();
+    return new Backlog(
+        register.findings(register.books().chain()).size() + inDoubt,
+        orders.unanswered(nostro),
+        register.members().isEmpty() ? List.of() : new Debts(money).of(register.members()));
+  }
+
+  /** Minor units that the pool's accounts hold beyond members' money and all other items. */
+  private long difference(
+      StatementChain chain, List<InFlight> inFlight, List<Typed> typed, long atNs) {
+    long difference =
+        typed.stream().mapToLong(Typed::amount).sum()
+            - (membersMoney(atNs) - membersMoney(firstNs()));
+    for (Nostro one : pool) {
+      difference +=
+          one.equals(nostro)
+              ? ofMembers(one, chain, inFlight)
+              : ofMembers(one, register(one).books().chain(), orders.inFlight(one, atNs));
+    }
+    return difference;
   }
 
   /** Members' net inflow to an account since its first day, including orders in flight. */
-  private long ofMembers(Nostro one, StatementChain chain, List<OrderBook.InFlight> orders) {
+  private long ofMembers(Nostro one, StatementChain chain, List<InFlight> orders) {
     return register(one).books().attributed(chain)
-        + orders.stream().mapToLong(OrderBook.InFlight::amount).sum()
+        + orders.stream().mapToLong(InFlight::amount).sum()
         - one.openingBalance()
-        - net(List.of(accounts.network(one).name()), register.readToNs());
+        - net(List.of(new NostroAccount(money, one).network().name()), register().atNs());
   }
 
-  private Finding finding(OrderBook.InFlight order) {
+  private Finding finding(InFlight order) {
     OrderBook.Placed placed = orders.find(order.payOut()).orElseThrow();
     Instruction payee = placed.order().payee();
     OpenItem item =
         new OpenItem(
             order.name(),
             ItemKind.ORDER,
-            day(placed.orderedNs()),
+            nostro.dayAt(placed.orderedNs()),
             order.amount(),
             new Counterparty(payee.account(), payee.bic(), payee.member()),
             placed.order().reference(),
@@ -198,13 +199,13 @@ public final class BankLedger {
   }
 
   /** Orders for which the bank had yet to book something at a time. */
-  public List<OrderBook.InFlight> inFlight(long atNs) {
+  public List<InFlight> inFlight(long atNs) {
     return orders.inFlight(nostro, atNs);
   }
 
   public DuplicateCredits duplicates() {
     return new DuplicateCredits(
-        money, nostro, one -> one.timestampNs() >= firstNs() && isUnmatched(one));
+        account(), one -> one.timestampNs() >= firstNs() && isUnmatched(one));
   }
 
   /** The manual pay-ins that a credit of this amount may repeat, booked ones first. */
@@ -246,8 +247,8 @@ public final class BankLedger {
     DuplicateCredits duplicates = duplicates();
     duplicates.announce(request);
     // A load that has missed the announcement takes this turn first, or loses it and reads again.
-    Posting turn = new EntryRows(money.program(), nostro).turn(register.catchUp().turns() + 1);
-    ledger.submit(List.of(turn)).join();
+    Posting turn = new EntryRows(account()).turn(registers.catchUp(nostro).turns() + 1);
+    money.ledger().submit(List.of(turn)).join();
     if (duplicates.isAwaitingDecision(request)) {
       throw reportedByBank(
           "the bank reported this amount, and a request to credit it to %s awaits approval. Approve or decline that request"
@@ -255,7 +256,8 @@ public final class BankLedger {
     }
     Id id = money.payInId(member, nostro.currency(), reference);
     List<Posting> rows = duplicates.supersede(member, amount, one -> !one.isPayIn(), id);
-    long sinceNs = register.catchUp().readToNs() - LAG.toNanos();
+    Register register = registers.catchUp(nostro);
+    long sinceNs = register.atNs() - LAG.toNanos();
     register.books().payments().stream()
         .filter(one -> one.place().isOfMember() && one.placement().subject().equals(member))
         .filter(one -> one.amount() == amount && isRecent(one, sinceNs))
@@ -268,22 +270,15 @@ public final class BankLedger {
   private boolean isRecent(BankPayment payment, long sinceNs) {
     return payment.bookedNs() > sinceNs
         || payment.placement().isForward()
-        || payment.first().forwardTo(day(sinceNs)).isPresent();
+        || payment.first().forwardTo(nostro.dayAt(sinceNs)).isPresent();
   }
 
   private void refuse(BankPayment reported) {
+    String valueDate =
+        reported.placement().valueDate().map(date -> " with the value date " + date).orElse("");
     throw reportedByBank(
-        "the bank reported this amount on "
-            + reported.reported()
-            + " (entry "
-            + name(reported)
-            + "), and it is booked"
-            + reported
-                .placement()
-                .valueDate()
-                .map(date -> " with the value date " + date)
-                .orElse("")
-            + ". If more has come, load the bank's next statement");
+        "the bank reported this amount on %s (entry %s), and it is booked%s. If more has come, load the bank's next statement"
+            .formatted(reported.reported(), name(reported), valueDate));
   }
 
   /** The refusal of a manual pay-in that would count twice. */
@@ -292,17 +287,13 @@ public final class BankLedger {
   }
 
   /** Manual pay-ins from the first day of the pool until a time, that no entry is matched with. */
-  public List<Typed> typedPayIns(long atNs) {
-    List<Typed> typed = money.typedPayIns(nostro, firstNs(), atNs);
-    if (!typed.isEmpty()) {
-      register.catchUp();
-    }
-    return unmatched(typed);
+  List<Typed> typedPayIns(long atNs) {
+    return unmatched(money.typedPayIns(nostro, firstNs(), atNs));
   }
 
   /** The draws of collateral that no entry of this account is matched with. */
   public List<Typed> draws() {
-    return unmatched(money.draws(nostro, firstNs(), register.catchUp().readToNs()));
+    return unmatched(money.draws(nostro, firstNs(), registers.catchUp(nostro).atNs()));
   }
 
   private List<Typed> unmatched(List<Typed> typed) {
@@ -316,23 +307,17 @@ public final class BankLedger {
   private long membersMoney(long atNs) {
     List<String> all = new ArrayList<>(money.accounts(nostro));
     if (nostro.use() != Use.COLLATERAL) {
-      members.forEach(member -> all.add(accounts.owes(member, nostro.currency())));
+      Debts debts = new Debts(money);
+      tables.members().forEach(member -> all.add(debts.account(member, nostro.currency())));
     }
     return net(all, atNs);
   }
 
   private long net(List<String> names, long atNs) {
-    return ledger.balances(names, atNs).values().stream().mapToLong(Balances::net).sum();
-  }
-
-  public LocalDate day(long timestampNs) {
-    return LocalDate.ofInstant(Instant.ofEpochSecond(0, timestampNs), nostro.zone());
+    return money.ledger().balances(names, atNs).values().stream().mapToLong(Balances::net).sum();
   }
 
   private long firstNs() {
-    return pool.stream()
-        .mapToLong(one -> one.from().atStartOfDay(one.zone()).toEpochSecond() * NANOS_PER_SECOND)
-        .min()
-        .orElseThrow();
+    return pool.stream().mapToLong(one -> one.startNs(one.from())).min().orElseThrow();
   }
 }

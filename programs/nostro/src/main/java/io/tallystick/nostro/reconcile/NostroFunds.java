@@ -5,30 +5,25 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Place;
-import io.tallystick.nostro.money.BankAccounts;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
-import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
-import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.ledger.Ledger;
-import java.math.BigDecimal;
+import io.tallystick.program.currency.MinorUnits;
 import java.util.List;
 import java.util.Map;
 
 /**
  * The cash at a settlement bank: the one figure that members' shares and all orders use. It is the
  * bank's balance and the manual pay-ins that the bank has yet to report, less credits in suspense,
- * credits of later value dates and orders under way. Not thread-safe.
+ * credits of later value dates and orders under way.
  */
-public final class NostroFunds {
-  private final Ledger ledger;
-  private final MemberMoney money;
-  private final Registers registers;
+public record NostroFunds(MemberMoney money) {
 
   /**
    * @param held minor units, including {@code suspense}
@@ -41,12 +36,6 @@ public final class NostroFunds {
     long doubtfulBeside(long credit) {
       return Math.min(typed, Math.max(0, suspense - credit));
     }
-  }
-
-  public NostroFunds(MemberMoney money) {
-    this.ledger = money.ledger();
-    this.money = money;
-    this.registers = new Registers(money);
   }
 
   /** Minor units that pay-outs can draw on now; negative if the account is overdrawn. */
@@ -72,7 +61,7 @@ public final class NostroFunds {
           "the nostro account %s holds only %s %s after the orders under way%s%s: fund it, or load the"
                   .formatted(
                       nostro.name(),
-                      BigDecimal.valueOf(funds.held - suspense, order.scale()).toPlainString(),
+                      MinorUnits.format(funds.held - suspense, order.scale()),
                       nostro.currency(),
                       suspense == 0 ? "" : " and without credits in suspense",
                       funds.forward == 0 ? "" : " and without credits of a later value date")
@@ -81,30 +70,33 @@ public final class NostroFunds {
   }
 
   private Funds read(Nostro nostro, BankTables tables) {
-    BankLedger books = new BankLedger(money, nostro, tables, registers);
-    List<Typed> typed = books.typedPayIns(ledger.newestNs());
+    return Registers.query(money, registers -> read(nostro, tables, registers));
+  }
+
+  private Funds read(Nostro nostro, BankTables tables, Registers registers) {
     // Read as of one time, or a debit that is booked meanwhile would count twice or never.
-    long atNs = books.register().catchUp().readToNs();
-    BankAccounts accounts = new BankAccounts(money.program());
-    String bank = accounts.bank(nostro);
-    Map<String, Balances> balances = ledger.balances(List.of(bank, accounts.forward(nostro)), atNs);
-    long forward = balances.get(accounts.forward(nostro)).net();
-    long held = nostro.openingBalance() + balances.get(bank).net() - forward;
-    for (Placed placed : OrderBook.of(money).placed(nostro, 0, Long.MAX_VALUE)) {
-      OrderProgress progress = placed.progressAt(atNs);
-      held += progress.awaitsDebit() ? progress.unbooked(placed.order().amount()) : 0;
-    }
-    long unmatched =
-        typed.stream()
-            .filter(one -> !books.register().isMatched(one))
-            .mapToLong(Typed::amount)
+    Register register = registers.catchUp(nostro);
+    long atNs = register.atNs();
+    NostroAccount account = register.account();
+    Map<String, Balances> balances =
+        money.ledger().balances(List.of(account.bank(), account.forward()), atNs);
+    long forward = balances.get(account.forward()).net();
+    long underWay =
+        OrderBook.of(money)
+            .activeSince(nostro, atNs)
+            .filter(one -> one.progressAt(atNs).awaitsDebit())
+            .mapToLong(one -> one.progressAt(atNs).unbooked(one.order().amount()))
             .sum();
+    long typed =
+        new BankLedger(money, nostro, tables, registers)
+            .typedPayIns(atNs).stream().mapToLong(Typed::amount).sum();
     long suspense =
-        books.register().books().payments().stream()
+        register.books().payments().stream()
             .filter(one -> one.place() == Place.SUSPENSE && !one.placement().isForward())
             .mapToLong(BankPayment::amount)
             .filter(amount -> amount > 0)
             .sum();
-    return new Funds(held + unmatched, suspense, forward, unmatched);
+    long held = nostro.openingBalance() + balances.get(account.bank()).net() - forward + underWay;
+    return new Funds(held + typed, suspense, forward, typed);
   }
 }

@@ -1,11 +1,9 @@
 package io.tallystick.nostro.register;
 
 import io.tallystick.client.UserData;
-import io.tallystick.nostro.money.BankIds;
-import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
@@ -36,12 +34,13 @@ public record CreditRequest(String member, long amount, String reference, Id dec
    *
    * @param day distinguishes requests that are repeated after the first has expired
    */
-  Posting row(BankIds ids, Movement none, Nostro nostro, long day) {
+  Posting row(NostroAccount account, long day) {
     String key = member + '/' + reference;
-    return Posting.of(
-            ids.of("requested/" + nostro.name() + '/' + key + '/' + amount + '/' + day),
-            Codes.BANK_REFERENCE,
-            none)
+    Id id =
+        account
+            .ids()
+            .of("requested/" + account.nostro().name() + '/' + key + '/' + amount + '/' + day);
+    return Posting.of(id, Codes.BANK_REFERENCE, account.into(account.suspense(), 0))
         .with(new UserData(decision, amount, 0))
         .with(new EndNote(key, isPayIn() ? "typed pay-in" : "decision on an item").write());
   }

@@ -1,14 +1,12 @@
 package io.tallystick.nostro.register;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.Lazy;
 import io.tallystick.client.UserData;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
-import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
@@ -19,11 +17,11 @@ import io.tallystick.program.projection.KeptTransfers;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The one check that keeps a payment from being credited both as a manual pay-in and from the
@@ -44,36 +42,17 @@ public final class DuplicateCredits {
   /** A request waits for at most 30 days, and a repeat announces it again once a day. */
   private static final long ANNOUNCED_NS = Duration.ofDays(31).toNanos();
 
-  private final Ledger ledger;
-  private final MemberMoney money;
-  private final Nostro nostro;
+  private final NostroAccount account;
   private final Predicate<Typed> isUnmatched;
-  private final Movement none;
-  private final KeptTransfers announcements;
+  private Lazy<Moment> moment = new Lazy<>(this::read);
 
   /** By amount, so that the cost of a statement's line does not grow with their number. */
-  private final Map<Long, List<Typed>> booked = new HashMap<>();
+  private record Moment(
+      long atNs, Map<Long, List<Typed>> booked, Map<Long, List<CreditRequest>> announced) {}
 
-  private final Map<Long, List<CreditRequest>> announced = new HashMap<>();
-  private long readToNs;
-  private boolean isRead;
-
-  public DuplicateCredits(MemberMoney money, Nostro nostro, Predicate<Typed> isUnmatched) {
-    this.ledger = money.ledger();
-    this.money = money;
-    this.nostro = nostro;
+  public DuplicateCredits(NostroAccount account, Predicate<Typed> isUnmatched) {
+    this.account = account;
     this.isUnmatched = isUnmatched;
-    BankAccounts accounts = new BankAccounts(money.program());
-    this.none =
-        new Movement(
-            accounts.world(nostro), accounts.suspense(nostro.currency()), 0, nostro.currency());
-    this.announcements =
-        new KeptTransfers(
-            ledger,
-            "credit-requests-1/" + money.program() + '/' + nostro.currency() + '/' + nostro.name(),
-            Feed.ofAccount(none.credit())
-                .where(row -> row.code() == Codes.BANK_REFERENCE && row.movement().equals(none)),
-            DuplicateCredits::recent);
   }
 
   private static List<Settled> recent(List<Settled> all) {
@@ -84,32 +63,45 @@ public final class DuplicateCredits {
 
   /** Makes the next query read what has settled since. */
   public void readAgain() {
-    isRead = false;
+    moment = new Lazy<>(this::read);
   }
 
-  private void read() {
-    long nowNs = isRead ? readToNs : ledger.newestNs();
-    isRead = true;
-    if (nowNs <= readToNs) {
-      return;
-    }
-    for (Typed payIn : money.typedPayIns(nostro, readToNs + 1, nowNs)) {
-      booked.computeIfAbsent(payIn.amount(), any -> new ArrayList<>()).add(payIn);
-    }
-    for (Settled row : announcements.between(Math.max(readToNs + 1, nowNs - ANNOUNCED_NS), nowNs)) {
-      CreditRequest request = CreditRequest.read(row);
-      announced.computeIfAbsent(request.amount(), any -> new ArrayList<>()).add(request);
-    }
-    readToNs = nowNs;
+  private Moment read() {
+    long nowNs = account.ledger().newestNs();
+    return new Moment(
+        nowNs,
+        account.money().typedPayIns(account.nostro(), 0, nowNs).stream()
+            .collect(Collectors.groupingBy(Typed::amount)),
+        announcements().between(nowNs - ANNOUNCED_NS, nowNs).stream()
+            .map(CreditRequest::read)
+            .collect(
+                Collectors.groupingBy(
+                    CreditRequest::amount, Collectors.toCollection(ArrayList::new))));
+  }
+
+  private KeptTransfers announcements() {
+    MemberMoney money = account.money();
+    String name =
+        String.join(
+            "/",
+            "credit-requests-1",
+            money.program(),
+            account.nostro().currency(),
+            account.nostro().name());
+    Movement none = account.into(account.suspense(), 0);
+    Feed feed =
+        Feed.ofAccount(none.credit())
+            .where(row -> row.code() == Codes.BANK_REFERENCE && row.movement().equals(none));
+    return money.books().kept(money.ledger(), name, feed, DuplicateCredits::recent);
   }
 
   /** Records a request before it is made. */
   public void announce(CreditRequest request) {
-    ledger.open(new BankAccounts(money.program()).of(nostro));
-    long day = ledger.newestNs() / Duration.ofDays(1).toNanos();
-    Posting row = request.row(new BankIds(money.program()), none, nostro, day);
+    account.open();
+    Posting row = request.row(account, account.ledger().newestNs() / Duration.ofDays(1).toNanos());
     Checks.that(
-        ledger.submit(List.of(row)).join().get(0).isSettled(), "a request is recorded once");
+        account.ledger().submit(List.of(row)).join().get(0).isSettled(),
+        "a request is recorded once");
     readAgain();
   }
 
@@ -119,14 +111,13 @@ public final class DuplicateCredits {
    * its money may arrive at any time.
    */
   public List<ManualPayIn> manualPayIns(Predicate<String> members, long amount) {
-    read();
     List<ManualPayIn> all = new ArrayList<>();
-    booked.getOrDefault(amount, List.of()).stream()
+    moment.get().booked().getOrDefault(amount, List.of()).stream()
         .filter(one -> members.test(one.member()) && isUnmatched.test(one))
         .forEach(one -> all.add(new ManualPayIn(one.member(), one.reference(), false)));
     List<CreditRequest> requests =
         unsettled(amount, one -> one.isPayIn() && members.test(one.member()));
-    List<WaitingRow> waiting = requests.isEmpty() ? List.of() : ledger.awaitingApproval();
+    List<WaitingRow> waiting = requests.isEmpty() ? List.of() : account.ledger().awaitingApproval();
     requests.stream()
         .filter(one -> waiting.stream().anyMatch(row -> credits(row, one) && isNamed(row, one)))
         .forEach(one -> all.add(new ManualPayIn(one.member(), one.reference(), true)));
@@ -135,14 +126,14 @@ public final class DuplicateCredits {
 
   /** Whether a request to credit one of the bank's entries waits that a pay-in would repeat. */
   public boolean isAwaitingDecision(CreditRequest payIn) {
-    return ledger.awaitingApproval().stream()
+    return account.ledger().awaitingApproval().stream()
         .filter(row -> credits(row, payIn))
         .anyMatch(row -> row.code() == Codes.BANK_MONEY || row.note().startsWith("bank:"));
   }
 
   private boolean credits(WaitingRow row, CreditRequest request) {
     return row.amount() == request.amount()
-        && row.credit().equals(money.account(request.member(), nostro));
+        && row.credit().equals(account.money().account(request.member(), account.nostro()));
   }
 
   private static boolean isNamed(WaitingRow row, CreditRequest payIn) {
@@ -160,12 +151,12 @@ public final class DuplicateCredits {
     List<CreditRequest> ended = unsettled(amount, which.and(one -> one.member().equals(member)));
     if (!ended.isEmpty()) {
       // A load has many credits in one chain, and an id can be taken only once.
-      announced.get(amount).removeAll(ended);
+      moment.get().announced().get(amount).removeAll(ended);
     }
     return ended.stream()
         .map(
             request ->
-                Posting.of(id(request), Codes.BANK_SUPERSEDED, none)
+                Posting.of(id(request), Codes.BANK_SUPERSEDED, account.into(account.suspense(), 0))
                     .with(new UserData(by, amount, 0))
                     .with(
                         request.isPayIn()
@@ -175,20 +166,21 @@ public final class DuplicateCredits {
   }
 
   private List<CreditRequest> unsettled(long amount, Predicate<CreditRequest> which) {
-    read();
+    Moment now = moment.get();
     List<CreditRequest> requests =
-        announced.getOrDefault(amount, List.of()).stream().filter(which).distinct().toList();
+        now.announced().getOrDefault(amount, List.of()).stream().filter(which).distinct().toList();
     if (requests.isEmpty()) {
       return requests;
     }
-    Iterator<Lookup> found = ledger.findAll(requests.stream().map(this::id).toList()).iterator();
+    Iterator<Lookup> found =
+        account.ledger().findAll(requests.stream().map(this::id).toList()).iterator();
     List<CreditRequest> unsettled = new ArrayList<>();
     for (CreditRequest request : requests) {
       Lookup lookup = found.next();
       // One that has settled since is not among the booked ones yet. Its id fails the rival's
       // chain.
       if (!lookup.isRefused()
-          && lookup.transfer().filter(row -> row.timestampNs() <= readToNs).isEmpty()) {
+          && lookup.transfer().filter(row -> row.timestampNs() <= now.atNs()).isEmpty()) {
         unsettled.add(request);
       }
     }
@@ -197,7 +189,9 @@ public final class DuplicateCredits {
 
   private Id id(CreditRequest request) {
     return request.isPayIn()
-        ? money.payInId(request.member(), nostro.currency(), request.reference())
+        ? account
+            .money()
+            .payInId(request.member(), account.nostro().currency(), request.reference())
         : request.decision();
   }
 }

@@ -84,6 +84,13 @@ public record EntryNote(
     }
   }
 
+  /** A payment that is no entry of the bank, and has no statement to wait for. */
+  public static EntryNote internal(
+      String key, long amount, Placement placement, LocalDate day, Wording wording) {
+    Report report = Report.of(Source.INTERNAL, amount, day, Payer.of(wording.party(), ""));
+    return new EntryNote(key, placement, report, day, 0, "", wording);
+  }
+
   /** Text that a note can hold: one line, cut off after so many characters. */
   public static String line(String text, int charactersMax) {
     StringBuilder line = new StringBuilder();

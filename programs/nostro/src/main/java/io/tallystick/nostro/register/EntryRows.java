@@ -1,11 +1,11 @@
 package io.tallystick.nostro.register;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.ItemKind;
-import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
@@ -13,19 +13,18 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
-import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.register.EntryNote.Wording;
 import io.tallystick.program.ledger.Codes;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -33,38 +32,30 @@ import java.util.stream.IntStream;
  * ledger's copy of the bank account and its counterpart, which have no limits, so none is refused
  * for lack of money.
  */
-public final class EntryRows {
+public record EntryRows(NostroAccount account) {
   private static final int WHY_MAX = 140;
   private static final int NAME_MAX = 70;
 
-  private final Nostro nostro;
-  private final BankIds ids;
-  private final BankAccounts accounts;
+  private static final Set<Integer> WITH_JSON =
+      Set.of(Codes.BANK_ENTRY, Codes.BANK_REPEAT, Codes.BANK_MOVE, Codes.BANK_RECORD);
 
-  public EntryRows(String program, Nostro nostro) {
-    this.nostro = nostro;
-    this.ids = new BankIds(program);
-    this.accounts = new BankAccounts(program);
+  /** The note of a row; missing unless it is JSON. */
+  static JsonNode note(Settled row) {
+    return WITH_JSON.contains(row.code()) ? Notes.read(row.note()) : MissingNode.getInstance();
   }
 
   /**
    * Begins every chain of a load. Of two programs that have read the same books, one fails here.
    */
   public Posting turn(int number) {
-    return row(ids.of("turn/" + nostro.name() + '/' + number), Codes.BANK_TURN, 0);
+    return row(
+        account.ids().of("turn/" + account.nostro().name() + '/' + number), Codes.BANK_TURN, 0);
   }
 
   /** A new payment. */
   public Posting entry(EntryNote note) {
     long amount = onAccount(note.report(), note.placement().place());
-    return row(ids.entry(note.key()), Codes.BANK_ENTRY, amount).with(note.write());
-  }
-
-  /** A payment that is no entry of the bank, and has no statement to wait for. */
-  public Posting internal(
-      String key, long amount, Placement placement, LocalDate day, EntryNote.Wording wording) {
-    Report report = Report.of(Source.INTERNAL, amount, day, Payer.of(wording.party(), ""));
-    return entry(new EntryNote(key, placement, report, day, 0, "", wording));
+    return row(account.ids().entry(note.key()), Codes.BANK_ENTRY, amount).with(note.write());
   }
 
   /**
@@ -73,35 +64,21 @@ public final class EntryRows {
    * @param key unique within the program
    * @param amount minor units, negative for a debit
    */
-  public static List<Posting> opening(
-      MemberMoney money,
-      Nostro nostro,
-      String key,
-      long amount,
-      Counterparty party,
-      String text,
-      LocalDate day) {
-    BankAccounts accounts = new BankAccounts(money.program());
-    Movement in =
-        new Movement(
-            accounts.world(nostro),
-            accounts.suspense(nostro.currency()),
-            Math.abs(amount),
-            nostro.currency());
-    Placement open = new Placement(Place.SUSPENSE, "", text, false);
+  public List<Posting> opening(String key, long amount, Counterparty party, String text) {
+    LocalDate today = account.nostro().dayAt(account.ledger().newestNs());
+    Placement open = Placement.SUSPENSE.because(text);
     return List.of(
-        new EntryRows(money.program(), nostro)
-            .internal(key, amount, open, day, new EntryNote.Wording("", party, text)),
+        entry(EntryNote.internal(key, amount, open, today, new Wording("", party, text))),
         Posting.of(
-            new BankIds(money.program()).of("money/" + key),
+            account.ids().of("money/" + key),
             Codes.BANK_MONEY,
-            amount < 0 ? in.back() : in));
+            account.into(account.suspense(), amount)));
   }
 
   /** A further report of a payment. */
   public Posting repeat(BankPayment payment, EntryNote note, String rowKey) {
     boolean confirms = note.report().source() == Source.STATEMENT && payment.awaitsStatement();
-    Id id = confirms ? confirmed(payment) : ids.of("repeat/" + rowKey);
+    Id id = confirms ? confirmed(payment) : account.ids().of("repeat/" + rowKey);
     return row(id, Codes.BANK_REPEAT, 0).with(note.write());
   }
 
@@ -112,12 +89,12 @@ public final class EntryRows {
     return record(
         notice.awaitsStatement()
             ? confirmed(notice)
-            : ids.of("dropped/" + notice.key() + '/' + notice.moves()),
+            : account.ids().of("dropped/" + notice.key() + '/' + notice.moves()),
         note);
   }
 
   private Id confirmed(BankPayment payment) {
-    return ids.of("confirmed/" + payment.key());
+    return account.ids().of("confirmed/" + payment.key());
   }
 
   /** Gives a payment another place. Of two moves with one number, the second fails. */
@@ -127,7 +104,8 @@ public final class EntryRows {
     Notes.put(note, to, 2);
     long change =
         onAccount(payment.first(), to.place()) - onAccount(payment.first(), payment.place());
-    return row(ids.moved(payment.key(), number), Codes.BANK_MOVE, change).with(note.toString());
+    return row(account.ids().moved(payment.key(), number), Codes.BANK_MOVE, change)
+        .with(note.toString());
   }
 
   /** The head of a statement; its lines follow. */
@@ -145,7 +123,7 @@ public final class EntryRows {
             .put("digest", head.digest())
             .put("split_digest", head.splitDigest());
     note.put("replaces", ranges(replaces.stream().map(Statement::number).toList()));
-    return record(ids.of("statement/" + rowKey), note);
+    return record(account.ids().of("statement/" + rowKey), note);
   }
 
   public static StatementHead head(JsonNode note) {
@@ -161,6 +139,11 @@ public final class EntryRows {
         note.path("split_digest").asLong());
   }
 
+  /** The numbers of the statements that a statement replaces. */
+  static List<Integer> replaced(JsonNode note) {
+    return numbers(note.path("replaces").asText());
+  }
+
   public Posting dispute(Dispute dispute, String rowKey) {
     ObjectNode note =
         Notes.object()
@@ -171,7 +154,7 @@ public final class EntryRows {
             .put("amount", dispute.amount())
             .put("what", EntryNote.line(dispute.what(), WHY_MAX))
             .put("rivals", ranges(dispute.rivals()));
-    return record(ids.of("dispute/" + rowKey), note);
+    return record(account.ids().of("dispute/" + rowKey), note);
   }
 
   public static Dispute dispute(JsonNode note) {
@@ -187,7 +170,7 @@ public final class EntryRows {
   public Posting end(String dispute, Dispute.End end, String rowKey, String why) {
     ObjectNode note = Notes.object().put("why", EntryNote.line(why, WHY_MAX));
     note.put("type", "end").put("key", dispute).put("end", end.name());
-    return record(ids.of("end/" + rowKey), note);
+    return record(account.ids().of("end/" + rowKey), note);
   }
 
   /**
@@ -200,12 +183,23 @@ public final class EntryRows {
     note.put("type", "use").put("key", key);
     Notes.put(note, "typed", typed);
     return record(
-        ids.of("use/" + nostro.currency() + '/' + nostro.use() + '/' + key + '/' + number), note);
+        account
+            .ids()
+            .of(
+                "use/"
+                    + account.nostro().currency()
+                    + '/'
+                    + account.nostro().use()
+                    + '/'
+                    + key
+                    + '/'
+                    + number),
+        note);
   }
 
   /** A part of a stored page, from 0. */
   public Posting pagePart(String page, int number, String text) {
-    return row(ids.pagePart(page, number), Codes.BANK_PAGE, 0).with(text);
+    return row(account.ids().pagePart(page, number), Codes.BANK_PAGE, 0).with(text);
   }
 
   /**
@@ -221,7 +215,7 @@ public final class EntryRows {
     return String.join(" ", ranges);
   }
 
-  static List<Integer> numbers(String ranges) {
+  private static List<Integer> numbers(String ranges) {
     return Arrays.stream(ranges.split(" ", -1))
         .filter(range -> !range.isEmpty())
         .map(range -> range.split("-", -1))
@@ -240,9 +234,6 @@ public final class EntryRows {
   }
 
   private Posting row(Id id, int code, long amount) {
-    Movement in =
-        new Movement(
-            accounts.world(nostro), accounts.bank(nostro), Math.abs(amount), nostro.currency());
-    return Posting.of(id, code, amount < 0 ? in.back() : in);
+    return Posting.of(id, code, account.into(account.bank(), amount));
   }
 }

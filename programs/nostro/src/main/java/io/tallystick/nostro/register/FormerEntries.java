@@ -14,12 +14,10 @@ import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementHead;
-import io.tallystick.nostro.message.ReportKind;
-import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.EntryNote.Purpose;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -44,9 +42,7 @@ import java.util.stream.LongStream;
 public final class FormerEntries {
   private static final String ASSIGNED = "assigned to ";
 
-  private final Ledger ledger;
-  private final BankIds ids;
-  private final String bank;
+  private final NostroAccount account;
   private final NostroBooks books;
   private final UnaryOperator<Payer> payers;
   private final Map<LocalDate, List<BankPayment>> linesByDay = new TreeMap<>();
@@ -59,11 +55,8 @@ public final class FormerEntries {
   /** Pay-ins that are not reversed, by member and amount. */
   private final Map<String, Deque<BankPayment>> payIns = new TreeMap<>();
 
-  FormerEntries(
-      Ledger ledger, BankIds ids, String bank, NostroBooks books, UnaryOperator<Payer> payers) {
-    this.ledger = ledger;
-    this.ids = ids;
-    this.bank = bank;
+  FormerEntries(NostroAccount account, NostroBooks books, UnaryOperator<Payer> payers) {
+    this.account = account;
     this.books = books;
     this.payers = payers;
   }
@@ -109,25 +102,21 @@ public final class FormerEntries {
         .ifPresent(
             credit -> {
               credits.remove(credit);
-              credit.move(
-                  new Placement(
-                      Place.CLOSED, "", "pay-in of " + credit.placement().subject(), false),
-                  0);
+              credit.move(Placement.closed("pay-in of " + credit.placement().subject()), 0);
             });
   }
 
   private void findDetails(BankPayment batch) {
-    Optional<Settled> part = ledger.find(ids.part(batch.key(), 0));
-    for (int number = 1; part.isPresent(); number++) {
-      batches.put(part.get().note(), batch);
-      books.payment(part.get().note()).ifPresent(batch::addPart);
-      part = ledger.find(ids.part(batch.key(), number));
+    for (Settled part : account.findNumbered(number -> account.ids().part(batch.key(), number))) {
+      batches.put(part.note(), batch);
+      books.payment(part.note()).ifPresent(batch::addPart);
     }
   }
 
   /** Account and BIC are left out: they may be those of the payer's bank. */
   private Report report(Settled row, JsonNode note, Purpose purpose) {
     long amount = purpose == Purpose.BATCH ? row.data().data64() : row.movement().amount();
+    Optional<LocalDate> reported = Notes.date(note, "reported");
     boolean isOfMember =
         purpose == Purpose.PAY_IN
             || purpose == Purpose.PERHAPS_TYPED
@@ -136,13 +125,11 @@ public final class FormerEntries {
         new Payer(
             0, 0, note.path("name").asText(), isOfMember ? note.path("subject").asText() : "");
     return new Report(
-        ReportKind.numbered(row.data().data32()) == ReportKind.STATEMENT
-            ? Source.STATEMENT
-            : Source.NOTICE,
-        row.movement().credit().equals(bank) ? amount : -amount,
+        isLine(row) ? Source.STATEMENT : Source.NOTICE,
+        row.movement().credit().equals(account.bank()) ? amount : -amount,
         Report.UNDATED,
-        Report.day(Notes.date(note, "value_date").or(() -> lineDay(row, note))),
-        Report.day(Notes.date(note, "reported")),
+        Report.day(Notes.date(note, "value_date").or(() -> reported.filter(day -> isLine(row)))),
+        Report.day(reported),
         new ReferenceSet(
             Hashes.of(note.path("bank_reference").asText()),
             Hashes.of(note.path("uetr").asText()),
@@ -152,18 +139,17 @@ public final class FormerEntries {
         0);
   }
 
-  private static Optional<LocalDate> lineDay(Settled row, JsonNode note) {
-    return Notes.date(note, "reported")
-        .filter(day -> ReportKind.numbered(row.data().data32()) == ReportKind.STATEMENT);
+  /** {@code user_data_32} is 1 for a statement's line, and 2 for a notice. */
+  private static boolean isLine(Settled row) {
+    return row.data().data32() == 1;
   }
 
   private static Placement placement(Purpose purpose, String subject) {
     return switch (purpose) {
       case PAY_IN -> Placement.of(Place.PAID_IN, subject);
       case ORDER_EXECUTED, ORDER_RETURNED -> Placement.of(Place.ORDER, subject);
-      case PAY_IN_TAKEN_BACK ->
-          new Placement(Place.CLOSED, "", "pay-in reversed: " + subject, false);
-      case BATCH -> Placement.of(Place.BATCH, "");
+      case PAY_IN_TAKEN_BACK -> Placement.closed("pay-in reversed: " + subject);
+      case BATCH -> Placement.BATCH;
       default -> Placement.of(Place.SUSPENSE, subject);
     };
   }

@@ -4,10 +4,8 @@ import io.tallystick.base.Checks;
 import io.tallystick.client.UserData;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
-import io.tallystick.nostro.money.BankAccounts;
-import io.tallystick.nostro.money.BankIds;
 import io.tallystick.nostro.money.Debts;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;
@@ -18,15 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The transfers that take a payment's money from one place to another. */
-public final class MoneyRows {
-  private static final Placement NOWHERE = Placement.of(Place.HELD, "");
-
-  private final MemberMoney money;
-  private final Nostro nostro;
-  private final Debts debts;
-  private final BankIds ids;
-  private final BankAccounts accounts;
-  private final Guard guard;
+public record MoneyRows(NostroAccount account, Debts debts, Guard guard) {
 
   /** Sees every payment that reaches a member, now or on its value date. */
   public interface Guard {
@@ -38,18 +28,9 @@ public final class MoneyRows {
     public List<Posting> credit(String member, long amount, Id row);
   }
 
-  public MoneyRows(MemberMoney money, Debts debts, Nostro nostro, Guard guard) {
-    this.guard = guard;
-    this.money = money;
-    this.nostro = nostro;
-    this.debts = debts;
-    this.ids = new BankIds(money.program());
-    this.accounts = new BankAccounts(money.program());
-  }
-
   /** The money of a payment that had no place before. */
   public List<Posting> place(long amount, Placement to, String key, String text) {
-    return move(amount, NOWHERE, to, key, text);
+    return move(amount, Placement.HELD, to, key, text);
   }
 
   /**
@@ -61,16 +42,18 @@ public final class MoneyRows {
    * @param key from which the ids derive; a refusal may use them up
    */
   public List<Posting> move(long amount, Placement from, Placement to, String key, String text) {
-    Movement in =
-        new Movement(
-            accounts.world(nostro), accounts.forward(nostro), Math.abs(amount), nostro.currency());
+    Movement in = account.into(account.forward(), Math.abs(amount));
     List<Posting> rows = new ArrayList<>();
     from.valueDate()
-        .ifPresent(date -> rows.add(forward("forward-out/" + key, in.back(), date, text)));
+        .ifPresent(date -> rows.add(waiting("forward-out/" + key, in.back(), date, text)));
     rows.addAll(
         moveAvailable(
-            amount, from.isForward() ? NOWHERE : from, to.isForward() ? NOWHERE : to, key, text));
-    to.valueDate().ifPresent(date -> rows.add(forward("forward-in/" + key, in, date, text)));
+            amount,
+            from.isForward() ? Placement.HELD : from,
+            to.isForward() ? Placement.HELD : to,
+            key,
+            text));
+    to.valueDate().ifPresent(date -> rows.add(waiting("forward-in/" + key, in, date, text)));
     if (amount > 0 && to.place().isOfMember() && !from.place().isOfMember()) {
       // First, since the audit of card clearing expects the record of a move right after its money.
       rows.addAll(0, guard.credit(to.subject(), amount, rows.get(0).id()));
@@ -78,9 +61,9 @@ public final class MoneyRows {
     return rows;
   }
 
-  /** A transfer of {@link BankAccounts#forward}; {@code user_data_64} is the value day. */
-  private Posting forward(String key, Movement movement, LocalDate valueDate, String text) {
-    return Posting.of(ids.of(key), Codes.BANK_FORWARD, movement)
+  /** A transfer of {@link NostroAccount#forward}; {@code user_data_64} is the value day. */
+  private Posting waiting(String key, Movement movement, LocalDate valueDate, String text) {
+    return Posting.of(account.ids().of(key), Codes.BANK_FORWARD, movement)
         .with(new UserData(Id.ZERO, valueDate.toEpochDay(), 0))
         .with(text);
   }
@@ -89,11 +72,12 @@ public final class MoneyRows {
       long amount, Placement from, Placement to, String key, String text) {
     Checks.that(
         !from.place().isOfMember() || !to.place().isOfMember(), "money passes through suspense");
+    Nostro nostro = account.nostro();
     String reference = "bank " + key;
     List<Posting> rows = new ArrayList<>();
     if (from.place() == Place.PAID_IN) {
       rows.addAll(debts.cover(from.subject(), nostro, amount, key));
-      rows.addAll(money.takeBack(from.subject(), amount, nostro, reference, text));
+      rows.addAll(account.money().takeBack(from.subject(), amount, nostro, reference, text));
     }
     if (from.place() == Place.ASSIGNED || to.place() == Place.ASSIGNED) {
       boolean isTo = to.place() == Place.ASSIGNED;
@@ -103,24 +87,25 @@ public final class MoneyRows {
               isTo ? amount : -amount,
               leg(amount, from, to, key, text),
               key));
-    } else if (!account(from).equals(account(to))) {
+    } else if (!name(from).equals(name(to))) {
       rows.add(leg(amount, from, to, key, text));
     }
     if (to.place() == Place.PAID_IN) {
-      rows.addAll(money.payIn(to.subject(), amount, nostro, reference, text));
+      rows.addAll(account.money().payIn(to.subject(), amount, nostro, reference, text));
       rows.addAll(debts.repayment(to.subject(), nostro, amount, key));
     }
     return rows;
   }
 
   private List<Posting> assigned(String member, long change, Posting leg, String key) {
+    Nostro nostro = account.nostro();
     long amount = Math.abs(change);
     List<Posting> rows = new ArrayList<>();
     if (change < 0) {
       rows.addAll(debts.cover(member, nostro, amount, key));
     }
     rows.add(leg);
-    rows.addAll(money.beside(change > 0, amount, nostro, "bank " + key));
+    rows.addAll(account.money().beside(change > 0, amount, nostro, "bank " + key));
     if (change > 0) {
       rows.addAll(debts.repayment(member, nostro, amount, key));
     }
@@ -128,19 +113,16 @@ public final class MoneyRows {
   }
 
   private Posting leg(long amount, Placement from, Placement to, String key, String text) {
-    Movement forward =
-        new Movement(account(from), account(to), Math.abs(amount), nostro.currency());
-    return Posting.of(
-            ids.of("money/" + key), Codes.BANK_MONEY, amount < 0 ? forward.back() : forward)
-        .with(text);
+    Movement movement = account.between(name(from), name(to), amount);
+    return Posting.of(account.ids().of("money/" + key), Codes.BANK_MONEY, movement).with(text);
   }
 
-  private String account(Placement placement) {
+  private String name(Placement placement) {
     return switch (placement.place()) {
-      case SUSPENSE -> accounts.suspense(nostro.currency());
-      case ASSIGNED -> money.account(placement.subject(), nostro);
-      case NETWORK -> accounts.network(nostro).name();
-      default -> accounts.world(nostro);
+      case SUSPENSE -> account.suspense();
+      case ASSIGNED -> account.money().account(placement.subject(), account.nostro());
+      case NETWORK -> account.network().name();
+      default -> account.world();
     };
   }
 }

@@ -1,125 +1,121 @@
 package io.tallystick.nostro.register;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Checks;
 import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.BooksReader;
+import io.tallystick.nostro.match.BooksWriter;
+import io.tallystick.nostro.match.Dispute;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.NostroBooks;
-import io.tallystick.nostro.money.BankIds;
+import io.tallystick.nostro.match.Payer;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.match.StatementChain;
+import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.MemberMoney.Typed;
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Projection;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.Collection;
-import java.util.HexFormat;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * The books of a nostro account, from their snapshot and later transfers. They lack what is old and
- * finished until that is {@linkplain #recall recalled}. Not thread-safe.
+ * The books of a nostro account, as the transfers of {@link EntryRows} record them up to a time.
+ * They lack what is old and finished, unless they are whole. {@link Registers} reads them. Not
+ * thread-safe.
  */
-public final class Register {
-  /** Digits of a name in commands. */
-  private static final int NAME_LENGTH = 12;
+public final class Register implements Projection.State {
 
-  private final Ledger ledger;
-  private final BankIds ids;
-  private RegisterState.Definition definition;
-  private Projection<RegisterState> projection;
-  private RegisterState state;
-  private long readToNs;
-  private long latestNs;
+  private final NostroAccount account;
+  private final boolean isWhole;
+  private final NostroBooks books;
+  private final FormerEntries former;
+  private final Map<String, Integer> uses = new TreeMap<>();
+  private final Set<String> matchedTyped = new TreeSet<>();
+  private final Set<String> members = new TreeSet<>();
+  private int turns;
+  private long firstNs = Long.MAX_VALUE;
 
-  public Register(Ledger ledger, String program, Nostro nostro) {
-    this.ledger = ledger;
-    this.ids = new BankIds(program);
-    this.definition = new RegisterState.Definition(ledger, program, nostro, /* isWhole= */ false);
-    this.projection = new Projection<>(ledger, definition);
-    this.state = definition.empty();
+  /** Most payments share their payer and placement with others, and so share the objects. */
+  private final Map<Payer, Payer> payers = new HashMap<>();
+
+  private final Map<Placement, Placement> placements = new HashMap<>();
+  private long atNs;
+  private boolean needsReplay;
+
+  Register(NostroAccount account, boolean isWhole) {
+    this.account = account;
+    this.isWhole = isWhole;
+    this.books = new NostroBooks(account.nostro());
+    this.former = new FormerEntries(account, books, this::shared);
   }
 
-  /**
-   * Switches to the whole books, which the next {@link #catchUp} reads. They have their own
-   * snapshot.
-   */
-  public Register recall() {
-    if (!definition.isWhole()) {
-      definition = definition.whole();
-      projection = new Projection<>(ledger, definition);
-      state = definition.empty();
-      readToNs = 0;
-      latestNs = 0;
-    }
-    return this;
-  }
-
-  /** Reads what the ledger has settled since the last call. */
-  public Register catchUp() {
-    return catchUp(ledger.newestNs());
-  }
-
-  /** Reads on to a time. */
-  public Register catchUp(long nowNs) {
-    if (nowNs <= readToNs) {
-      return this;
-    }
-    Checks.that(latestNs == readToNs, "a register that has anticipated rows reads no further");
-    state = projection.catchUp(nowNs);
-    projection.saveIfDue();
-    readToNs = nowNs;
-    latestNs = nowNs;
-    return this;
+  public NostroAccount account() {
+    return account;
   }
 
   public NostroBooks books() {
-    return state.books;
+    return books;
   }
 
-  /** The time up to which the ledger is read. */
-  public long readToNs() {
-    return readToNs;
+  /** The time that the books stand at, in nanoseconds since 1970. */
+  public long atNs() {
+    return atNs;
+  }
+
+  Register at(long timestampNs) {
+    atNs = timestampNs;
+    return this;
   }
 
   /** The time of the account's first transfer; {@link Long#MAX_VALUE} without one. */
   public long firstNs() {
-    return state.firstNs;
+    return firstNs;
   }
 
   /** Members that have been credited or debited with a payment. */
   public Collection<String> members() {
-    return state.members;
+    return members;
   }
 
   public int turns() {
-    return state.turns;
+    return turns;
   }
 
   /** How often decisions have used a key. */
   public int uses(String key) {
-    return state.uses.getOrDefault(key, 0);
+    return uses.getOrDefault(key, 0);
   }
 
   /** Whether an entry is matched with a manual pay-in or draw, or operators have taken it back. */
   public boolean isMatched(Typed typed) {
-    return state.matchedTyped.contains(typed.id().toString());
+    return matchedTyped.contains(typed.id().toString());
   }
 
   /**
    * Whether an earlier release put the payment into suspense; a decision about it may be waiting.
    */
   public boolean isFormer(BankPayment payment) {
-    return state.former.wasOpen(payment);
+    return former.wasOpen(payment);
   }
 
-  /** Whether a text has the form of a {@link #name}. */
-  public static boolean isName(String text) {
-    return text.length() == NAME_LENGTH && text.chars().allMatch(HexFormat::isHexDigit);
-  }
-
-  /** The name of a payment or open item in commands. */
-  public String name(String key) {
-    return KeyedIds.hex(ids.entry(key)).substring(0, NAME_LENGTH);
+  /** The open items that these books show by themselves. */
+  public List<Finding> findings(StatementChain chain) {
+    return new Findings(books, account.nostro().name(), account.ids()::itemName).all(chain);
   }
 
   /**
@@ -129,18 +125,202 @@ public final class Register {
   public int nextMove(BankPayment payment) {
     boolean isUsedUp =
         payment.moves() == 0
-            && state.former.wasOpen(payment)
-            && ledger.isRefused(ids.moved(payment.key(), 1));
+            && isFormer(payment)
+            && account.ledger().isRefused(account.ids().moved(payment.key(), 1));
     return payment.moves() + (isUsedUp ? 2 : 1);
   }
 
   /**
-   * Applies a row before the ledger has settled it. Afterwards this register cannot catch up, and
-   * it is wrong if the ledger refuses the row.
+   * Applies a row before the ledger has settled it, to a register from {@link Registers#detached}.
+   * It is wrong if the ledger refuses the row.
    */
   public void anticipate(Posting row) {
-    latestNs++;
-    state.apply(Settled.of(row, PublicId.NONE, latestNs));
-    Checks.that(!state.needsReplay(), "a load recalls the books before it books anything old");
+    apply(Settled.of(row, PublicId.NONE, ++atNs));
+    Checks.that(!needsReplay, "a load recalls the books before it books anything old");
+  }
+
+  Register read(DataInput in) throws IOException {
+    BooksReader from = new BooksReader(in);
+    books.read(from);
+    former.read(from);
+    for (String key : from.texts()) {
+      uses.put(key, in.readInt());
+    }
+    matchedTyped.addAll(from.texts());
+    members.addAll(from.texts());
+    turns = in.readInt();
+    firstNs = in.readLong();
+    return this;
+  }
+
+  @Override
+  public void write(DataOutput out) throws IOException {
+    BooksWriter to = new BooksWriter(out);
+    books.write(to);
+    former.write(to);
+    to.texts(uses.keySet());
+    for (int count : uses.values()) {
+      out.writeInt(count);
+    }
+    to.texts(matchedTyped);
+    to.texts(members);
+    out.writeInt(turns);
+    out.writeLong(firstNs);
+  }
+
+  @Override
+  public void shorten(long cursorNs) {
+    if (!isWhole) {
+      former.forget(books.shorten(cursorNs, BankBooks.KEPT));
+      payers.clear();
+      placements.clear();
+    }
+  }
+
+  @Override
+  public boolean needsReplay() {
+    return needsReplay;
+  }
+
+  @Override
+  public void apply(Settled row) {
+    JsonNode note = EntryRows.note(row);
+    needsReplay = needsReplay || (books.isShortened() && concernsDropped(row.code(), note));
+    if (!needsReplay) {
+      take(row, note);
+    }
+  }
+
+  private boolean concernsDropped(int code, JsonNode note) {
+    return switch (code) {
+      case Codes.BANK_ENTRY, Codes.BANK_REPEAT ->
+          !note.has("place") || concernsDropped(code, EntryNote.read(note, payer -> payer));
+      case Codes.BANK_MOVE -> lacks(note.path("entry").asText());
+      case Codes.BANK_RECORD -> recordConcernsDropped(note);
+      case Codes.BANK_REFERENCE, Codes.BANK_STATEMENT -> true;
+      default -> false;
+    };
+  }
+
+  private boolean concernsDropped(int code, EntryNote note) {
+    boolean lacksStatement =
+        note.statement() != 0
+            && (!books.hasStatement(note.statement())
+                || books.payment(note.key()).filter(BankPayment::lacksStatements).isPresent());
+    return lacksStatement
+        || (code == Codes.BANK_REPEAT && lacks(note.key()))
+        || (!note.batch().isEmpty() && lacks(note.batch()));
+  }
+
+  private boolean recordConcernsDropped(JsonNode note) {
+    if (note.path("type").asText().equals("statement")) {
+      return books.mayLack(EntryRows.head(note).opened())
+          || !EntryRows.replaced(note).stream().allMatch(books::hasStatement);
+    }
+    return note.has("line")
+        && (lacks(note.path("line").asText()) || lacks(note.path("entry").asText()));
+  }
+
+  private boolean lacks(String payment) {
+    return books.payment(payment).isEmpty();
+  }
+
+  private void take(Settled row, JsonNode note) {
+    if (row.code() == Codes.BANK_ASSIGNED) {
+      former.decision(row).ifPresent(matchedTyped::add);
+      return;
+    }
+    firstNs = Math.min(firstNs, row.timestampNs());
+    switch (row.code()) {
+      case Codes.BANK_TURN -> turns++;
+      case Codes.BANK_ENTRY -> entry(row, note);
+      case Codes.BANK_REPEAT -> repeat(EntryNote.read(note, this::shared));
+      case Codes.BANK_MOVE -> move(note);
+      case Codes.BANK_RECORD -> record(note, row.timestampNs());
+      case Codes.BANK_REFERENCE -> former.pair(row);
+      case Codes.BANK_STATEMENT -> former.statement(row);
+      default -> {}
+    }
+  }
+
+  private void entry(Settled row, JsonNode json) {
+    if (!json.has("place")) {
+      addMember(former.entry(row, json).placement());
+      return;
+    }
+    EntryNote note = EntryNote.read(json, this::shared);
+    Placement placement = placements.computeIfAbsent(note.placement(), one -> one);
+    BankPayment payment =
+        new BankPayment(note.key(), note.report(), placement, note.reported(), row.timestampNs());
+    books.add(payment);
+    addMember(placement);
+    if (note.report().source() == Source.GAP) {
+      books.statement(note.statement()).addGapBooking(payment);
+    } else {
+      link(payment, note);
+    }
+  }
+
+  private void repeat(EntryNote note) {
+    BankPayment payment = payment(note.key());
+    payment.add(note.report());
+    link(payment, note);
+  }
+
+  private void link(BankPayment payment, EntryNote note) {
+    if (note.statement() != 0) {
+      books.statement(note.statement()).add(payment);
+    }
+    if (!note.batch().isEmpty()) {
+      payment(note.batch()).addPart(payment);
+    }
+  }
+
+  private void move(JsonNode note) {
+    BankPayment payment = payment(note.path("entry").asText());
+    Placement to = Notes.placement(note);
+    // A reversal takes the money back from the member, so its manual pay-in stays explained.
+    if (payment.place() == Place.TYPED && to.place() != Place.TYPED && to.place() != Place.OFFSET) {
+      matchedTyped.remove(ManualPayIn.id(payment.placement()));
+    }
+    payment.move(to, note.path("move").asInt());
+    addMember(to);
+  }
+
+  private void addMember(Placement placement) {
+    if (placement.place().isOfMember()) {
+      members.add(placement.subject());
+    }
+  }
+
+  private void record(JsonNode note, long timestampNs) {
+    String key = note.path("key").asText();
+    switch (note.path("type").asText()) {
+      case "statement" -> books.add(EntryRows.head(note), EntryRows.replaced(note), timestampNs);
+      case "dispute" -> books.add(EntryRows.dispute(note));
+      case "end" -> {
+        books.end(key, Dispute.End.valueOf(note.path("end").asText()));
+        uses.merge(key, 1, Integer::sum);
+      }
+      case "use" -> {
+        uses.merge(key, 1, Integer::sum);
+        if (note.has("typed")) {
+          matchedTyped.add(note.path("typed").asText());
+        }
+      }
+      default -> {
+        if (note.has("line")) {
+          payment(note.path("line").asText()).addPart(payment(note.path("entry").asText()));
+        }
+      }
+    }
+  }
+
+  private BankPayment payment(String key) {
+    return books.payment(key).orElseThrow();
+  }
+
+  private Payer shared(Payer payer) {
+    return payer.member().isEmpty() ? payer : payers.computeIfAbsent(payer, one -> one);
   }
 }

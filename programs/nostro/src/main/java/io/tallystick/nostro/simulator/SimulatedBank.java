@@ -187,7 +187,7 @@ public final class SimulatedBank {
     return openingBalance
         + bookings.stream()
             .filter(booking -> booking.day().isBefore(day))
-            .mapToLong(booking -> booking.side().signed(booking.amount()))
+            .mapToLong(booking -> booking.signed())
             .sum();
   }
 }

@@ -1,11 +1,13 @@
 package io.tallystick.nostro.table;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /**
  * An own account at a settlement bank.
@@ -97,6 +99,16 @@ public record Nostro(
   public Nostro named(String other) {
     return new Nostro(
         other, currency, use, bic, account, ownBic, service, zone, from, openingBalance);
+  }
+
+  /** The bank's day at a time in nanoseconds since 1970. */
+  public LocalDate dayAt(long timestampNs) {
+    return LocalDate.ofInstant(Instant.ofEpochSecond(0, timestampNs), zone);
+  }
+
+  /** When a day begins at the bank, in nanoseconds since 1970. */
+  public long startNs(LocalDate day) {
+    return TimeUnit.SECONDS.toNanos(day.atStartOfDay(zone).toEpochSecond());
   }
 
   private boolean isNumber(String other) {

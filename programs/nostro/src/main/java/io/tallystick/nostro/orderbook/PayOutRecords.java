@@ -1,0 +1,75 @@
+package io.tallystick.nostro.orderbook;
+
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What the records of one pay-out state. {@link OrderIndex} changes only a {@link #copy}. */
+public final class PayOutRecords {
+  final String payOut;
+
+  /** By the order's digest. */
+  final Map<Id, Request> requests = new LinkedHashMap<>();
+
+  /** All its transfers, for snapshots. */
+  final List<Settled> rows = new ArrayList<>();
+
+  /**
+   * Empty until its turn, which is linked with the money. Orders of releases up to b8628f67 have no
+   * turn.
+   */
+  Optional<Placed> placed = Optional.empty();
+
+  boolean isWithdrawn;
+
+  /**
+   * An order that an operator has asked for. A pay-out has several if its amount or the tables
+   * changed before its money moved.
+   *
+   * @param requestedNs when it was last requested or approved
+   * @param approvedNs empty until it is approved
+   */
+  record Request(PaymentOrder order, long requestedNs, OptionalLong approvedNs) {}
+
+  PayOutRecords(String payOut) {
+    this.payOut = payOut;
+  }
+
+  PayOutRecords copy() {
+    PayOutRecords copy = new PayOutRecords(payOut);
+    copy.requests.putAll(requests);
+    copy.rows.addAll(rows);
+    copy.placed = placed;
+    copy.isWithdrawn = isWithdrawn;
+    return copy;
+  }
+
+  /** Whether a release without turns may have placed it. */
+  boolean mayBeFormer() {
+    return placed.isEmpty()
+        && !isWithdrawn
+        && requests.values().stream().anyMatch(request -> request.approvedNs().isPresent());
+  }
+
+  boolean uses(Nostro nostro) {
+    return requests.values().stream()
+        .anyMatch(request -> request.order().nostro().name().equals(nostro.name()));
+  }
+
+  /**
+   * Whether it was placed, nothing has happened to it since a time, and the bank has nothing left
+   * to book or answer.
+   */
+  boolean isOverBefore(long timestampNs) {
+    return rows.get(rows.size() - 1).timestampNs() < timestampNs
+        && placed.filter(order -> order.progress().isOver()).isPresent();
+  }
+}
