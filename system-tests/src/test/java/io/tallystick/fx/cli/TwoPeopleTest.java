@@ -11,7 +11,6 @@ import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.WaitingRow;
@@ -22,7 +21,6 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,11 +66,11 @@ class TwoPeopleTest {
     try (LedgerClient client = desk.client(desk.anna)) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
       HistorySource snapshot = new HistorySource(folder.resolve("snapshot"), SharedTail.none(), 0);
-      Supplier<TradeBook> books = () -> new TradeBook(null);
-      History all = new History(ledger, snapshot, books);
+      
+      History all = new History(ledger, snapshot);
       assertThat(all.taken()).as("the desk's steps and tables").isGreaterThan(5);
       assertThat(all.save()).isTrue();
-      History saved = new History(ledger, snapshot, books);
+      History saved = new History(ledger, snapshot);
       assertThat(saved.taken()).isZero();
       assertThat(saved.turns().last()).isEqualTo(all.turns().last());
     }

@@ -1,5 +1,6 @@
 package io.tallystick.fx.desk;
 
+import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.calendar.FormerDates;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.day.DayClose;
@@ -83,12 +84,12 @@ public final class Desk {
     CaptureChecks checks =
         new CaptureChecks(rules.scales(), new ValueDates(rules.calendars()), rules.cutOffs());
 
-    this.history = new History(ledger, source, () -> new TradeBook(checks));
-    this.past = new PastTrades(ledger, history, () -> new TradeBook(checks));
+    this.history = new History(ledger, source);
+    this.past = new PastTrades(ledger, history);
     Steps steps = new Steps(history, rules.versions());
+    int placesMax = TradeRoom.placesMax(Runtime.getRuntime().maxMemory());
     this.trades =
-        new TradeDesk(
-            ledger, history, past, new Admission(rules.tables(), checks, history.turns()));
+        new TradeDesk(ledger, history, past, new Admission(rules.tables(), checks, history, placesMax));
     this.balances = new PositionReader(ledger, rules.tables(), rules.scales(), clock);
     DefaultContext context =
         new DefaultContext(

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -37,21 +36,17 @@ public final class History {
   private final Projection<DeskState> projection;
   private final DeskState state;
 
-  /**
-   * Reads the newest snapshot, and the transfers since.
-   *
-   * @param books creates empty books
-   */
-  public History(Ledger ledger, HistorySource source, Supplier<TradeBook> books) {
+  /** Reads the newest snapshot, and the transfers since. */
+  public History(Ledger ledger, HistorySource source) {
     this.ledger = ledger;
     this.tail = source.tail();
     this.copies = new SnapshotCopies(ledger);
     this.projection =
-        new Projection<>(ledger, new Definition(source, books, copies), source.snapshot());
+        new Projection<>(ledger, new Definition(source, copies), source.snapshot());
     this.state = projection.catchUp();
   }
 
-  private record Definition(HistorySource source, Supplier<TradeBook> books, SnapshotCopies copies)
+  private record Definition(HistorySource source, SnapshotCopies copies)
       implements Projection.Definition<DeskState> {
     @Override
     public String name() {
@@ -65,7 +60,7 @@ public final class History {
 
     @Override
     public DeskState empty() {
-      return new DeskState(books.get(), source);
+      return new DeskState(new TradeBook(), source);
     }
 
     @Override

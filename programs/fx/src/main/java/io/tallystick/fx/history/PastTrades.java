@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Reads trades of {@link PastDays} from the ledger. Not thread-safe. */
@@ -39,18 +38,13 @@ public final class PastTrades {
 
   private final Ledger ledger;
   private final History history;
-  private final Supplier<TradeBook> books;
+  
   private final Ids ids = new Ids();
 
-  /**
-   * Reads trades that a desk no longer has in memory.
-   *
-   * @param books creates empty books
-   */
-  public PastTrades(Ledger ledger, History history, Supplier<TradeBook> books) {
+  public PastTrades(Ledger ledger, History history) {
     this.ledger = ledger;
     this.history = history;
-    this.books = books;
+    
   }
 
   /** A book with all trades of a value date: the desk's own, or one read from the ledger. */
@@ -83,7 +77,7 @@ public final class PastTrades {
             ends.put(id, end);
           }
         });
-    TradeBook book = books.get();
+    TradeBook book = new TradeBook();
     for (Trade trade : trades) {
       Settled end = ends.get(trade.id());
       if (end != null) {

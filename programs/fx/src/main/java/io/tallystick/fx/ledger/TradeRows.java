@@ -1,5 +1,6 @@
 package io.tallystick.fx.ledger;
 
+import java.util.function.IntFunction;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeState;
@@ -15,13 +16,11 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /**
@@ -46,9 +45,6 @@ public final class TradeRows {
   private static final String REPLACED = "replaced=";
 
   private final Ids ids;
-
-  /** Attempt numbers of transfers whose earlier ids were burnt, by the first id. */
-  private final Map<Id, Integer> attempts = new HashMap<>();
 
   private final Set<Id> burnt = new HashSet<>();
 
@@ -77,7 +73,7 @@ public final class TradeRows {
     String digest = claim.execution().digest();
     int earlier = claim.earlier();
     return Posting.of(
-            ids.execution(digest, earlier, attempts(ids.execution(digest, earlier))),
+            unburnt(attempt -> ids.execution(digest, earlier, attempt)),
             Code.EXECUTION,
             Accounts.none())
         .with(trade.id() + " " + digest + ' ' + earlier);
@@ -97,7 +93,7 @@ public final class TradeRows {
   }
 
   private Posting record(TradeId id, int code, String note) {
-    return Posting.of(ids.trade(id, attempts(ids.trade(id))), code, Accounts.none())
+    return Posting.of(unburnt(attempt -> ids.trade(id, attempt)), code, Accounts.none())
         .with(new UserData(ids.digest(note), 0, 0))
         .with(note);
   }
@@ -118,9 +114,7 @@ public final class TradeRows {
    */
   public List<Posting> changed(Change change, List<Posting> claims) {
     Posting record =
-        change.replacement() == null
-            ? referenced(change.reference())
-            : capture(change.replacement());
+        change.replacement().map(this::capture).orElseGet(() -> referenced(change.reference().orElseThrow()));
     List<Posting> rows = new ArrayList<>(List.of(record));
     claims.forEach(row -> rows.add(row.with(record.data())));
     TradeId trade = change.standing().id();
@@ -128,12 +122,9 @@ public final class TradeRows {
     if (change.request() > 0) {
       rows.add(request(trade, match.orElseThrow(), change.request()).with(record.data()));
     }
-    if (change.withdrawn() != null) {
-      rows.add(unmatched(change.withdrawn()));
-      rows.add(cancelled(List.of(change.withdrawn()), List.of()));
-    }
-    if (change.ending() != null) {
-      List<TradeId> successors = change.ending().successors();
+    change.withdrawn().ifPresent(held -> rows.addAll(List.of(unmatched(held), cancelled(List.of(held), List.of()))));
+    if (change.ending().isPresent()) {
+      List<TradeId> successors = change.ending().get().successors();
       if (match.isPresent()) {
         rows.add(cancelled(List.of(trade, match.get()), successors));
         rows.add(cancelled(List.of(match.get(), trade), successors));
@@ -141,7 +132,7 @@ public final class TradeRows {
         rows.add(unmatched(trade));
         rows.add(cancelled(List.of(trade), successors));
       }
-      if (change.ending().areMatched()) {
+      if (change.ending().get().areMatched()) {
         rows.add(match(successors.get(0), successors.get(1)));
         rows.add(match(successors.get(1), successors.get(0)));
       }
@@ -155,7 +146,7 @@ public final class TradeRows {
             + ' '
             + number;
     return Posting.of(
-            ids.request(note, attempts(ids.request(note, 0))), Code.REQUEST, Accounts.none())
+            unburnt(attempt -> ids.request(note, attempt)), Code.REQUEST, Accounts.none())
         .with(note);
   }
 
@@ -165,22 +156,13 @@ public final class TradeRows {
   }
 
   private Posting cancelled(List<TradeId> sides, List<TradeId> successors) {
-    StringBuilder note = new StringBuilder(TradeState.CANCELLED.name());
-    sides.forEach(side -> note.append(' ').append(side));
-    if (!successors.isEmpty()) {
-      note.append(' ')
-          .append(REPLACED)
-          .append(
-              sides.stream()
-                  .map(
-                      side ->
-                          ChangeState.ended(side, successors)
-                              .successor()
-                              .map(TradeId::id)
-                              .orElse(""))
-                  .collect(Collectors.joining(",")));
+    StringJoiner note = new StringJoiner(" ").add(TradeState.CANCELLED.name());
+    StringJoiner replaced = new StringJoiner(",", REPLACED, "");
+    for (TradeId side : sides) {
+      note.add(side.toString());
+      replaced.add(ChangeState.ended(side, successors).successor().map(TradeId::id).orElse(""));
     }
-    return end(sides.get(0), TradeState.CANCELLED, note.toString());
+    return end(sides.get(0), TradeState.CANCELLED, note + (successors.isEmpty() ? "" : " " + replaced));
   }
 
   /** The replacements in whose favour the trades in the note of an end were cancelled. */
@@ -203,7 +185,7 @@ public final class TradeRows {
   }
 
   private Posting match(TradeId trade, TradeId match) {
-    return Posting.of(ids.match(trade, attempts(ids.match(trade, 0))), Code.MATCH, Accounts.none())
+    return Posting.of(unburnt(attempt -> ids.match(trade, attempt)), Code.MATCH, Accounts.none())
         .with(new UserData(ids.trade(match), 0, 0))
         .with(trade + " " + match);
   }
@@ -222,35 +204,24 @@ public final class TradeRows {
   }
 
   private Posting unmatched(TradeId trade) {
-    return Posting.of(ids.match(trade, attempts(ids.match(trade, 0))), Code.MATCH, Accounts.none())
+    return Posting.of(unburnt(attempt -> ids.match(trade, attempt)), Code.MATCH, Accounts.none())
         .with(new UserData(Id.ZERO, 0, 0))
         .with(trade.toString());
   }
 
   /** Advances the id of a transfer after a refusal has burnt the last one. */
   public void renew(Posting refused) {
-    Id first =
-        switch (refused.code()) {
-          case Code.TRADE, Code.REPLACEMENT -> ids.trade(TradeNote.read(refused.note()).id());
-          case Code.REFERENCE -> ids.trade(TradeReference.read(refused.note()).id());
-          case Code.REQUEST -> ids.request(refused.note(), 0);
-          case Code.EXECUTION -> {
-            String[] words = refused.note().split(" ");
-            yield ids.execution(words[1], Integer.parseInt(words[2]));
-          }
-          case Code.MATCH -> ids.match(trades(refused.note()).get(0), 0);
-          case Code.END -> ids.end(trades(refused.note()).get(0));
-          default -> throw new IllegalArgumentException("code " + refused.code());
-        };
-    // Two chains of one request may meet the same burnt id. Skipping the next would leave it to
-    // another desk.
-    if (burnt.add(refused.id())) {
-      attempts.merge(first, 1, Integer::sum);
-    }
+    burnt.add(refused.id());
   }
 
-  private int attempts(Id first) {
-    return attempts.getOrDefault(first, 0);
+  /** No attempt is skipped, since that would leave its id to another desk. */
+  private Id unburnt(IntFunction<Id> ofAttempt) {
+    for (int attempt = 0; ; attempt++) {
+      Id id = ofAttempt.apply(attempt);
+      if (!burnt.contains(id)) {
+        return id;
+      }
+    }
   }
 
   /** The trades named by the note of a match or an end: one, or a trade and its match. */
@@ -262,7 +233,7 @@ public final class TradeRows {
   }
 
   private Posting end(TradeId trade, TradeState end, String note) {
-    return Posting.of(ids.end(trade, attempts(ids.end(trade))), Code.END, Accounts.none())
+    return Posting.of(unburnt(attempt -> ids.end(trade, attempt)), Code.END, Accounts.none())
         .with(new UserData(ids.trade(trade), 0, EndNumber.of(end)))
         .with(note);
   }

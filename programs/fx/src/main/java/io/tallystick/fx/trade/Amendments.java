@@ -35,7 +35,7 @@ public final class Amendments {
     request(
         replacement.trade.replaces().orElseThrow(),
         ChangeState.Kind.AMEND_REQUESTED,
-        replacement.trade.id());
+        Optional.of(replacement.trade.id()));
   }
 
   /**
@@ -45,9 +45,9 @@ public final class Amendments {
   public void add(TradeReference reference) {
     restore(reference);
     if (reference.action() == Action.CANCEL) {
-      request(reference.trade(), ChangeState.Kind.CANCEL_REQUESTED, null);
+      request(reference.trade(), ChangeState.Kind.CANCEL_REQUESTED, Optional.empty());
     } else if (reference.action() == Action.AMEND) {
-      request(reference.trade(), ChangeState.Kind.NONE, null);
+      request(reference.trade(), ChangeState.Kind.NONE, Optional.empty());
     }
   }
 
@@ -61,7 +61,7 @@ public final class Amendments {
   /**
    * A request may be recorded just after another desk has ended its trade. It then has no effect.
    */
-  private void request(TradeId trade, ChangeState.Kind kind, TradeId replacement) {
+  private void request(TradeId trade, ChangeState.Kind kind, Optional<TradeId> replacement) {
     CapturedTrade entry = entries.get(trade);
     if (entry != null && !entry.state.isEnd() && !isHeld(entry)) {
       set(entry, entry.change.with(kind, replacement));
@@ -81,7 +81,7 @@ public final class Amendments {
    */
   void ended(CapturedTrade entry, List<TradeId> successors) {
     if (isHeld(entry) && isWanted(entry)) {
-      request(entry.trade.replaces().orElseThrow(), ChangeState.Kind.NONE, null);
+      request(entry.trade.replaces().orElseThrow(), ChangeState.Kind.NONE, Optional.empty());
     }
     if (!successors.isEmpty() || !entry.change.equals(ChangeState.NONE)) {
       set(entry, ChangeState.ended(entry.trade.id(), successors));

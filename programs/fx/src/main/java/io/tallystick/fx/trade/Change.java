@@ -1,5 +1,6 @@
 package io.tallystick.fx.trade;
 
+import java.util.Optional;
 import java.util.List;
 
 /**
@@ -7,20 +8,18 @@ import java.util.List;
  *
  * @param standing the current version of the trade before the change
  * @param reported the version that the sender's result shows
- * @param replacement the new trade, or null
- * @param reference the new reference, or null. If both are null the message is a repeat
- * @param request its number among the requests on a matched pair; 0 if it is none
- * @param withdrawn the replacement of the bank's earlier request, or null
- * @param ending null while the trade stands
+ * @param replacement the new trade
+ * @param reference the new reference. A message that has neither is a repeat
+ * @param isRequest whether it takes the place of the bank's earlier request on the trade
+ * @param ending empty while the trade stands
  */
 public record Change(
     TradeView standing,
     TradeId reported,
-    Trade replacement,
-    TradeReference reference,
-    int request,
-    TradeId withdrawn,
-    Ending ending) {
+    Optional<Trade> replacement,
+    Optional<TradeReference> reference,
+    boolean isRequest,
+    Optional<Ending> ending) {
   /**
    * The cancellation of the standing trade and of its match.
    *
@@ -30,19 +29,38 @@ public record Change(
   public record Ending(List<TradeId> successors, boolean areMatched) {}
 
   static Change repeat(TradeView standing, TradeId reported) {
-    return new Change(standing, reported, null, null, 0, null, null);
+    return new Change(standing, reported, Optional.empty(), Optional.empty(), false, Optional.empty());
   }
 
   static Change adding(TradeView standing, TradeReference reference) {
-    return new Change(standing, reference.trade(), null, reference, 0, null, null);
+    return new Change(
+        standing, reference.trade(), Optional.empty(), Optional.of(reference), false, Optional.empty());
+  }
+
+  static Change requesting(TradeView standing, TradeReference reference, Optional<Ending> ending) {
+    return new Change(standing, standing.id(), Optional.empty(), Optional.of(reference), true, ending);
+  }
+
+  static Change replacing(TradeView standing, Trade replacement, Optional<Ending> ending) {
+    return new Change(standing, replacement.id(), Optional.of(replacement), Optional.empty(), true, ending);
   }
 
   public boolean isRepeat() {
-    return replacement == null && reference == null;
+    return replacement.isEmpty() && reference.isEmpty();
   }
 
   /** The id that it takes. */
   public TradeId id() {
-    return replacement == null ? reference.id() : replacement.id();
+    return replacement.map(Trade::id).orElseGet(() -> reference.orElseThrow().id());
+  }
+
+  /** Its number among the requests on a matched pair; 0 if it is none. */
+  public int request() {
+    return isRequest && standing.state() == TradeState.MATCHED ? standing.change().requests() + 1 : 0;
+  }
+
+  /** The replacement of the bank's earlier request. */
+  public Optional<TradeId> withdrawn() {
+    return standing.change().replacement().filter(any -> isRequest);
   }
 }

@@ -118,7 +118,7 @@ public final class ChangeRules {
 
   private void requireLegs(TradeMessage message, TradeReference named) {
     if (message.cancelled().filter(legs -> !names.hasLegs(named, legs)).isPresent()) {
-      throw TradeRefusals.of(
+      throw TallystickException.field(
           ErrorKind.CONFLICT,
           "cancellation_differs",
           "replaces",
@@ -136,7 +136,7 @@ public final class ChangeRules {
     Stream<Trade> earlier =
         Stream.concat(
             Stream.of(versions.get(named.trade()).trade()),
-            versions.of(Execution.any(stated)).stream()
+            versions.of(Execution.Kind.TERMS.of(stated)).stream()
                 .filter(one -> versions.current(one.id()).id().equals(standing.id())));
     if (!MatchKey.areEqual(stated, standing.trade())
         && !MatchKey.areEqual(stated, wanted(standing))
@@ -160,16 +160,16 @@ public final class ChangeRules {
 
   private boolean isEqual(TradeMessage message, TradeReference before) {
     return message.action() == before.action()
-        && (message.trade() == null
-            || MatchKey.areEqual(message.trade(), versions.get(before.trade()).trade()));
+        && (message.action() == Action.CANCEL || MatchKey.areEqual(message.trade(), versions.get(before.trade()).trade()));
   }
 
   /** Part of stored ids: it must not change between releases. */
   private static String content(TradeMessage message) {
+    if (message.action() == Action.CANCEL) {
+      return "cancel";
+    }
     Trade trade = message.trade();
-    return trade == null
-        ? "cancel"
-        : Stream.of(
+    return Stream.of(
                 trade.counterparty(),
                 trade.paidCurrency(),
                 trade.paidAmount(),
@@ -190,8 +190,7 @@ public final class ChangeRules {
     Trade wanted = wanted(standing);
     boolean isCancelling = standing.change().kind() == ChangeState.Kind.CANCEL_REQUESTED;
     boolean isInForce =
-        message.trade() == null
-            ? isCancelling
+        message.action() == Action.CANCEL ? isCancelling
             : !isCancelling && MatchKey.areEqual(message.trade(), wanted);
     boolean isReused =
         !before.id().equals(message.id())
@@ -234,7 +233,7 @@ public final class ChangeRules {
             .findFirst()
             .orElseThrow(
                 () ->
-                    TradeRefusals.of(
+                    TallystickException.field(
                         ErrorKind.CONFLICT,
                         "duplicate_differs",
                         "trade_id",
@@ -257,20 +256,13 @@ public final class ChangeRules {
       return Change.adding(standing, record);
     }
     requireOpen(standing);
-    return new Change(
-        standing,
-        standing.id(),
-        null,
-        record,
-        nextRequest(standing),
-        withdrawn(standing),
-        ending(standing, null));
+    return Change.requesting(standing, record, ending(standing, Optional.empty()));
   }
 
   private Change amend(TradeMessage message, Stored stored, TradeView standing) {
     Trade stated = message.trade();
     Trade old = standing.trade();
-    if (message.isForUnmatched() && standing.state() != TradeState.ALLEGED) {
+    if (message.route() == TradeMessage.Local.FOR_UNMATCHED && standing.state() != TradeState.ALLEGED) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "trade_not_alleged",
@@ -282,15 +274,8 @@ public final class ChangeRules {
         MatchKey.areEqual(stated, old)
             && (standing.state() != TradeState.ALLEGED || inherited.equals(old.references()));
     if (isUnchanged && !standing.state().endedUnsettled()) {
-      return new Change(
-          standing,
-          standing.id(),
-          null,
-          reference(message, stored, standing.id()),
-          nextRequest(standing),
-          withdrawn(standing),
-          null);
-    }
+      return Change.requesting(standing, reference(message, stored, standing.id()), Optional.empty());
+}
     requireOpen(standing);
     Trade wanted = wanted(standing);
     if (standing.change().isRequested() && MatchKey.areEqual(stated, wanted)) {
@@ -305,19 +290,12 @@ public final class ChangeRules {
             stated.terms(),
             inherited,
             Origin.of(id, stored.reference(), old.id().id(), message.source(), stored.report()));
-    return new Change(
-        standing,
-        id,
-        replacement,
-        null,
-        nextRequest(standing),
-        withdrawn(standing),
-        ending(standing, replacement));
+    return Change.replacing(standing, replacement, ending(standing, Optional.of(replacement)));
   }
 
   private static References inherited(References stated, References old) {
     if (!stated.uti().isEmpty() && !old.uti().isEmpty() && !stated.hasUtiOf(old)) {
-      throw TradeRefusals.of(
+      throw TallystickException.field(
           ErrorKind.CONFLICT,
           "uti_differs",
           "uti",
@@ -332,30 +310,29 @@ public final class ChangeRules {
   }
 
   /**
-   * The end of the standing trade; null if it waits for the other bank. A matched pair ends once
+   * The end of the standing trade; empty if it waits for the other bank. A matched pair ends once
    * both banks have cancelled it, or both have amended it.
    *
-   * @param replacement null for a cancellation
+   * @param ours the replacement; empty for a cancellation
    */
-  private Change.Ending ending(TradeView standing, Trade replacement) {
-    Optional<Trade> ours = Optional.ofNullable(replacement);
+  private Optional<Change.Ending> ending(TradeView standing, Optional<Trade> ours) {
     if (standing.match().isEmpty()) {
-      return new Change.Ending(ours.map(Trade::id).stream().toList(), false);
+      return Optional.of(new Change.Ending(ours.map(Trade::id).stream().toList(), false));
     }
     TradeView match = versions.get(standing.match().get());
     Optional<Trade> theirs = match.change().replacement().map(id -> versions.get(id).trade());
     boolean isAmended = keepsCounterparty(standing, ours);
     if (!match.change().isRequested() || isAmended != keepsCounterparty(match, theirs)) {
-      return null;
+      return Optional.empty();
     }
     // A pair that was matched in spite of its UTIs stays matched.
     boolean areMatched =
         isAmended
             && (standing.trade().references().hasOtherUti(match.trade().references())
-                ? MatchKey.areMirrored(replacement, theirs.orElseThrow())
-                : MatchKey.canMatch(replacement, theirs.orElseThrow()));
-    return new Change.Ending(
-        Stream.concat(ours.stream(), theirs.stream()).map(Trade::id).toList(), areMatched);
+                ? MatchKey.areMirrored(ours.orElseThrow(), theirs.orElseThrow())
+                : MatchKey.canMatch(ours.orElseThrow(), theirs.orElseThrow()));
+    List<TradeId> successors = Stream.concat(ours.stream(), theirs.stream()).map(Trade::id).toList();
+    return Optional.of(new Change.Ending(successors, areMatched));
   }
 
   /** To the other bank, a replacement with a third one is a cancellation. */
@@ -368,14 +345,6 @@ public final class ChangeRules {
   private static TradeReference reference(TradeMessage message, Stored stored, TradeId trade) {
     return new TradeReference(
         stored.id(), message.action(), trade, message.source(), stored.report());
-  }
-
-  private static int nextRequest(TradeView standing) {
-    return standing.state() == TradeState.MATCHED ? standing.change().requests() + 1 : 0;
-  }
-
-  private static TradeId withdrawn(TradeView standing) {
-    return standing.change().replacement().orElse(null);
   }
 
   private static void requireOpen(TradeView standing) {

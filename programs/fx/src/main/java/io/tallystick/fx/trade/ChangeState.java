@@ -50,8 +50,8 @@ public record ChangeState(Kind kind, Optional<TradeId> replacement, int requests
     return kind == Kind.REPLACED ? replacement : Optional.empty();
   }
 
-  ChangeState with(Kind other, TradeId otherReplacement) {
-    return new ChangeState(other, Optional.ofNullable(otherReplacement), requests);
+  ChangeState with(Kind other, Optional<TradeId> otherReplacement) {
+ return new ChangeState(other, otherReplacement, requests);
   }
 
   ChangeState withRequests(int number) {

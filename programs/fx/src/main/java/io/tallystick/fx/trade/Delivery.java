@@ -16,11 +16,7 @@ public record Delivery(
     VenueReport report,
     Set<String> venueNames,
     Optional<CurrencyPair> pair,
-    boolean isOtherProduct) {
-  public Delivery(VenueReport report, Set<String> venueNames) {
-    this(report, venueNames, Optional.empty(), false);
-  }
-
+    boolean isOtherProduct) implements TradeMessage.Route {
   /** Whether the report may be a copy of a trade with which it shares no id. */
   public boolean isSuspect() {
     return report.isResent() || hasOnlyDealId();

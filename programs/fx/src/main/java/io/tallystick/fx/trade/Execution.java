@@ -5,69 +5,52 @@ import java.time.LocalDate;
 /**
  * An ExecID, or a venue's TradeID, together with a bank's terms. Allocations and the legs of a swap
  * may share an id, but not the terms.
+ *
+ * @param id empty if the trade has none, and for the kinds that ignore ids
  */
-public final class Execution {
+public record Execution(Kind kind, MatchKey terms, String id) {
   private static final int HASH_DIGITS = 32;
 
-  /** Tells a TradeID from an equal ExecID, which never has a control character. */
-  private static final String DEAL = "deal\t";
+  /** Which trades an execution stands for. */
+  enum Kind {
+    /** Those with these terms and this ExecID. */
+    EXEC_ID,
+    /** Those with these terms and this TradeID. */
+    DEAL_ID,
+    /** Those of one deal in one direction, whatever their amounts: a block and its allocations. */
+    PARTS,
+    /** All with these terms. */
+    TERMS,
+    /** Those of them whose report was flagged as resent. */
+    RESENT_TERMS;
 
-  private static final String PARTS = "parts\t";
+    /** An ExecID has no control character, so the prefixes tell the other ids from it. */
+    private String id(VenueIds ids) {
+      return switch (this) {
+        case EXEC_ID -> ids.execId();
+        case DEAL_ID -> prefixed("deal\t", ids.dealId());
+        case PARTS ->
+            prefixed("parts\t", ids.dealId().isEmpty() ? ids.execId().split(" ", 2)[0] : DEAL_ID.id(ids));
+        case TERMS, RESENT_TERMS -> "";
+      };
+    }
 
-  private final MatchKey terms;
-  private final String execId;
-  private final boolean isOnlyResent;
+    private static String prefixed(String prefix, String id) {
+      return id.isEmpty() ? "" : prefix + id;
+    }
 
-  private Execution(MatchKey terms, String execId, boolean isOnlyResent) {
-    this.terms = terms;
-    this.execId = execId;
-    this.isOnlyResent = isOnlyResent;
-  }
+    boolean includes(Trade trade) {
+      return this == TERMS || (this == RESENT_TERMS ? trade.isResent() : !id(trade.venueIds()).isEmpty());
+    }
 
-  public static Execution of(Trade trade) {
-    return new Execution(MatchKey.of(trade), trade.execId(), false);
-  }
-
-  static Execution ofDeal(Trade trade) {
-    String dealId = trade.venueIds().dealId();
-    return new Execution(MatchKey.of(trade), dealId.isEmpty() ? "" : DEAL + dealId, false);
-  }
-
-  /**
-   * Stands for the trades of one deal in one direction, whatever their amounts. It is never claimed
-   * on the ledger, and is not {@linkplain #isKnown known} for a trade without ids.
-   */
-  public static Execution partsOf(Trade trade) {
-    String dealId = trade.venueIds().dealId();
-    String id = dealId.isEmpty() ? trade.execId().split(" ", 2)[0] : DEAL + dealId;
-    return new Execution(
-        MatchKey.of(trade).withoutAmounts(), id.isEmpty() ? "" : PARTS + id, false);
-  }
-
-  /** Stands for all trades with these terms, whatever their ExecIDs. */
-  static Execution any(Trade trade) {
-    return new Execution(MatchKey.of(trade), "", false);
-  }
-
-  /** Stands for those of them whose report was flagged as resent. */
-  static Execution anyResent(Trade trade) {
-    return new Execution(MatchKey.of(trade), "", true);
-  }
-
-  boolean isOnlyResent() {
-    return isOnlyResent;
-  }
-
-  boolean isOfDeal() {
-    return execId.startsWith(DEAL);
-  }
-
-  boolean isOfParts() {
-    return execId.startsWith(PARTS);
+    Execution of(Trade trade) {
+      MatchKey terms = MatchKey.of(trade);
+      return new Execution(this, this == PARTS ? terms.withoutAmounts() : terms, id(trade.venueIds()));
+    }
   }
 
   public boolean isKnown() {
-    return !execId.isEmpty();
+    return !id.isEmpty();
   }
 
   public LocalDate valueDate() {
@@ -88,20 +71,7 @@ public final class Execution {
             Long.toString(terms.quoteAmount()),
             terms.tradeDate().toString(),
             terms.valueDate().toString(),
-            execId),
+            id),
         HASH_DIGITS);
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Execution that
-        && terms.equals(that.terms)
-        && execId.equals(that.execId)
-        && isOnlyResent == that.isOnlyResent;
-  }
-
-  @Override
-  public int hashCode() {
-    return 31 * terms.hashCode() + execId.hashCode();
   }
 }

@@ -1,61 +1,21 @@
 package io.tallystick.fx.trade;
 
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
- * The trades of a {@link TradeBook} by execution. It is built at the first query, since only a desk
- * that takes FIX reports needs its memory. Not thread-safe.
+ * The trades of a {@link TradeBook} by execution. Each kind is indexed at its first query, since
+ * only a desk that takes such FIX reports needs the memory. Not thread-safe.
  */
 public final class ExecutionIndex {
   private final Collection<CapturedTrade> all;
-  private final Index byExecId = new Index(Execution::of, trade -> true);
-  private final Index byDealId =
-      new Index(Execution::ofDeal, trade -> !trade.venueIds().dealId().isEmpty());
-
-  private final Index parts =
-      new Index(Execution::partsOf, trade -> !trade.venueIds().equals(VenueIds.NONE));
-
-  /** Only reports that may be copies need it. */
-  private final Index byTerms = new Index(Execution::any, trade -> true);
-
-  private final Index resentByTerms = new Index(Execution::anyResent, Trade::isResent);
-
-  private final class Index {
-    private final Function<Trade, Execution> key;
-    private final Predicate<Trade> isListed;
-    private final Map<Execution, List<TradeId>> trades = new HashMap<>();
-    private boolean isBuilt;
-
-    Index(Function<Trade, Execution> key, Predicate<Trade> isListed) {
-      this.key = key;
-      this.isListed = isListed;
-    }
-
-    List<TradeId> of(Execution execution) {
-      if (!isBuilt) {
-        isBuilt = true;
-        all.forEach(entry -> add(entry.trade));
-      }
-      return List.copyOf(trades.getOrDefault(execution, List.of()));
-    }
-
-    void add(Trade trade) {
-      if (isBuilt && isListed.test(trade)) {
-        trades.computeIfAbsent(key.apply(trade), any -> new ArrayList<>(1)).add(trade.id());
-      }
-    }
-
-    void forget() {
-      trades.clear();
-      isBuilt = false;
-    }
-  }
+  private final Set<Execution.Kind> indexed = EnumSet.noneOf(Execution.Kind.class);
+  private final Map<Execution, List<TradeId>> trades = new HashMap<>();
 
   /**
    * @param all a live view of the book's trades, in order of capture
@@ -66,32 +26,25 @@ public final class ExecutionIndex {
 
   /** The trades of an execution, in any state, in order of capture. */
   public List<TradeId> of(Execution execution) {
-    if (execution.isOnlyResent()) {
-      return resentByTerms.of(execution);
+    if (indexed.add(execution.kind())) {
+      all.forEach(entry -> add(execution.kind(), entry.trade));
     }
-    if (execution.isOfParts()) {
-      return parts.of(execution);
-    }
-    if (execution.isOfDeal()) {
-      return byDealId.of(execution);
-    }
-    return (execution.isKnown() ? byExecId : byTerms).of(execution);
+    return List.copyOf(trades.getOrDefault(execution, List.of()));
   }
 
   void add(Trade trade) {
-    byExecId.add(trade);
-    byDealId.add(trade);
-    parts.add(trade);
-    byTerms.add(trade);
-    resentByTerms.add(trade);
+    indexed.forEach(kind -> add(kind, trade));
+  }
+
+  private void add(Execution.Kind kind, Trade trade) {
+    if (kind.includes(trade)) {
+      trades.computeIfAbsent(kind.of(trade), any -> new ArrayList<>(1)).add(trade.id());
+    }
   }
 
   /** Drops the trades that have left the book. */
   void forget() {
-    byExecId.forget();
-    byDealId.forget();
-    parts.forget();
-    byTerms.forget();
-    resentByTerms.forget();
+    indexed.clear();
+    trades.clear();
   }
 }

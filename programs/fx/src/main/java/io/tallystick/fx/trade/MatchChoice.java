@@ -15,7 +15,7 @@ final class MatchChoice {
    * @param mirrored candidates with matching terms; the first is preferred
    * @return empty if there is none, or the choice is ambiguous
    */
-  static Optional<CapturedTrade> among(CapturedTrade ours, List<CapturedTrade> mirrored) {
+  static Optional<CapturedTrade> among(Trade ours, List<CapturedTrade> mirrored) {
     if (mirrored.size() == 1) {
       return Optional.of(mirrored.get(0));
     }
@@ -31,11 +31,11 @@ final class MatchChoice {
   }
 
   private static List<CapturedTrade> having(
-      CapturedTrade ours,
+      Trade ours,
       List<CapturedTrade> theirs,
       BiPredicate<References, References> relation) {
     return theirs.stream()
-        .filter(one -> relation.test(ours.trade.references(), one.trade.references()))
+        .filter(one -> relation.test(ours.references(), one.trade.references()))
         .toList();
   }
 }

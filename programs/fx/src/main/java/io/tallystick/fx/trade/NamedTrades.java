@@ -1,5 +1,6 @@
 package io.tallystick.fx.trade;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.base.ErrorKind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +65,7 @@ final class NamedTrades {
     // A trade without a venue may be the sender's own, captured by an earlier release.
     left = narrowed(left, use -> use.report().isEmpty());
     if (left.size() > 1) {
-      throw TradeRefusals.of(
+      throw TallystickException.field(
           ErrorKind.CONFLICT,
           "reference_ambiguous",
           "replaces",
@@ -98,7 +99,7 @@ final class NamedTrades {
     Optional<String> differing =
         byNumber(message).isPresent() ? Optional.empty() : contradiction(message, named);
     if (differing.isPresent()) {
-      throw TradeRefusals.of(
+      throw TallystickException.field(
           ErrorKind.CONFLICT,
           "reference_ambiguous",
           "replaces",
@@ -123,7 +124,7 @@ final class NamedTrades {
       return Optional.empty();
     }
     Trade known = versions.get(named.trade()).trade();
-    Optional<Trade> amended = Optional.ofNullable(message.trade());
+    Optional<Trade> amended = message.stated();
     if (amended
         .map(one -> one.terms().pair())
         .or(delivery::pair)

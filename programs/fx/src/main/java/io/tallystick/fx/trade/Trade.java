@@ -108,8 +108,7 @@ public record Trade(
             theirs.side.mirrored(),
             theirs.terms,
             References.NONE);
-    return new TradeMessage(Action.AMEND, party(), amended, reference(), stated, false, "")
-        .forUnmatched();
+    return TradeMessage.of(Action.AMEND, amended, reference(), stated).via(TradeMessage.Local.FOR_UNMATCHED);
   }
 
   /** Whether the two are the legs of a swap, which may share a UTI. Either may be the near leg. */

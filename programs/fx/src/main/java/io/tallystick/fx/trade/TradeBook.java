@@ -1,5 +1,6 @@
 package io.tallystick.fx.trade;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import java.time.Instant;
@@ -37,10 +38,11 @@ public final class TradeBook {
   /** Code of a UTI that belongs to another trade of the bank. */
   public static final String UTI_USED = "uti_used";
 
-  private final CaptureChecks checks;
+  
   private final Map<TradeId, CapturedTrade> entries = new LinkedHashMap<>();
 
-  private final UnmatchedTrades waiting = new UnmatchedTrades();
+  private final Places places = new Places();
+  private final UnmatchedTrades waiting = new UnmatchedTrades(places);
 
   /** One side of each match found by this book and not yet recorded on the ledger. */
   private final Set<CapturedTrade> found = new LinkedHashSet<>();
@@ -51,22 +53,6 @@ public final class TradeBook {
 
   /** Number of trades ever added, including removed ones. */
   private int captured;
-
-  public TradeBook(CaptureChecks checks) {
-    this.checks = checks;
-  }
-
-  /**
-   * Captures a trade and matches it if possible. A repeated capture has no effect and is not
-   * validated again, so that a retry after the cut-off succeeds.
-   */
-  public TradeView capture(Trade trade, Instant moment) {
-    if (!isKnown(trade)) {
-      checks.check(trade, moment);
-      add(trade);
-    }
-    return get(trade.id());
-  }
 
   /**
    * Whether this trade was captured before; fails with {@code trade_id_conflict} if its id belongs
@@ -114,10 +100,7 @@ public final class TradeBook {
   /** Adds a trade that was validated on capture, and matches it. A replacement is held instead. */
   public void add(Trade trade) {
     if (!isKnown(trade)) {
-      CapturedTrade entry = new CapturedTrade(trade, captured++);
-      entries.put(trade.id(), entry);
-      utis.add(trade);
-      executions.add(trade);
+      CapturedTrade entry = enter(trade);
       if (trade.replaces().isPresent()) {
         amendments.hold(entry);
       } else {
@@ -135,11 +118,8 @@ public final class TradeBook {
    */
   public void restore(Trade trade, TradeState state, TradeId match, ChangeState change) {
     Checks.that(!isKnown(trade), "a trade is restored once");
-    CapturedTrade entry = new CapturedTrade(trade, captured++);
+    CapturedTrade entry = enter(trade);
     entry.state = state;
-    entries.put(trade.id(), entry);
-    utis.add(trade);
-    executions.add(trade);
     CapturedTrade other = match == null ? null : entries.get(match);
     if (other != null) {
       entry.linkWith(other);
@@ -148,6 +128,15 @@ public final class TradeBook {
     if (isWaiting(entry)) {
       waiting.add(entry);
     }
+  }
+
+  private CapturedTrade enter(Trade trade) {
+    CapturedTrade entry = new CapturedTrade(trade, captured++);
+    entries.put(trade.id(), entry);
+    utis.add(trade);
+    executions.add(trade);
+    places.add(trade, 1);
+    return entry;
   }
 
   /** Matched trades that have not ended, in order of capture. */
@@ -235,7 +224,7 @@ public final class TradeBook {
     List<Difference> differences = tolerance.exceededBy(one.trade, other.trade);
     boolean open = isWaiting(one) && isWaiting(other);
     if (!open || !differences.isEmpty()) {
-      throw TradeRefusals.of(
+      throw TallystickException.field(
           ErrorKind.UNPROCESSABLE,
           TRADES_DIFFER,
           "trade_id",
@@ -309,6 +298,15 @@ public final class TradeBook {
     return entry.state == TradeState.ALLEGED && !Amendments.isHeld(entry);
   }
 
+  /**
+   * The room for new trades, as of now.
+   *
+   * @param closed value dates, whose trades take no places
+   */
+  public TradeRoom room(int placesMax, Set<LocalDate> closed, Tolerance tolerance) {
+    return new TradeRoom(placesMax, places.byBank(closed), trade -> waiting.matches(trade, tolerance));
+  }
+
   public ExecutionIndex executions() {
     return executions;
   }
@@ -358,6 +356,7 @@ public final class TradeBook {
       if (entry.state.isEnd() && entry.trade.terms().valueDate().equals(valueDate)) {
         all.remove();
         utis.remove(entry.trade);
+        places.add(entry.trade, -1);
       }
     }
     amendments.forget();
@@ -394,7 +393,7 @@ public final class TradeBook {
   private void match(CapturedTrade entry) {
     List<CapturedTrade> candidates = waiting.candidates(entry.trade);
     if (entry.state == TradeState.ALLEGED && !candidates.isEmpty()) {
-      MatchChoice.among(entry, candidates).ifPresent(theirs -> propose(entry, theirs));
+      MatchChoice.among(entry.trade, candidates).ifPresent(theirs -> propose(entry, theirs));
     }
   }
 

@@ -11,127 +11,57 @@ import java.util.function.Supplier;
  * @param bank the sender, whose trades alone it can name
  * @param reference the bank's reference of this message
  * @param replaces any earlier reference of the trade; empty for a new one
- * @param trade the stated trade; null for a cancellation
- * @param mayReuseReference whether the reference may be that of an earlier message on the same
- *     trade
- * @param source a digest of its file and its place in it, in hex digits, or empty. Among equal
- *     messages with a reused reference, it identifies the one that is read again
- * @param cancelled the currencies and amounts that a cancellation states, if its format has them
- * @param delivery empty unless it came by FIX
- * @param isForUnmatched whether an amendment is refused once its trade has a match
- * @param objection the refusal of a field that changes the meaning of {@code trade}. It applies
- *     unless the message repeats one that the desk has taken: an acknowledgement stays valid, even
- *     if it was given by a release that ignored the field
  */
 public record TradeMessage(
-    Action action,
-    String bank,
-    String reference,
-    String replaces,
-    Trade trade,
-    boolean mayReuseReference,
-    String source,
-    Optional<Legs> cancelled,
-    Optional<Delivery> delivery,
-    boolean isForUnmatched,
-    Optional<TallystickException> objection) {
-  public TradeMessage {
-    Checks.that(
-        (trade == null) == (action == Action.CANCEL), "only a cancellation states no trade");
-    Checks.that(trade == null || trade.party().equals(bank), "a bank states its own trades");
-    Checks.that(cancelled.isEmpty() || trade == null, "only a cancellation states legs alone");
-    Checks.that(objection.isEmpty() || trade != null, "any trade can be cancelled");
+    Action action, String bank, String reference, String replaces, Content content, Route route) {
+  /** What a message states. */
+  sealed interface Content {}
+
+  /**
+   * @param objection the refusal of a field that changes the meaning of the trade. It applies
+   *     unless the message repeats one that the desk has taken: an acknowledgement stays valid, even
+   *     if it was given by a release that ignored the field
+   */
+  record Stated(Trade trade, Optional<TallystickException> objection) implements Content {}
+
+  /**
+   * @param legs the currencies and amounts that a cancellation states, if its format has them
+   */
+  record Cancelled(Optional<Legs> legs) implements Content {}
+
+  /** How a message arrived, which decides how its repeats are recognised. */
+  sealed interface Route permits Local, Reusing, Delivery {}
+
+  /** Routes on which each message has a reference of its own. */
+  enum Local implements Route {
+    FILE,
+    /** An operator's amendment, which is refused once its trade has a match. */
+    FOR_UNMATCHED
   }
 
-  public TradeMessage(
-      Action action,
-      String bank,
-      String reference,
-      String replaces,
-      Trade trade,
-      boolean mayReuseReference,
-      String source) {
-    this(
-        action,
-        bank,
-        reference,
-        replaces,
-        trade,
-        mayReuseReference,
-        source,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Optional.empty());
+  /** From a file whose format allows the reference of an earlier message on the same trade. */
+  record Reusing(String source) implements Route {}
+
+  public TradeMessage {
+    Checks.that(
+        content instanceof Cancelled == (action == Action.CANCEL),
+        "only a cancellation states no trade");
   }
 
   /** The capture of a new trade. */
   public static TradeMessage of(Trade trade) {
-    return new TradeMessage(Action.NEW, trade.party(), trade.reference(), "", trade, false, "");
+    return of(Action.NEW, trade.reference(), "", trade);
   }
 
-  /** The same message in a format that lets it use a reference again. */
-  public TradeMessage reusingReference(String itsSource) {
-    return new TradeMessage(
-        action,
-        bank,
-        reference,
-        replaces,
-        trade,
-        true,
-        itsSource,
-        cancelled,
-        delivery,
-        isForUnmatched,
-        objection);
+  /** A message of the trade's party. */
+  public static TradeMessage of(Action action, String reference, String replaces, Trade trade) {
+    Content content = new Stated(trade, Optional.empty());
+    return new TradeMessage(action, trade.party(), reference, replaces, content, Local.FILE);
   }
 
-  /** The same cancellation with the legs that it states. */
-  public TradeMessage cancelling(Legs legs) {
-    return new TradeMessage(
-        action,
-        bank,
-        reference,
-        replaces,
-        trade,
-        mayReuseReference,
-        source,
-        Optional.of(legs),
-        delivery,
-        isForUnmatched,
-        objection);
-  }
-
-  /** The same message as a FIX report. */
-  public TradeMessage delivered(Delivery how) {
-    return new TradeMessage(
-        action,
-        bank,
-        reference,
-        replaces,
-        trade,
-        mayReuseReference,
-        source,
-        cancelled,
-        Optional.of(how),
-        isForUnmatched,
-        objection);
-  }
-
-  /** Returns an amendment that never becomes a request to change a matched pair. */
-  TradeMessage forUnmatched() {
-    return new TradeMessage(
-        action,
-        bank,
-        reference,
-        replaces,
-        trade,
-        mayReuseReference,
-        source,
-        cancelled,
-        delivery,
-        true,
-        objection);
+  public static TradeMessage cancellation(String bank, String reference, String replaces) {
+    Content content = new Cancelled(Optional.empty());
+    return new TradeMessage(Action.CANCEL, bank, reference, replaces, content, Local.FILE);
   }
 
   /**
@@ -148,31 +78,81 @@ public record TradeMessage(
     }
   }
 
+  /** Fails for a cancellation: any trade can be cancelled. */
   public TradeMessage objecting(TallystickException refusal) {
-    return new TradeMessage(
-        action,
-        bank,
-        reference,
-        replaces,
-        trade,
-        mayReuseReference,
-        source,
-        cancelled,
-        delivery,
-        isForUnmatched,
-        Optional.of(refusal));
+    Content objected = new Stated(trade(), Optional.of(refusal));
+    return new TradeMessage(action, bank, reference, replaces, objected, route);
+  }
+
+  /** The same cancellation with the legs that it states. */
+  public TradeMessage cancelling(Legs legs) {
+    Content withLegs = new Cancelled(Optional.of(legs));
+    return new TradeMessage(action, bank, reference, replaces, withLegs, route);
+  }
+
+  /** The same message in a format that lets it use a reference again. */
+  public TradeMessage reusingReference(String source) {
+    return via(new Reusing(source));
+  }
+
+  /** The same message as a FIX report. */
+  public TradeMessage delivered(Delivery how) {
+    return via(how);
+  }
+
+  TradeMessage via(Route other) {
+    return new TradeMessage(action, bank, reference, replaces, content, other);
+  }
+
+  public boolean isNew() {
+    return action == Action.NEW;
+  }
+
+  /** Empty for a cancellation. */
+  public Optional<Trade> stated() {
+    return content instanceof Stated stated ? Optional.of(stated.trade) : Optional.empty();
+  }
+
+  /** The trade of a message that is no cancellation. */
+  public Trade trade() {
+    return stated().orElseThrow();
+  }
+
+  public Optional<TallystickException> objection() {
+    return content instanceof Stated stated ? stated.objection : Optional.empty();
   }
 
   /** Called once the message is known not to be a repeat. */
   public void requireNoObjection() {
-    if (objection.isPresent()) {
-      throw objection.get();
+    if (objection().isPresent()) {
+      throw objection().get();
     }
+  }
+
+  public Optional<Legs> cancelled() {
+    return content instanceof Cancelled cancelled ? cancelled.legs : Optional.empty();
+  }
+
+  /** Empty unless it came by FIX. */
+  public Optional<Delivery> delivery() {
+    return route instanceof Delivery delivery ? Optional.of(delivery) : Optional.empty();
+  }
+
+  boolean mayReuseReference() {
+    return route instanceof Reusing;
+  }
+
+  /**
+   * A digest of its file and its place in it, in hex digits, or empty. Among equal messages with a
+   * reused reference, it identifies the one that is read again.
+   */
+  String source() {
+    return route instanceof Reusing reusing ? reusing.source : "";
   }
 
   /** Whether an earlier message came from the same venue. Files count as one venue. */
   boolean isFromVenueOf(TradeReference earlier) {
-    return delivery.map(how -> how.isVenueOf(earlier.report())).orElse(earlier.report().isEmpty());
+    return delivery().map(how -> how.isVenueOf(earlier.report())).orElse(earlier.report().isEmpty());
   }
 
   /** The id that follows from its reference. */

@@ -1,16 +1,14 @@
 package io.tallystick.fx.trade;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.trade.VenueReport.Resent;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -33,57 +31,52 @@ public final class TradeNote {
 
   private static final int DAY = 8;
   private static final int RADIX = 10;
+  private static final int USUAL_CHARS = 320;
 
   private TradeNote() {}
 
-  /** Writes the note. */
   public static String write(Trade trade) {
-    StringWriter text = new StringWriter();
+    StringBuilder json = new StringBuilder(USUAL_CHARS);
     Terms terms = trade.terms();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      json.writeStringField("trade_id", trade.id().id());
-      json.writeStringField("party", trade.party());
-      json.writeStringField("counterparty", trade.counterparty());
-      json.writeStringField("side", trade.side().name().toLowerCase(Locale.ROOT));
-      json.writeStringField("base", terms.pair().base());
-      json.writeStringField("quote", terms.pair().quote());
-      json.writeStringField("base_amount", Long.toString(terms.baseAmount()));
-      json.writeStringField("quote_amount", Long.toString(terms.quoteAmount()));
-      json.writeStringField("rate", terms.rate().toPlainString());
-      json.writeStringField("trade_date", terms.tradeDate().toString());
-      json.writeStringField("value_date", terms.valueDate().toString());
-      writeUnlessEmpty(json, "uti", trade.references().uti());
-      writeUnlessEmpty(json, "broker_ref", trade.references().brokerReference());
-      writeUnlessEmpty(json, "reference", trade.origin().reference());
-      writeUnlessEmpty(json, "replaces", trade.origin().replaces());
-      writeUnlessEmpty(json, "source", trade.origin().source());
-      if (trade.origin().report().isPresent()) {
-        write(json, trade.origin().report().get());
-      }
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
+    add(json, "trade_id", trade.id().id());
+    add(json, "party", trade.party());
+    add(json, "counterparty", trade.counterparty());
+    add(json, "side", trade.side() == Side.BUY ? "buy" : "sell");
+    add(json, "base", terms.pair().base());
+    add(json, "quote", terms.pair().quote());
+    add(json, "base_amount", Long.toString(terms.baseAmount()));
+    add(json, "quote_amount", Long.toString(terms.quoteAmount()));
+    add(json, "rate", terms.rate().toPlainString());
+    add(json, "trade_date", terms.tradeDate().toString());
+    add(json, "value_date", terms.valueDate().toString());
+    add(json, "uti", trade.references().uti());
+    add(json, "broker_ref", trade.references().brokerReference());
+    add(json, "reference", trade.origin().reference());
+    add(json, "replaces", trade.origin().replaces());
+    add(json, "source", trade.origin().source());
+    trade.origin().report().ifPresent(report -> add(json, report));
+    return json.append('}').toString();
   }
 
-  private static void write(JsonGenerator json, VenueReport report) throws IOException {
-    json.writeStringField("venue", report.venue());
-    writeUnlessEmpty(
-        json, "session", report.session().equals(report.venue()) ? "" : report.session());
-    writeUnlessEmpty(json, "number", report.number() == 1 ? "" : Integer.toString(report.number()));
-    writeUnlessEmpty(json, "exec_id", report.ids().execId());
-    writeUnlessEmpty(json, "deal_id", report.ids().dealId());
-    writeUnlessEmpty(json, "allocation", report.ids().allocation());
-    writeUnlessEmpty(
-        json,
-        "resent",
-        switch (report.resent()) {
-          case NO -> "";
-          case RETRANSMITTED -> "yes";
-          case REPLAYED -> "replay";
-        });
+  private static void add(StringBuilder json, VenueReport report) {
+    add(json, "venue", report.venue());
+    add(json, "session", report.session().equals(report.venue()) ? "" : report.session());
+    add(json, "number", report.number() == 1 ? "" : Integer.toString(report.number()));
+    add(json, "exec_id", report.ids().execId());
+    add(json, "deal_id", report.ids().dealId());
+    add(json, "allocation", report.ids().allocation());
+    if (report.isResent()) {
+      add(json, "resent", report.resent() == Resent.REPLAYED ? "replay" : "yes");
+    }
+  }
+
+  /** An empty member is left out. */
+  private static void add(StringBuilder json, String name, String value) {
+    if (!value.isEmpty()) {
+      json.append(json.isEmpty() ? "{\"" : ",\"").append(name).append("\":\"");
+      JsonStringEncoder.getInstance().quoteAsString(value, json);
+      json.append('"');
+    }
   }
 
   private static Optional<VenueReport> report(Map<String, String> members, SharedValues shared) {
@@ -157,13 +150,6 @@ public final class TradeNote {
             Integer.parseInt(text, DAY, text.length(), RADIX));
     require(date.toString().equals(text));
     return date;
-  }
-
-  private static void writeUnlessEmpty(JsonGenerator json, String name, String value)
-      throws IOException {
-    if (!value.isEmpty()) {
-      json.writeStringField(name, value);
-    }
   }
 
   private static Map<String, String> members(String note) throws IOException {

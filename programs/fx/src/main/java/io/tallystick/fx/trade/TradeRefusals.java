@@ -12,7 +12,7 @@ public final class TradeRefusals {
 
   /** An id that belongs to another trade or message. */
   public static TallystickException idConflict(TradeId id) {
-    return of(
+    return TallystickException.field(
         ErrorKind.CONFLICT,
         TradeBook.TRADE_ID_CONFLICT,
         "trade_id",
@@ -22,7 +22,7 @@ public final class TradeRefusals {
 
   /** A UTI that belongs to another trade. */
   public static TallystickException utiUsed(Trade trade, TradeId holder) {
-    return of(
+    return TallystickException.field(
         ErrorKind.CONFLICT,
         TradeBook.UTI_USED,
         "uti",
@@ -32,7 +32,7 @@ public final class TradeRefusals {
 
   /** A change that comes after the end of its trade. */
   public static TallystickException ended(TradeView view) {
-    return of(
+    return TallystickException.field(
         ErrorKind.CONFLICT,
         TRADE_ENDED,
         "replaces",
@@ -46,17 +46,20 @@ public final class TradeRefusals {
                     : "capture a new trade if one is needed"));
   }
 
+  /** A trade that another desk changed at the same time. */
+  public static TallystickException changed(TradeId id) {
+    return TallystickException.field(
+        ErrorKind.CONFLICT, "trade_changed", "trade_id", id.toString(),
+        "another desk changed it at the same time: check it, then retry");
+  }
+
   /** A message that may be a copy or may be meant as new. */
   static TallystickException repeatAmbiguous(String field, String value, String rule) {
-    return of(ErrorKind.CONFLICT, "repeat_ambiguous", field, value, rule);
+    return TallystickException.field(ErrorKind.CONFLICT, "repeat_ambiguous", field, value, rule);
   }
 
   static TallystickException notFound(String field, String value, String rule) {
-    return of(ErrorKind.NOT_FOUND, TradeBook.TRADE_NOT_FOUND, field, value, rule);
+    return TallystickException.field(ErrorKind.NOT_FOUND, TradeBook.TRADE_NOT_FOUND, field, value, rule);
   }
 
-  static TallystickException of(
-      ErrorKind kind, String code, String field, String value, String rule) {
-    return TallystickException.field(kind, code, field, value, rule);
   }
-}

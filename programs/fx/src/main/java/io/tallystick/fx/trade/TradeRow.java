@@ -98,7 +98,7 @@ public final class TradeRow {
    */
   public TradeMessage message(UnaryOperator<String> cells, Supplier<String> source) {
     Action action = action(cells.apply("action"));
-    String replaces = reference(cells, "replaces");
+    String replaces = reference(cells.apply("replaces"), "replaces");
     if (action == Action.NEW) {
       if (!replaces.isEmpty()) {
         throw invalid(
@@ -127,13 +127,12 @@ public final class TradeRow {
   public TradeMessage message(
       Action action, String reference, String replaces, UnaryOperator<String> cells) {
     TradeId id =
-        TradeId.ofReference(required(cells, "party"), reference(any -> reference, "trade_id"));
-    Trade trade =
-        action == Action.CANCEL
-            ? null
-            : read(column -> column.equals("trade_id") ? id.id() : cells.apply(column), reference);
-    return new TradeMessage(
-        action, id.bank(), reference, reference(any -> replaces, "replaces"), trade, false, "");
+        TradeId.ofReference(required(cells, "party"), reference(reference, "trade_id"));
+    if (action == Action.CANCEL) {
+      return TradeMessage.cancellation(id.bank(), reference, reference(replaces, "replaces"));
+    }
+    Trade trade = read(column -> column.equals("trade_id") ? id.id() : cells.apply(column), reference);
+    return TradeMessage.of(action, reference, reference(replaces, "replaces"), trade);
   }
 
   /** Reads the legs that a cancellation states, from the sender's point of view. */
@@ -177,7 +176,7 @@ public final class TradeRow {
         required(cells, "counterparty"),
         side(required(cells, "side")),
         terms,
-        new References(reference(cells, "uti"), reference(cells, "broker_ref")),
+        new References(reference(cells.apply("uti"), "uti"), reference(cells.apply("broker_ref"), "broker_ref")),
         reference.isEmpty() ? Origin.NONE : Origin.of(id, reference, "", "", Optional.empty()));
   }
 
@@ -248,8 +247,7 @@ public final class TradeRow {
     }
   }
 
-  private static String reference(UnaryOperator<String> cells, String field) {
-    String text = cells.apply(field);
+  private static String reference(String text, String field) {
     if (text.length() > REFERENCE_CHARS_MAX) {
       throw invalid(VALUE_INVALID, field, text, "at most " + REFERENCE_CHARS_MAX + " characters");
     }

@@ -1,6 +1,8 @@
 package io.tallystick.fx.trade;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.fx.trade.Execution.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,12 +39,20 @@ public final class TradeVersions {
     return executions.apply(execution).stream().map(id -> get(id).trade()).toList();
   }
 
-  /** What a new version has to claim on the ledger: its ExecID and its TradeID, if it has them. */
+  /**
+   * What a new version has to claim on the ledger: its ExecID, its TradeID and its place among the
+   * parts of its deal, as far as it has ids.
+   */
   public List<ExecutionClaim> claimsOf(Trade trade) {
-    return Stream.of(Execution.of(trade), Execution.ofDeal(trade))
-        .filter(Execution::isKnown)
+    return Stream.of(Kind.EXEC_ID, Kind.DEAL_ID, Kind.PARTS)
+        .filter(kind -> kind.includes(trade))
+        .map(kind -> kind.of(trade))
         .map(execution -> new ExecutionClaim(execution, executions.apply(execution).size()))
         .toList();
+  }
+
+  Optional<TradeView> find(TradeId version) {
+    return trades.apply(version);
   }
 
   /** The message that has an id. */
@@ -67,7 +77,7 @@ public final class TradeVersions {
     TradeView view = named.trade().replaces().map(this::get).orElse(named);
     for (int step = 0; view.change().successor().isPresent(); step++) {
       if (step > STEPS_MAX) {
-        throw TradeRefusals.of(
+        throw TallystickException.field(
             ErrorKind.UNPROCESSABLE,
             OUTDATED,
             "replaces",

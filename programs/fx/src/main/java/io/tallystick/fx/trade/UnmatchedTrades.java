@@ -18,7 +18,14 @@ final class UnmatchedTrades {
   /** Built on first use, so that a desk without a tolerance does not pay for it. */
   private Optional<NearAmounts> near = Optional.empty();
 
+  private final Places places;
+
+  UnmatchedTrades(Places places) {
+    this.places = places;
+  }
+
   void add(CapturedTrade trade) {
+    places.add(trade.trade, 1);
     near.ifPresent(index -> index.add(trade));
     byKey
         .computeIfAbsent(MatchKey.of(trade.trade), key -> new TreeSet<>(CapturedTrade.OLDEST_FIRST))
@@ -33,6 +40,7 @@ final class UnmatchedTrades {
       byKey.remove(key);
     }
     near.ifPresent(index -> index.remove(trade));
+    places.add(trade.trade, -1);
   }
 
   /**
@@ -46,8 +54,7 @@ final class UnmatchedTrades {
       Tolerance tolerance,
       Predicate<Trade> isInTime,
       BiConsumer<CapturedTrade, CapturedTrade> match) {
-    NearAmounts index = near.orElseGet(this::index);
-    near = Optional.of(index);
+    NearAmounts index = index();
     for (CapturedTrade ours : index.unchecked()) {
       if (ours.match != null) {
         continue;
@@ -58,15 +65,23 @@ final class UnmatchedTrades {
       } else if (isInTime.test(ours.trade) && candidates(ours.trade).isEmpty()) {
         List<CapturedTrade> free =
             all.stream().filter(one -> candidates(one.trade).isEmpty()).toList();
-        MatchChoice.among(ours, free).ifPresent(theirs -> match.accept(ours, theirs));
+        MatchChoice.among(ours.trade, free).ifPresent(theirs -> match.accept(ours, theirs));
       }
     }
   }
 
   private NearAmounts index() {
-    NearAmounts index = new NearAmounts();
-    byKey.values().forEach(trades -> trades.forEach(index::add));
-    return index;
+    if (near.isEmpty()) {
+      near = Optional.of(new NearAmounts());
+      byKey.values().forEach(trades -> trades.forEach(near.get()::add));
+    }
+    return near.get();
+  }
+
+  /** The candidates of a trade that is not captured yet: exact ones, or else close ones. */
+  List<CapturedTrade> matches(Trade trade, Tolerance tolerance) {
+    List<CapturedTrade> exact = candidates(trade);
+    return exact.isEmpty() && !tolerance.equals(Tolerance.NONE) ? index().candidates(trade, tolerance) : exact;
   }
 
   /** Trades with the mirrored terms and no other UTI, oldest first. */

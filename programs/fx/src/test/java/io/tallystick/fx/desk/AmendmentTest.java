@@ -187,7 +187,7 @@ class AmendmentTest extends DeskCase {
                 terms.tradeDate(),
                 terms.valueDate().plusDays(1)),
             References.NONE);
-    desk.apply(List.of(new TradeMessage(Action.AMEND, "A", "3", "2", later, false, "")));
+    desk.apply(List.of(TradeMessage.of(Action.AMEND, "3", "2", later)));
     settleDay();
     desk.closeDay(Samples.VALUE_DATE);
     assertThat(desk.book().trades())

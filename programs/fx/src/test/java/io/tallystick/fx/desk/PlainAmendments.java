@@ -50,7 +50,7 @@ final class PlainAmendments {
     }
     String standing = current.get(first);
     String state = states.get(standing);
-    Long amount = message.trade() == null ? null : message.trade().terms().baseAmount();
+    Long amount = message.stated().isEmpty() ? null : message.trade().terms().baseAmount();
     boolean isUnchanged = amounts.get(standing).equals(amount);
     boolean isOpen = state.equals("ALLEGED") || state.equals("MATCHED");
     if (!isOpen

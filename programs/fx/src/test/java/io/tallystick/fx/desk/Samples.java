@@ -215,7 +215,7 @@ public final class Samples {
    * A message in short: {@code NEW A/1 buy EUR/USD 1000 1100 B}, then its UTI and what it replaces.
    */
   public static String text(TradeMessage message) {
-    Trade trade = message.trade();
+    Trade trade = message.stated().orElse(null);
     String terms =
         trade == null
             ? ""
@@ -248,7 +248,7 @@ public final class Samples {
     String bank = words[0];
     Action action = Action.valueOf(words[1].toUpperCase(Locale.ROOT));
     if (action == Action.CANCEL) {
-      return new TradeMessage(action, bank, words[2], words[3], null, false, "");
+      return TradeMessage.cancellation(bank, words[2], words[3]);
     }
     int amount = action == Action.NEW ? 3 : 4;
     long euros = Long.parseLong(words[amount]);
@@ -262,13 +262,9 @@ public final class Samples {
                     euros,
                     bank.equals("A") ? "B" : "A",
                     euros * 11 / 10));
-    return new TradeMessage(
-        action,
-        bank,
+    return TradeMessage.of(action,
         words[2],
         action == Action.NEW ? "" : words[3],
-        words.length > amount + 1 ? withUti(trade, words[amount + 1]) : trade,
-        false,
-        "");
+        words.length > amount + 1 ? withUti(trade, words[amount + 1]) : trade);
   }
 }

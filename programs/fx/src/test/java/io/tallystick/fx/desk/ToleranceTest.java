@@ -153,9 +153,9 @@ class ToleranceTest extends DeskCase {
     desk.capture(List.of(OURS, THEIRS));
     Trade ours = Samples.trade("A/2 buys EUR 2000 from B for USD 2200");
     Trade theirs = Samples.trade("B/2 sells EUR 2000 to A for USD 2201");
-    desk.apply(List.of(new TradeMessage(Action.AMEND, "A", "2", "1", ours, false, "")));
+    desk.apply(List.of(TradeMessage.of(Action.AMEND, "2", "1", ours)));
     TradeView last =
-        desk.apply(List.of(new TradeMessage(Action.AMEND, "B", "2", "1", theirs, false, "")))
+        desk.apply(List.of(TradeMessage.of(Action.AMEND, "2", "1", theirs)))
             .get(0)
             .view();
     assertThat(last.match()).contains(ours.id());

@@ -1,5 +1,8 @@
 package io.tallystick.fx.desk;
 
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.fx.funding.Payment;
+import quickfix.field.ExecID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
@@ -12,7 +15,6 @@ import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.trade.Delivery;
-import io.tallystick.fx.trade.Execution;
 import io.tallystick.fx.trade.Legs;
 import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
@@ -108,14 +110,10 @@ class VenueReportsTest extends DeskCase {
 
   private static TradeMessage with(String counterparty, TradeMessage message) {
     Trade trade = message.trade();
-    return new TradeMessage(
-        message.action(),
-        message.bank(),
+    return TradeMessage.of(message.action(),
         message.reference(),
         message.replaces(),
-        new Trade(trade.id(), counterparty, trade.side(), trade.terms(), trade.references()),
-        false,
-        "");
+        new Trade(trade.id(), counterparty, trade.side(), trade.terms(), trade.references()));
   }
 
   private static TradeMessage priced(long dollars, TradeMessage message) {
@@ -179,6 +177,27 @@ class VenueReportsTest extends DeskCase {
     desk = open(ledger, folder.resolve("desk"));
     send(reports);
     assertThat(openTrades(desk)).isEqualTo(open);
+
+    Ledger shared = InMemoryLedger.unsigned(Code::isOurs);
+    List<Desk> stale = messages(reports).stream().map(any -> open(shared, folder.resolve("none"))).toList();
+    for (int at = 0; at < stale.size(); at++) {
+      send(stale.get(at), messages(reports).subList(at, at + 1));
+    }
+    assertThat(openTrades(open(shared, folder.resolve("none")))).as("on a desk each").isEqualTo(open);
+  }
+
+  @Test
+  void theAllocationsOfASettledBlockAreRefusedAlsoAfterARestart() {
+    desk = open(ledger, folder.resolve("desk"));
+    send("X new 1 300 17=e");
+    desk.apply(List.of(Samples.message("B new 1 300")));
+    desk.payIn(new Payment("A", "USD", 330, "in", false, "test"));
+    desk.payIn(new Payment("B", "EUR", 300, "in", false, "test"));
+    desk.openDay(Samples.VALUE_DATE);
+    assertThat(desk.settle().settled()).hasSize(1);
+    desk.save();
+    desk = open(ledger, folder.resolve("desk"));
+    assertThat(send("X new 2 100 17=e+a")).isEqualTo("repeat_ambiguous");
   }
 
   private Desk open(Ledger on, Path snapshot) {
@@ -340,7 +359,7 @@ class VenueReportsTest extends DeskCase {
     send("X new 1 100");
     Delivery named =
         new Delivery(
-            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO), Set.of("EBS", "X", "Y"));
+            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO), Set.of("EBS", "X", "Y"), Optional.empty(), false);
     assertThat(send(desk, List.of(message("Y new 1 100").delivered(named)))).isEqualTo("1");
   }
 
@@ -399,20 +418,15 @@ class VenueReportsTest extends DeskCase {
   @Test
   void usedUpIdsOfAnExecutionAndOfAReferenceArePassedOver() {
     desk = open(ledger, folder.resolve("desk"));
-    TradeMessage report = message("X new 1 100 17=e");
+    // Part of stored ids, so it is spelt out.
     String digest =
-        Execution.of(
-                open(InMemoryLedger.unsigned(Code::isOurs), folder.resolve("other"))
-                    .apply(List.of(report))
-                    .get(0)
-                    .view()
-                    .trade())
-            .digest();
+        KeyedIds.hex(new Ids().digest("A\nB\nBUY\nEUR\nUSD\n100\n110\n2026-11-10\n2026-11-12\ne"));
     for (Id id : List.of(new Ids().execution(digest, 0), new Ids().trade(id("A/2")))) {
       ledger.submit(List.of(Posting.of(id, Code.TURN, Ops.none("no-account", Accounts.TURNED))));
     }
     Desk stale = open(ledger, folder.resolve("none"));
     assertThat(send("X new 1 100 17=e; X new 2 100 17=e 97=Y")).isEqualTo("1");
+    assertThat(ledger.find(new Ids().of("execution/" + digest + "/0/1"))).isPresent();
     assertThat(send(stale, messages("X new 3 100 17=e"))).isEqualTo("repeat_ambiguous");
   }
 

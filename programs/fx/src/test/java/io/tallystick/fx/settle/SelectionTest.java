@@ -30,7 +30,7 @@ class SelectionTest {
   private static final class Day {
     final Random random;
     final int setMax;
-    final TradeBook book = new TradeBook(null);
+    final TradeBook book = new TradeBook();
     final Positions positions;
     int plans;
 

@@ -64,10 +64,10 @@ class CaptureTest {
           """)
   void capture(String changes, String result, String said) {
     if (result.equals("ALLEGED")) {
-      assertThat(Trades.book().capture(Trades.trade(changes), Trades.NOON).state())
+      assertThat(Trades.capture(Trades.book(), Trades.trade(changes), Trades.NOON).state())
           .isEqualTo(TradeState.ALLEGED);
     } else {
-      assertThatThrownBy(() -> Trades.book().capture(Trades.trade(changes), Trades.NOON))
+      assertThatThrownBy(() -> Trades.capture(Trades.book(), Trades.trade(changes), Trades.NOON))
           .hasMessageContaining(said)
           .isInstanceOfSatisfying(
               TallystickException.class, e -> assertThat(e.code()).isEqualTo(result));
@@ -77,10 +77,10 @@ class CaptureTest {
   @Test
   void capturedAgainItGetsTheSameAnswerEvenAfterTheCutOff() {
     TradeBook book = Trades.book();
-    TradeView first = book.capture(Trades.trade(""), Trades.NOON);
+    TradeView first = Trades.capture(book, Trades.trade(""), Trades.NOON);
     Instant late = Instant.parse("2026-12-01T00:00:00Z");
-    assertThat(book.capture(Trades.trade("rate=1.1"), late)).isEqualTo(first);
-    assertThatThrownBy(() -> book.capture(Trades.trade("uti=U"), Trades.NOON))
+    assertThat(Trades.capture(book, Trades.trade("rate=1.1"), late)).isEqualTo(first);
+    assertThatThrownBy(() -> Trades.capture(book, Trades.trade("uti=U"), Trades.NOON))
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo("trade_id_conflict"));
   }

@@ -37,9 +37,9 @@ class MatchingTest {
           """)
   void amongSeveral(String ours, String first, String second, String expected) {
     TradeBook book = Trades.book();
-    book.capture(Trades.mirrored("trade_id=1," + first), Trades.NOON);
-    book.capture(Trades.mirrored("trade_id=2," + second), Trades.NOON);
-    TradeView view = book.capture(Trades.trade(ours), Trades.NOON);
+    Trades.capture(book, Trades.mirrored("trade_id=1," + first), Trades.NOON);
+    Trades.capture(book, Trades.mirrored("trade_id=2," + second), Trades.NOON);
+    TradeView view = Trades.capture(book, Trades.trade(ours), Trades.NOON);
     if (expected.equals("none")) {
       assertThat(view.match()).isEmpty();
       assertThat(view.ambiguous()).isEmpty();
@@ -68,9 +68,9 @@ class MatchingTest {
           """)
   void nearMissNamesTheField(String change, String field, String ours, String theirs) {
     TradeBook book = Trades.book();
-    book.capture(Trades.trade(""), Trades.NOON);
+    Trades.capture(book, Trades.trade(""), Trades.NOON);
     Trade other = Trades.mirrored(change);
-    assertThat(book.capture(other, Trades.NOON).match()).isEmpty();
+    assertThat(Trades.capture(book, other, Trades.NOON).match()).isEmpty();
     assertThat(book.allegedTo("A")).containsExactly(other);
     assertThat(book.nearMisses("A"))
         .containsExactly(
@@ -80,8 +80,8 @@ class MatchingTest {
   @Test
   void oneUtiIsANearMissWhateverDiffers() {
     TradeBook book = Trades.book();
-    book.capture(Trades.trade("uti=U"), Trades.NOON);
-    book.capture(
+    Trades.capture(book, Trades.trade("uti=U"), Trades.NOON);
+    Trades.capture(book, 
         Trades.mirrored("uti=U, base_amount=500000.00, quote_amount=550000.00"), Trades.NOON);
     assertThat(book.nearMisses("A").get(0).differences())
         .extracting(Difference::field)
@@ -110,8 +110,8 @@ class MatchingTest {
             "side=buy, base=USD, quote=EUR, base_amount=1100000.00, quote_amount=1000000.00,"
                 + " rate=0.9090909091, "
                 + (changes == null ? "" : changes));
-    book.capture(ours, Trades.NOON);
-    book.capture(theirs, Trades.NOON);
+    Trades.capture(book, ours, Trades.NOON);
+    Trades.capture(book, theirs, Trades.NOON);
     if (differences == null) {
       assertThat(book.get(OURS).match()).contains(theirs.id());
       assertThat(book.end(theirs.id(), TradeState.CANCELLED).state())
@@ -131,9 +131,9 @@ class MatchingTest {
   @Test
   void whenOneOfTwoCandidatesIsCancelledTheOtherMatches() {
     TradeBook book = Trades.book();
-    book.capture(Trades.mirrored("trade_id=1, broker_ref=S"), Trades.NOON);
-    book.capture(Trades.mirrored("trade_id=2, broker_ref=T"), Trades.NOON);
-    book.capture(Trades.trade("broker_ref=R"), Trades.NOON);
+    Trades.capture(book, Trades.mirrored("trade_id=1, broker_ref=S"), Trades.NOON);
+    Trades.capture(book, Trades.mirrored("trade_id=2, broker_ref=T"), Trades.NOON);
+    Trades.capture(book, Trades.trade("broker_ref=R"), Trades.NOON);
     book.end(theirs("1"), TradeState.CANCELLED);
     assertThat(book.get(OURS).match()).contains(theirs("2"));
   }
@@ -141,8 +141,8 @@ class MatchingTest {
   @Test
   void theFirstEndStaysAndHoldsForBothSides() {
     TradeBook book = Trades.book();
-    book.capture(Trades.trade(""), Trades.NOON);
-    book.capture(Trades.mirrored(""), Trades.NOON);
+    Trades.capture(book, Trades.trade(""), Trades.NOON);
+    Trades.capture(book, Trades.mirrored(""), Trades.NOON);
     book.end(OURS, TradeState.SETTLED);
     assertThat(book.end(theirs("1"), TradeState.CANCELLED).state()).isEqualTo(TradeState.SETTLED);
   }
@@ -150,7 +150,7 @@ class MatchingTest {
   @Test
   void whatIsNotMatchedByHalfPastSixIsLate() {
     TradeBook book = Trades.book();
-    book.capture(Trades.trade(""), Trades.NOON);
+    Trades.capture(book, Trades.trade(""), Trades.NOON);
     assertThat(book.late(Trades.CUT_OFFS, Instant.parse("2026-11-12T05:30:00Z"))).isEmpty();
     assertThat(book.late(Trades.CUT_OFFS, Instant.parse("2026-11-12T05:30:01Z")))
         .extracting(Trade::id)
@@ -178,8 +178,8 @@ class MatchingTest {
   @Test
   void tradesThatDifferAreNotMatchedByHandEither() {
     TradeBook book = Trades.book();
-    book.capture(Trades.trade(""), Trades.NOON);
-    book.capture(Trades.mirrored("value_date=2026-11-13"), Trades.NOON);
+    Trades.capture(book, Trades.trade(""), Trades.NOON);
+    Trades.capture(book, Trades.mirrored("value_date=2026-11-13"), Trades.NOON);
     assertThatThrownBy(() -> book.match(OURS, theirs("1"), Tolerance.NONE))
         .hasMessage("value_date: ours 2026-11-12, theirs 2026-11-13")
         .isInstanceOfSatisfying(
@@ -198,7 +198,7 @@ class MatchingTest {
           "trade_id=%d, value_date=2026-11-1%d, uti=%s"
               .formatted(i, 2 + random.nextInt(2), random.nextInt(3) == 0 ? "U" : "");
       Trade trade = random.nextBoolean() ? Trades.trade(changes) : Trades.mirrored(changes);
-      book.capture(trade, Trades.NOON);
+      Trades.capture(book, trade, Trades.NOON);
       Optional<Trade> match = naiveMatch(trade, open);
       match.ifPresentOrElse(
           other -> {

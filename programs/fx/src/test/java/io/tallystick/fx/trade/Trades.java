@@ -41,7 +41,16 @@ final class Trades {
   private Trades() {}
 
   static TradeBook book() {
-    return new TradeBook(new CaptureChecks(SCALES, VALUE_DATES, CUT_OFFS));
+    return new TradeBook();
+  }
+
+  /** Checks a trade that is new, and adds it. */
+  static TradeView capture(TradeBook book, Trade trade, Instant moment) {
+    if (!book.isKnown(trade)) {
+      new CaptureChecks(SCALES, VALUE_DATES, CUT_OFFS).check(trade, moment);
+      book.add(trade);
+    }
+    return book.get(trade.id());
   }
 
   /**

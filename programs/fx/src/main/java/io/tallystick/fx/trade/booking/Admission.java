@@ -1,8 +1,9 @@
 package io.tallystick.fx.trade.booking;
 
+import io.tallystick.fx.trade.TradeRoom;
+import io.tallystick.fx.history.History;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.history.Turns;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.position.AmountBound;
 import io.tallystick.fx.position.Positions;
@@ -16,7 +17,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Validates new trades: members, currencies, amounts, dates and cut-offs. */
+/** Validates new trades: members, currencies, amounts, dates, cut-offs and their number. */
 public final class Admission {
   /** Code of a currency that {@code currencies.csv} does not list. */
   public static final String CURRENCY_UNKNOWN = "currency_unknown";
@@ -29,17 +30,21 @@ public final class Admission {
 
   private final DeskTables tables;
   private final CaptureChecks checks;
-  private final Turns turns;
+  private final History history;
+  private final int placesMax;
 
   /**
-   * The rules of a desk.
-   *
-   * @param turns the source of closed value dates
+   * @param placesMax the limit on open trades: see {@link TradeRoom}
    */
-  public Admission(DeskTables tables, CaptureChecks checks, Turns turns) {
+  public Admission(DeskTables tables, CaptureChecks checks, History history, int placesMax) {
     this.tables = tables;
     this.checks = checks;
-    this.turns = turns;
+    this.history = history;
+    this.placesMax = placesMax;
+  }
+
+  TradeRoom room() {
+    return history.book().room(placesMax, history.turns().closed(), tolerance());
   }
 
   void check(Trade trade, Instant moment) {
@@ -53,7 +58,7 @@ public final class Admission {
     AmountBound.check(trade.terms().baseAmount(), "base_amount");
     AmountBound.check(trade.terms().quoteAmount(), "quote_amount");
     checks.check(trade, moment);
-    if (turns.closed().contains(trade.terms().valueDate())) {
+    if (history.turns().closed().contains(trade.terms().valueDate())) {
       throw closed(trade.terms().valueDate());
     }
     checkNote(trade);
@@ -65,7 +70,7 @@ public final class Admission {
 
   boolean canStillMatch(Trade trade, Instant moment) {
     return !checks.isTooLateToMatch(trade.terms(), moment)
-        && !turns.closed().contains(trade.terms().valueDate());
+        && !history.turns().closed().contains(trade.terms().valueDate());
   }
 
   /** The refusal of a closed value date. */

@@ -1,5 +1,7 @@
 package io.tallystick.fx.trade.booking;
 
+import java.util.Set;
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
@@ -12,6 +14,18 @@ import io.tallystick.fx.trade.TradeView;
  * @param isRepeat whether it had been applied before
  */
 public record Capture(TradeId id, TradeView view, TallystickException refusal, boolean isRepeat) {
+  /** Kinds of errors that concern the message. Others concern the connection to the ledger. */
+  private static final Set<ErrorKind> REFUSALS =
+      Set.of(ErrorKind.INVALID, ErrorKind.NOT_FOUND, ErrorKind.CONFLICT, ErrorKind.UNPROCESSABLE);
+
+  /** Returns an error that concerns the message, and throws any other. */
+  static TallystickException asRefusal(TallystickException error) {
+    if (!REFUSALS.contains(error.kind())) {
+      throw error;
+    }
+    return error;
+  }
+
   static Capture refused(TradeId id, TallystickException refusal) {
     return new Capture(id, null, refusal, false);
   }

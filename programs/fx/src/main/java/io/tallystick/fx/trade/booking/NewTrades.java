@@ -1,165 +1,193 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
+import java.time.Instant;
+import io.tallystick.fx.trade.UnbookedTrades;
+import io.tallystick.fx.trade.Delivery;
+import io.tallystick.fx.trade.TradeRoom;
+import io.tallystick.fx.trade.CaptureRules;
+import io.tallystick.fx.history.PastTrades;
+import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
+import io.tallystick.fx.trade.CaptureRules.Alias;
+import io.tallystick.fx.trade.CaptureRules.Decision;
+import io.tallystick.fx.trade.CaptureRules.Fresh;
+import io.tallystick.fx.trade.CaptureRules.Repeat;
 import io.tallystick.fx.history.History;
-import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Refusals;
-import io.tallystick.fx.ledger.TradeRows;
-import io.tallystick.fx.trade.ExecutionClaim;
 import io.tallystick.fx.trade.Trade;
-import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeVersions;
-import io.tallystick.fx.trade.TradeView;
-import io.tallystick.fx.trade.booking.ChainBodies.Answer;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * Records new trades on the ledger. A UTI belongs to one trade or swap of each bank. Once that
- * trade has ended without settling, the UTI's attempt number rises and another trade can claim it;
- * so can the second leg of a swap. The ledger decides, also between two desks.
+ * Decides and books the new trades of files and of FIX reports, each once.
+ *
+ * <p>A message is first decided from memory alone. If that misses another desk's trade, or one of a
+ * past value date, the ledger refuses the chain, since one of its ids is taken. The message is then
+ * decided again with the ledger's records.
  */
 final class NewTrades {
-  private final Ledger ledger;
   private final History history;
-  private final ChainBodies bodies;
-  private final TradeRows rows;
+  private final PastTrades past;
   private final TradeVersions versions;
+  private final Admission admission;
+  private final UtiClaims utis;
+  private final Chains chains;
 
-  NewTrades(
-      Ledger ledger, History history, ChainBodies bodies, TradeRows rows, TradeVersions versions) {
-    this.versions = versions;
-    this.ledger = ledger;
+  /** A message on its way to a result. */
+  private static final class Pending {
+    final TradeMessage message;
+    Decision decision;
+
+    /** Begins at 0, so that the trade meets every earlier claim of its UTI. */
+    int utiAttempt;
+
+    /** The ledger's refusal of {@link #decision}. It is final if deciding again changes nothing. */
+    Optional<TallystickException> refusal = Optional.empty();
+
+    Optional<Capture> result = Optional.empty();
+
+    Pending(TradeMessage message) {
+      this.message = message;
+    }
+
+    void take(TradeVersions versions) {
+      boolean isRepeat = !(decision instanceof Fresh);
+      result = Optional.of(Capture.taken(versions.get(decision.reported()), isRepeat));
+    }
+
+    void refuse(TallystickException reason) {
+      result = Optional.of(Capture.refused(message.id(), reason));
+    }
+  }
+
+  NewTrades(History history, PastTrades past, Admission admission, UtiClaims utis, Chains chains) {
     this.history = history;
-    this.bodies = bodies;
-    this.rows = rows;
+    this.past = past;
+    this.versions = past.versions();
+    this.admission = admission;
+    this.utis = utis;
+    this.chains = chains;
+  }
+
+  /** Returns one result per message. */
+  List<Capture> capture(List<TradeMessage> messages, Instant moment) {
+    List<Trade> trades = messages.stream().map(TradeMessage::trade).toList();
+    // The ledger would take a copy that shares no id with its original, and is never asked about a
+    // trade beyond the limit. Another desk may have captured either before.
+    if (messages.stream().anyMatch(message -> message.delivery().filter(Delivery::isSuspect).isPresent())
+        || !trades.stream().allMatch(admission.room()::tryTake)) {
+      history.catchUp();
+    }
+    TradeVersions inMemory = past.versionsInMemory(past.find(trades));
+    List<Pending> all = messages.stream().map(Pending::new).toList();
+    for (List<Pending> left = all; !left.isEmpty(); ) {
+      book(decideRound(left, inMemory, moment));
+      left = left.stream().filter(one -> one.result.isEmpty()).toList();
+    }
+    return all.stream().map(one -> one.result.orElseThrow()).toList();
   }
 
   /**
-   * Records trades. Returns the refusals of those whose id, UTI or execution belongs to another
-   * trade.
-   *
-   * @param executions the claims of each trade
+   * Returns the messages that can be booked together. One that depends on them waits for the next
+   * round; so do the reports after it, whose decisions depend on their order.
    */
-  Map<TradeId, TallystickException> store(
-      Collection<Trade> trades, Function<Trade, List<ExecutionClaim>> executions) {
-    // Each trade begins at 0, so that it meets every earlier claim of its UTI.
-    Map<TradeId, Integer> utiAttempts = new HashMap<>();
-    Map<TradeId, TallystickException> refusals = new LinkedHashMap<>();
-    List<Trade> left = List.copyOf(trades);
-    while (!left.isEmpty()) {
-      List<Answer> answers =
-          bodies.submit(
-              left.stream()
-                  .map(
-                      trade ->
-                          rows.captured(
-                              trade,
-                              utiAttempts.getOrDefault(trade.id(), 0),
-                              executions.apply(trade)))
-                  .toList());
-      if (!answers.stream().allMatch(answer -> answer.result().isCreated())) {
-        // Another desk was first: read its transfers.
-        history.catchUp();
+  private List<Pending> decideRound(List<Pending> left, TradeVersions inMemory, Instant moment) {
+    TradeRoom room = admission.room();
+    UnbookedTrades fresh = new UnbookedTrades();
+    List<Pending> round = new ArrayList<>();
+    for (Pending pending : left) {
+      boolean waits = fresh.mayBeRepeatedBy(pending.message);
+      if (!waits) {
+        decide(pending, inMemory, moment);
       }
-      List<Trade> again = new ArrayList<>();
-      for (int at = 0; at < left.size(); at++) {
-        Trade trade = left.get(at);
-        if (!answers.get(at).result().isSettled()) {
-          refusal(trade, answers.get(at))
-              .ifPresentOrElse(
-                  refusal -> refusals.put(trade.id(), refusal), () -> again.add(trade));
-          if (answers.get(at).row().code() == Code.UTI) {
-            utiAttempts.merge(trade.id(), 1, Integer::sum);
-          }
+      if (!waits && pending.result.isEmpty() && pending.decision instanceof Fresh one) {
+        if (fresh.isIndependent(pending.message, one) && room.tryTake(one.trade())) {
+          fresh.add(one);
+        } else if (fresh.isEmpty()) {
+          pending.refuse(room.refusal(one.trade()));
+        } else {
+          waits = true;
         }
       }
-      left = again;
-    }
-    return refusals;
-  }
-
-  /** Why a trade was refused; empty if it can be retried with other ids. */
-  private Optional<TallystickException> refusal(Trade trade, Answer answer) {
-    RowResult result = answer.result();
-    boolean isUti = answer.row().code() == Code.UTI;
-    if (result.isTakenOtherwise()) {
-      return isUti
-          ? utiRefusal(trade, answer.row())
-          : Optional.of(TradeRefusals.idConflict(trade.id()));
-    }
-    if (result.isBurnt() && !isUti) {
-      rows.renew(answer.row());
-    }
-    return result.is(TransferResult.ID_ALREADY_FAILED)
-        ? Optional.empty()
-        : Optional.of(Refusals.error("trade " + trade.id(), result));
-  }
-
-  /** The refusal of a UTI whose trade has settled or is open; empty if this trade may have it. */
-  private Optional<TallystickException> utiRefusal(Trade trade, Posting uti) {
-    TradeId holder = TradeId.parse(ledger.find(uti.id()).orElseThrow().note());
-    if (holder.equals(trade.id())) {
-      return Optional.of(TradeRefusals.idConflict(holder));
-    }
-    return rival(trade, holder).map(live -> TradeRefusals.utiUsed(trade, live));
-  }
-
-  void requireOppositeLegs(Trade replaced, Trade replacement) {
-    history.book().requireOppositeLegs(replaced, replacement);
-  }
-
-  /**
-   * The claim of a UTI that a replacement adds to its trade; empty if an earlier replacement has
-   * claimed it. Fails with {@code uti_used} if it belongs to another trade.
-   */
-  Optional<Posting> claim(Trade replacement) {
-    for (int attempt = 0; ; attempt++) {
-      Posting claim = rows.claim(replacement, attempt);
-      Optional<Settled> taken = ledger.find(claim.id());
-      if (taken.isEmpty() && !ledger.isRefused(claim.id())) {
-        return Optional.of(claim);
+      if (waits && pending.message.delivery().isPresent()) {
+        break;
       }
-      Optional<TradeId> holder =
-          taken.flatMap(one -> rival(replacement, TradeId.parse(one.note())));
-      if (holder.equals(replacement.replaces())) {
-        return Optional.empty();
-      }
-      if (holder.isPresent()) {
-        throw TradeRefusals.utiUsed(replacement, holder.get());
+      if (!waits && pending.result.isEmpty()) {
+        round.add(pending);
       }
     }
+    return round;
   }
 
-  /**
-   * The version that has a claimant's UTI now; empty if it ended without settling, or is the other
-   * leg of the trade's swap.
-   */
-  private Optional<TradeId> rival(Trade trade, TradeId claimant) {
+  /** The refusal of a report is checked against the ledger, which may have its original. */
+  private void decide(Pending pending, TradeVersions inMemory, Instant moment) {
+    boolean isFirst = pending.refusal.isEmpty();
+    Optional<TallystickException> refusal = tryDecide(pending, isFirst ? inMemory : versions, moment);
+    if (refusal.isPresent() && isFirst && pending.message.delivery().isPresent()) {
+      refusal = tryDecide(pending, versions, moment);
+    }
+    refusal.ifPresent(pending::refuse);
+  }
+
+  /** Returns the refusal of the message, if there is one. */
+  private Optional<TallystickException> tryDecide(Pending pending, TradeVersions known, Instant moment) {
     try {
-      TradeView current = versions.current(claimant);
-      return current.state().endedUnsettled() || trade.isSwapWith(current.trade())
-          ? Optional.empty()
-          : Optional.of(current.id());
-    } catch (TallystickException e) {
-      if (e.kind() != ErrorKind.NOT_FOUND && !e.code().equals(TradeVersions.OUTDATED)) {
-        throw e;
+      Decision decision = new CaptureRules(known).decide(pending.message);
+      if (pending.refusal.isPresent() && decision.equals(pending.decision)) {
+        return pending.refusal;
       }
-      // Not known to have ended.
-      return Optional.of(claimant);
+      pending.decision = decision;
+      pending.refusal = Optional.empty();
+      if (decision instanceof Fresh fresh) {
+        pending.message.requireNoObjection();
+        admission.check(fresh.trade(), moment);
+        history.book().requireFreeUti(fresh.trade());
+      } else if (decision instanceof Repeat) {
+        pending.take(known);
+      }
+      return Optional.empty();
+    } catch (TallystickException e) {
+      return Optional.of(Capture.asRefusal(e));
     }
+  }
+
+  private void book(List<Pending> round) {
+    List<Answer> answers = chains.submit(round.stream().map(this::chain).toList());
+    for (int at = 0; at < round.size(); at++) {
+      Pending pending = round.get(at);
+      Answer answer = answers.get(at);
+      if (answer.result().isSettled()) {
+        pending.take(versions);
+      } else {
+        pending.refusal = refusal(pending.decision, answer);
+        pending.utiAttempt += answer.isOfUti() && pending.refusal.isEmpty() ? 1 : 0;
+      }
+    }
+  }
+
+  private List<Posting> chain(Pending pending) {
+    return pending.decision instanceof Fresh fresh
+        ? chains.rows().captured(fresh.trade(), pending.utiAttempt, fresh.claims())
+        : List.of(chains.rows().referenced(((Alias) pending.decision).reference()));
+  }
+
+  /** Why a chain was refused; empty if it can be retried with other ids. */
+  private Optional<TallystickException> refusal(Decision decision, Answer answer) {
+    if (answer.wasBurnt()) {
+      return Optional.empty();
+    }
+    if (!(decision instanceof Fresh fresh)) {
+      return Optional.of(Refusals.error("reference of a trade", answer.result()));
+    }
+    Trade trade = fresh.trade();
+    if (!answer.result().isTakenOtherwise()) {
+      return Optional.of(Refusals.error("trade " + trade.id(), answer.result()));
+    }
+    return answer.isOfUti() ? utis.refusal(trade, answer.row()) : Optional.of(TradeRefusals.idConflict(trade.id()));
   }
 }

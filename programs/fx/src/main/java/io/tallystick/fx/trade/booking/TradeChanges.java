@@ -1,11 +1,11 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.fx.trade.TradeRoom;
+import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Refusals;
-import io.tallystick.fx.ledger.TradeRows;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeRules;
@@ -16,9 +16,7 @@ import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.fx.trade.booking.ChainBodies.Answer;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,31 +26,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Records amendments, cancellations and duplicates. Each is one chain, which fails if another desk
- * has changed the trade since it was decided; it is then decided again. Changes to different trades
- * share a request to the ledger.
+ * Decides and books amendments, cancellations and duplicates. Each is one chain, which fails if
+ * another desk has changed the trade since it was decided; it is then decided again. Changes to
+ * different trades share a request to the ledger.
  */
 final class TradeChanges {
   private static final int TRIES_MAX = 100;
 
-  /** Kinds of errors that concern the message. Others concern the connection to the ledger. */
-  static final Set<ErrorKind> REFUSALS =
-      Set.of(ErrorKind.INVALID, ErrorKind.NOT_FOUND, ErrorKind.CONFLICT, ErrorKind.UNPROCESSABLE);
-
+  private final TradeBook book;
   private final TradeVersions versions;
-  private final ChangeRules rules;
   private final Admission admission;
-  private final NewTrades newTrades;
-  private final TradeRows rows;
-  private final ChainBodies bodies;
+  private final UtiClaims utis;
+  private final Chains chains;
   private final Runnable catchUp;
 
-  /**
-   * @param chain empty for a repeat and for a refusal
-   * @param change null for a refusal
-   */
-  private record Plan(
-      TradeMessage message, Change change, List<Posting> chain, TallystickException refusal) {
+  private sealed interface Plan {}
+
+  /** A repeat or a refusal, of which nothing is booked. */
+  private record Done(Capture result) implements Plan {}
+
+  private record Booking(TradeMessage message, Change change, List<Posting> chain) implements Plan {
     /** The ids on which the decision depends. */
     List<TradeId> ids() {
       return Stream.concat(
@@ -65,18 +58,12 @@ final class TradeChanges {
    * @param catchUp reads other desks' transfers and records pending matches
    */
   TradeChanges(
-      TradeVersions versions,
-      Admission admission,
-      NewTrades newTrades,
-      TradeRows rows,
-      ChainBodies bodies,
-      Runnable catchUp) {
+      TradeBook book, TradeVersions versions, Admission admission, UtiClaims utis, Chains chains, Runnable catchUp) {
+    this.book = book;
     this.versions = versions;
-    this.rules = new ChangeRules(versions);
     this.admission = admission;
-    this.newTrades = newTrades;
-    this.rows = rows;
-    this.bodies = bodies;
+    this.utis = utis;
+    this.chains = chains;
     this.catchUp = catchUp;
   }
 
@@ -84,114 +71,97 @@ final class TradeChanges {
   List<Capture> apply(List<TradeMessage> messages, Instant moment) {
     catchUp.run();
     List<Capture> results = new ArrayList<>(messages.size());
-    List<Plan> independent = new ArrayList<>();
-    Set<TradeId> touched = new HashSet<>();
-    for (TradeMessage message : messages) {
-      Plan plan = plan(message, moment);
-      if (!independent.isEmpty()
-          && (plan.chain.isEmpty() || !Collections.disjoint(touched, plan.ids()))) {
-        results.addAll(submit(independent, moment));
-        independent.clear();
-        touched.clear();
-        plan = plan(message, moment);
+    while (results.size() < messages.size()) {
+      List<Booking> independent = new ArrayList<>();
+      Set<TradeId> touched = new HashSet<>();
+      for (TradeMessage message : messages.subList(results.size(), messages.size())) {
+        Plan plan = plan(message, moment);
+        if (plan instanceof Booking booking && Collections.disjoint(touched, booking.ids())) {
+          independent.add(booking);
+          touched.addAll(booking.ids());
+        } else if (plan instanceof Done done && independent.isEmpty()) {
+          results.add(done.result);
+        } else {
+          break;
+        }
       }
-      if (plan.chain.isEmpty()) {
-        results.add(unrecorded(plan));
-      } else {
-        independent.add(plan);
-        touched.addAll(plan.ids());
+      if (!independent.isEmpty()) {
+        results.addAll(book(independent, moment, 1));
       }
-    }
-    if (!independent.isEmpty()) {
-      results.addAll(submit(independent, moment));
     }
     return results;
   }
 
   private Plan plan(TradeMessage message, Instant moment) {
     try {
-      Change change = rules.decide(message);
-      if (message.action() == Action.AMEND && !change.isRepeat()) {
+      Change change = new ChangeRules(versions).decide(message);
+      if (change.isRepeat()) {
+        return new Done(Capture.taken(versions.get(change.reported()), true));
+      }
+      if (message.action() == Action.AMEND) {
         message.requireNoObjection();
       }
-      List<Posting> claims = new ArrayList<>();
-      Trade replacement = change.replacement();
-      if (replacement != null) {
-        admission.check(replacement, moment);
-        newTrades.requireOppositeLegs(change.standing().trade(), replacement);
-        if (!replacement.references().uti().equals(change.standing().trade().references().uti())) {
-          newTrades.claim(replacement).ifPresent(claims::add);
-        }
-        versions
-            .claimsOf(replacement)
-            .forEach(one -> claims.add(rows.claimExecution(replacement, one)));
-      }
-      return new Plan(
-          message, change, change.isRepeat() ? List.of() : rows.changed(change, claims), null);
+      List<Posting> claims = change.replacement().map(one -> admit(one, change, moment)).orElse(List.of());
+      return new Booking(message, change, chains.rows().changed(change, claims));
     } catch (TallystickException e) {
-      if (!REFUSALS.contains(e.kind())) {
-        throw e;
-      }
-      return new Plan(message, null, List.of(), message.objection().orElse(e));
+      return new Done(Capture.refused(message.id(), message.objection().orElse(Capture.asRefusal(e))));
     }
   }
 
-  private Capture unrecorded(Plan plan) {
-    return plan.refusal == null
-        ? Capture.taken(versions.get(plan.change.reported()), true)
-        : Capture.refused(plan.message.id(), plan.refusal);
+  /** Checks a replacement like a new trade, and returns its claims. */
+  private List<Posting> admit(Trade replacement, Change change, Instant moment) {
+    Trade replaced = change.standing().trade();
+    admission.check(replacement, moment);
+    book.requireOppositeLegs(replaced, replacement);
+    TradeRoom room = admission.room();
+    if (change.ending().filter(Change.Ending::areMatched).isEmpty() && !room.tryTake(replacement)) {
+      throw room.refusal(replacement);
+    }
+    List<Posting> claims = new ArrayList<>();
+    if (!replacement.references().uti().equals(replaced.references().uti())) {
+      utis.claim(replacement).ifPresent(claims::add);
+    }
+    versions.claimsOf(replacement).forEach(one -> claims.add(chains.rows().claimExecution(replacement, one)));
+    return claims;
   }
 
-  private List<Capture> submit(List<Plan> plans, Instant moment) {
-    List<Answer> answers = bodies.submit(plans.stream().map(Plan::chain).toList());
+  private List<Capture> book(List<Booking> bookings, Instant moment, int tries) {
+    List<Answer> answers = chains.submit(bookings.stream().map(Booking::chain).toList());
     catchUp.run();
     List<Capture> results = new ArrayList<>();
-    for (int at = 0; at < plans.size(); at++) {
-      results.add(finish(plans.get(at), answers.get(at), moment));
+    for (int at = 0; at < bookings.size(); at++) {
+      Booking booking = bookings.get(at);
+      Answer answer = answers.get(at);
+      results.add(answer.result().isCreated() ? booked(booking) : retry(booking.message, answer, moment, tries));
     }
     return results;
   }
 
-  private Capture finish(Plan first, Answer firstAnswer, Instant moment) {
-    TradeMessage message = first.message;
-    Plan plan = first;
-    Answer answer = firstAnswer;
-    for (int tries = 1; !answer.result().isCreated(); tries++) {
-      RowResult result = answer.result();
-      if (result.isBurnt() && answer.row().code() != Code.UTI) {
-        rows.renew(answer.row());
-      }
-      if (!result.isSettled()
-          && !result.isTakenOtherwise()
-          && !result.is(TransferResult.ID_ALREADY_FAILED)) {
-        return Capture.refused(message.id(), Refusals.error("change of a trade", result));
-      }
-      if (tries == TRIES_MAX) {
-        return Capture.refused(message.id(), TradeDesk.changed(message.id()));
-      }
-      plan = plan(message, moment);
-      if (plan.chain.isEmpty()) {
-        return unrecorded(plan);
-      }
-      answer = bodies.submit(List.of(plan.chain)).get(0);
-      catchUp.run();
+  private Capture retry(TradeMessage message, Answer answer, Instant moment, int tries) {
+    RowResult result = answer.result();
+    if (!result.isSettled() && !result.isTakenOtherwise() && !answer.wasBurnt()) {
+      return Capture.refused(message.id(), Refusals.error("change of a trade", result));
     }
-    return recorded(plan);
+    if (tries == TRIES_MAX) {
+      return Capture.refused(message.id(), TradeRefusals.changed(message.id()));
+    }
+    Plan plan = plan(message, moment);
+    return plan instanceof Booking again ? book(List.of(again), moment, tries + 1).get(0) : ((Done) plan).result;
   }
 
   /**
    * A first request takes no id of the trade's end, so another desk may have settled it meanwhile.
    */
-  private Capture recorded(Plan plan) {
-    Change change = plan.change;
+  private Capture booked(Booking booking) {
+    Change change = booking.change;
     TradeView standing = versions.get(change.standing().id());
-    Action action = plan.message.action();
+    Action action = booking.message.action();
     boolean isRequest =
         action == Action.CANCEL
             || (action == Action.AMEND && !change.reported().equals(standing.id()));
     if (isRequest
         && (standing.state() == TradeState.SETTLED || standing.state() == TradeState.FAILED)) {
-      return Capture.refused(plan.message.id(), TradeRefusals.ended(standing));
+      return Capture.refused(booking.message.id(), TradeRefusals.ended(standing));
     }
     return Capture.taken(versions.get(change.reported()), false);
   }

@@ -1,14 +1,11 @@
 package io.tallystick.fx.trade.booking;
 
+import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.PastTrades;
-import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TradeRows;
-import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
@@ -17,14 +14,11 @@ import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.fx.trade.booking.ChainBodies.Answer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,32 +28,14 @@ import java.util.Optional;
  * to the book.
  */
 public final class TradeDesk {
-  /** Code of a trade that another desk changed at the same time. */
-  public static final String TRADE_CHANGED = "trade_changed";
-
   private final History history;
   private final TradeBook book;
-  private final Admission admission;
-  private final ChainBodies bodies;
-  private final TradeRows rows = new TradeRows(new Ids());
-  private final NewTrades newTrades;
   private final PastTrades past;
+  private final Admission admission;
+  private final Chains chains;
+  private final TradeRows rows;
+  private final NewTrades newTrades;
   private final TradeChanges changes;
-  private final ReportedTrades reported;
-
-  /** Consecutive messages of one kind are recorded together. */
-  private enum Kind {
-    NEW_ROW,
-    NEW_REPORT,
-    CHANGE;
-
-    static Kind of(TradeMessage message) {
-      if (message.action() != Action.NEW) {
-        return CHANGE;
-      }
-      return message.delivery().isPresent() ? NEW_REPORT : NEW_ROW;
-    }
-  }
 
   /**
    * @param past trades no longer in the book
@@ -68,13 +44,13 @@ public final class TradeDesk {
   public TradeDesk(Ledger ledger, History history, PastTrades past, Admission admission) {
     this.history = history;
     this.book = history.book();
-    this.admission = admission;
-    this.bodies = new ChainBodies(history);
     this.past = past;
-    this.newTrades = new NewTrades(ledger, history, bodies, rows, past.versions());
-    this.reported = new ReportedTrades(history, past, admission, newTrades, rows, bodies);
-    this.changes =
-        new TradeChanges(past.versions(), admission, newTrades, rows, bodies, this::catchUp);
+    this.admission = admission;
+    this.chains = new Chains(history);
+    this.rows = chains.rows();
+    UtiClaims utis = new UtiClaims(ledger, rows, past.versions());
+    this.newTrades = new NewTrades(history, past, admission, utis, chains);
+    this.changes = new TradeChanges(book, past.versions(), admission, utis, chains, this::catchUp);
   }
 
   /** Reads other desks' transfers, and records what follows from them. */
@@ -108,20 +84,12 @@ public final class TradeDesk {
     }
     List<Capture> results = new ArrayList<>(messages.size());
     while (results.size() < messages.size()) {
-      int from = results.size();
-      Kind kind = Kind.of(messages.get(from));
-      List<TradeMessage> run =
-          messages.subList(from, messages.size()).stream()
-              .takeWhile(message -> Kind.of(message) == kind)
-              .toList();
-      results.addAll(
-          switch (kind) {
-            case NEW_ROW -> captureRows(run, moment);
-            case NEW_REPORT -> captureReports(run, moment);
-            case CHANGE -> changes.apply(run, moment);
-          });
+      List<TradeMessage> left = messages.subList(results.size(), messages.size());
+      boolean isNew = left.get(0).isNew();
+      List<TradeMessage> run = left.stream().takeWhile(message -> message.isNew() == isNew).toList();
+      results.addAll(isNew ? newTrades.capture(run, moment) : changes.apply(run, moment));
+      matchWithinTolerance(moment);
     }
-    matchWithinTolerance(moment);
     results.replaceAll(
         result ->
             result.isTaken() && book.state(result.id()).isPresent()
@@ -130,67 +98,9 @@ public final class TradeDesk {
     return results;
   }
 
-  private List<Capture> captureReports(List<TradeMessage> reports, Instant moment) {
-    List<Capture> captures = reported.capture(reports, moment);
-    recordMatches();
-    return captures;
-  }
-
   /** Captures and matches trades in order. Returns one result per trade. */
   public List<Capture> capture(List<Trade> trades, Instant moment) {
-    return captureRows(trades.stream().map(TradeMessage::of).toList(), moment);
-  }
-
-  private List<Capture> captureRows(List<TradeMessage> messages, Instant moment) {
-    List<Trade> trades = messages.stream().map(TradeMessage::trade).toList();
-    Map<TradeId, TradeView> before = past.find(trades);
-    Map<TradeId, Trade> fresh = new LinkedHashMap<>();
-    List<TallystickException> refusals = new ArrayList<>(trades.size());
-    for (TradeMessage message : messages) {
-      TradeView known = before.get(message.trade().id());
-      refusals.add(
-          known == null ? refusal(message, fresh, moment) : conflict(message.trade(), known));
-    }
-    Map<TradeId, TallystickException> late = newTrades.store(fresh.values(), trade -> List.of());
-    // Another desk may have captured the same trade from a FIX report, with another note.
-    late.keySet().removeIf(id -> book.find(id).filter(fresh.get(id)::isRestatedBy).isPresent());
-    matchWithinTolerance(moment);
-    List<Capture> captures = new ArrayList<>(trades.size());
-    for (int at = 0; at < trades.size(); at++) {
-      TradeId id = trades.get(at).id();
-      TallystickException refusal = refusals.get(at) == null ? late.get(id) : refusals.get(at);
-      TradeView known = before.get(id);
-      captures.add(
-          refusal != null
-              ? Capture.refused(id, refusal)
-              : Capture.taken(known != null ? known : book.get(id), !fresh.containsKey(id)));
-    }
-    return captures;
-  }
-
-  private static TallystickException conflict(Trade trade, TradeView known) {
-    return known.trade().isRestatedBy(trade) ? null : TradeRefusals.idConflict(trade.id());
-  }
-
-  /** Validates a trade and adds it to {@code fresh} if it is new; returns the refusal, or null. */
-  private TallystickException refusal(
-      TradeMessage message, Map<TradeId, Trade> fresh, Instant moment) {
-    Trade trade = message.trade();
-    try {
-      Trade before = fresh.get(trade.id());
-      if (before != null && !before.isRestatedBy(trade)) {
-        return TradeRefusals.idConflict(trade.id());
-      }
-      if (before == null && !book.isKnown(trade)) {
-        message.requireNoObjection();
-        admission.check(trade, moment);
-        book.requireFreeUti(trade);
-        fresh.put(trade.id(), trade);
-      }
-      return null;
-    } catch (TallystickException refused) {
-      return refused;
-    }
+    return apply(trades.stream().map(TradeMessage::of).toList(), moment);
   }
 
   /**
@@ -217,22 +127,14 @@ public final class TradeDesk {
    *
    * @return whether ids had been burnt, so that the rows have to be submitted again under new ones
    */
-  private boolean submit(List<List<Posting>> chains) {
-    List<Answer> answers = bodies.submit(chains);
-    if (!answers.stream().allMatch(answer -> answer.result().isCreated())) {
-      history.catchUp();
-    }
-    boolean isRenewed = false;
+  private boolean submit(List<List<Posting>> matchesOrEnds) {
+    List<Answer> answers = chains.submit(matchesOrEnds);
     for (Answer answer : answers) {
-      if (answer.result().isBurnt()) {
-        rows.renew(answer.row());
-        isRenewed = true;
-        if (!answer.result().is(TransferResult.ID_ALREADY_FAILED)) {
-          throw Refusals.error("match or end of a trade", answer.result());
-        }
+      if (answer.result().isBurnt() && !answer.wasBurnt()) {
+        throw Refusals.error("match or end of a trade", answer.result());
       }
     }
-    return isRenewed;
+    return answers.stream().anyMatch(Answer::wasBurnt);
   }
 
   /** Matches two trades manually. */
@@ -241,7 +143,7 @@ public final class TradeDesk {
     recordMatches();
     TradeView view = book.get(ours);
     if (!view.match().equals(Optional.of(theirs))) {
-      throw changed(ours);
+      throw TradeRefusals.changed(ours);
     }
     return view;
   }
@@ -293,12 +195,4 @@ public final class TradeDesk {
         .orElseGet(() -> rows.endedAlone(id, end));
   }
 
-  static TallystickException changed(TradeId id) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        TRADE_CHANGED,
-        "trade_id",
-        id.toString(),
-        "another desk changed it at the same time: check it, then retry");
   }
-}

@@ -1,6 +1,16 @@
 /**
- * Captures, matches and ends trades on the ledger, in large requests of transfers that move no
- * money. Uses {@code fx.history}, {@code fx.trade}, {@code fx.load} and {@code fx.ledger}.
+ * Decides and books banks' messages. The way of a trade:
+ *
+ * <ol>
+ *   <li><b>Parse.</b> {@code load.TradeFile}, {@code swift.Mt300File} or {@code fix.ReportReader}
+ *       makes a {@code TradeMessage}.
+ *   <li><b>Decide.</b> {@code CaptureRules} tells a new trade from a copy, and {@code ChangeRules}
+ *       finds what a change does. {@code Admission} checks what is new.
+ *   <li><b>Book.</b> {@code NewTrades} and {@code TradeChanges} submit chains of transfers that move
+ *       no money. {@code TradeDesk} then records the matches that the book has found.
+ *   <li><b>Report.</b> A {@code Capture} becomes a row of {@code file.CapturedFile}, or an
+ *       acknowledgement of {@code fix.ReportAcks}.
+ * </ol>
  *
  * <p>Invariant: a trade has one capture, one match and one end: the first that the ledger accepted.
  */

@@ -1,26 +1,28 @@
 package io.tallystick.fx.trade;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.trade.Execution.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the FIX report of a new trade is one, or a copy of a trade that the desk has.
+ * Decides whether the message of a new trade is one, or a copy of a trade that the desk has.
  * Pure.
  *
  * <p>References, ExecIDs and TradeIDs hold within a venue. Reports of two venues are the same trade
  * only if one of them is flagged as resent, whichever arrives first.
  */
-public final class ReportRules {
+public final class CaptureRules {
   private final TradeVersions versions;
 
-  public ReportRules(TradeVersions versions) {
+  public CaptureRules(TradeVersions versions) {
     this.versions = versions;
   }
 
-  /** What a report comes to. */
+  /** What a message comes to. */
   public sealed interface Decision {
     /** The trade that the sender's result shows. */
     TradeId reported();
@@ -45,9 +47,29 @@ public final class ReportRules {
   /** A copy of which nothing has to be recorded. */
   public record Repeat(TradeId reported) implements Decision {}
 
-  /** Fails with {@code trade_id_conflict} or {@code repeat_ambiguous}. */
+  /** Fails with {@code trade_id_conflict}, {@code repeat_ambiguous} or the message's objection. */
   public Decision decide(TradeMessage message) {
-    Delivery delivery = message.delivery().orElseThrow();
+    if (message.delivery().isEmpty()) {
+      return decideRow(message.trade());
+    }
+    try {
+      return decideReport(message, message.delivery().get());
+    } catch (TallystickException refusal) {
+      // A field that was misread is the likely cause of a conflict.
+      throw refusal.kind() == ErrorKind.CONFLICT ? message.objection().orElse(refusal) : refusal;
+    }
+  }
+
+  /** In a file, only its id makes a trade a copy. */
+  private Decision decideRow(Trade stated) {
+    Optional<TradeView> known = versions.find(stated.id());
+    if (known.isPresent() && !known.get().trade().isRestatedBy(stated)) {
+      throw TradeRefusals.idConflict(stated.id());
+    }
+    return known.isPresent() ? new Repeat(stated.id()) : new Fresh(stated, List.of());
+  }
+
+  private Decision decideReport(TradeMessage message, Delivery delivery) {
     ReferenceUses uses = ReferenceUses.of(versions, message, message.reference());
     Trade stated =
         message.trade().stored(message.reference(), delivery.report().numbered(uses.free()));
@@ -79,7 +101,7 @@ public final class ReportRules {
   private Optional<Trade> byDealId(Trade stated, Delivery delivery) {
     Optional<Trade> original =
         original(
-            Execution.ofDeal(stated),
+            Kind.DEAL_ID,
             stated,
             delivery,
             one -> !one.venueIds().isOtherAllocation(stated.venueIds()));
@@ -108,7 +130,7 @@ public final class ReportRules {
    * Equal allocations may share an ExecID without naming their accounts, so a copy needs a flag.
    */
   private Optional<Trade> byExecId(Trade stated, Delivery delivery) {
-    Optional<Trade> original = original(Execution.of(stated), stated, delivery, one -> true);
+    Optional<Trade> original = original(Kind.EXEC_ID, stated, delivery, one -> true);
     if (original.isEmpty()) {
       return original;
     }
@@ -133,17 +155,19 @@ public final class ReportRules {
    * The venue's own trade of an execution, or else another venue's if one of the two is flagged.
    */
   private Optional<Trade> original(
-      Execution execution, Trade stated, Delivery delivery, Predicate<Trade> isCandidate) {
+      Kind kind, Trade stated, Delivery delivery, Predicate<Trade> isCandidate) {
     List<Trade> same =
-        execution.isKnown()
-            ? versions.of(execution).stream().filter(isCandidate).toList()
-            : List.of();
+        sharing(kind, stated).stream().filter(isCandidate).toList();
     return Stream.concat(
             same.stream().filter(one -> delivery.isVenueOf(one.origin().report())),
             same.stream()
                 .filter(
                     one -> (stated.isResent() || one.isResent()) && !isContradicted(stated, one)))
         .findFirst();
+  }
+
+  private List<Trade> sharing(Kind id, Trade stated) {
+    return id.includes(stated) ? versions.of(id.of(stated)) : List.of();
   }
 
   private static boolean isContradicted(Trade stated, Trade known) {
@@ -157,7 +181,7 @@ public final class ReportRules {
   }
 
   private void requireNoDoubt(Trade stated, Delivery delivery) {
-    Execution like = delivery.isSuspect() ? Execution.any(stated) : Execution.anyResent(stated);
+    Execution like = (delivery.isSuspect() ? Kind.TERMS : Kind.RESENT_TERMS).of(stated);
     for (Trade known : versions.of(like)) {
       Optional<CopyDoubt> doubt = CopyDoubt.between(stated, delivery, known);
       if (doubt.isPresent()) {
@@ -167,12 +191,14 @@ public final class ReportRules {
     }
   }
 
-  /** Trades of one deal may differ in their amounts, but none may contain or correct another. */
+  /**
+   * Trades of one deal may differ in their amounts, but none may contain or correct another that is
+   * open or has settled.
+   */
   private void requireNoOverlap(Trade stated, Delivery delivery) {
-    Execution deal = Execution.partsOf(stated);
-    for (Trade known : deal.isKnown() ? versions.of(deal) : List.<Trade>of()) {
+    for (Trade known : sharing(Kind.PARTS, stated)) {
       if (!delivery.isVenueOf(known.origin().report())
-          || versions.get(known.id()).state().isEnd()
+          || versions.get(known.id()).state().endedUnsettled()
           || MatchKey.areEqual(stated, known)) {
         continue;
       }
@@ -191,19 +217,6 @@ public final class ReportRules {
             "has the same ids and amount at another rate: correct it with 487=2, or give another trade its own ExecID");
       }
     }
-  }
-
-  /**
-   * Whether the decision on a report depends on a trade with which it shares no id on the ledger.
-   */
-  public static boolean dependsOn(TradeMessage message, Trade unrecorded) {
-    Delivery delivery = message.delivery().orElseThrow();
-    return MatchKey.areEqual(message.trade(), unrecorded)
-        && CopyDoubt.between(
-                message.trade().stored(message.reference(), delivery.report()),
-                delivery,
-                unrecorded)
-            .isPresent();
   }
 
   /** The trade of an earlier message with the same reference, unless the report contradicts it. */

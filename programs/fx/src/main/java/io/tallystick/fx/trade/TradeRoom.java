@@ -1,0 +1,62 @@
+package io.tallystick.fx.trade;
+
+import java.util.Set;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import io.tallystick.base.ErrorKind;
+import java.util.HashSet;
+import io.tallystick.base.TallystickException;
+
+/**
+ * Applies the limit on open trades to those of one request. A bank may add a trade while it has
+ * fewer {@link Places} than are still free, so no bank can take more than half of them.
+ */
+public final class TradeRoom {
+  /** Fits {@code fx serve --fix} into 256 MiB; docs/guides/sizing.md has the calculation. */
+  private static final int PLACES_OF_STEP = 125_000;
+
+  /** 5 % less than 256 MiB, since some collectors report a heap without one of its spaces. */
+  private static final long STEP_BYTES = 243L << 20;
+
+  private final int placesMax;
+  private final Map<String, Integer> taken;
+  private final Function<Trade, List<CapturedTrade>> candidates;
+
+  /** Unmatched trades whose kept place is given away. */
+  private final Set<CapturedTrade> promised = new HashSet<>();
+
+  private int free;
+
+  TradeRoom(int placesMax, Map<String, Integer> taken, Function<Trade, List<CapturedTrade>> candidates) {
+    this.placesMax = placesMax;
+    this.taken = taken;
+    this.candidates = candidates;
+    this.free = placesMax - taken.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /** The limit of a process with this heap. */
+  public static int placesMax(long heapBytes) {
+    return (int) Math.min(Integer.MAX_VALUE, Math.max(1, heapBytes / STEP_BYTES) * PLACES_OF_STEP);
+  }
+
+  /** Takes two of the bank's places, or the one kept for a match. Returns false if it has neither. */
+  public boolean tryTake(Trade trade) {
+    if (taken.getOrDefault(trade.party(), 0) < free) {
+      taken.merge(trade.party(), 2, Integer::sum);
+      free -= 2;
+      return true;
+    }
+    List<CapturedTrade> open = candidates.apply(trade).stream().filter(one -> !promised.contains(one)).toList();
+    return MatchChoice.among(trade, open).map(promised::add).orElse(false);
+  }
+
+  /** Of a trade for which {@link #tryTake} has failed. It tells nothing of other banks' trades. */
+  public TallystickException refusal(Trade trade) {
+    return TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "open_trades_limit",
+        "%s has used its share of the desk's limit of %d open trades: send this trade again after a value date has closed, or ask the operator to raise the desk's heap"
+            .formatted(trade.party(), placesMax));
+  }
+}

@@ -1,0 +1,65 @@
+package io.tallystick.fx.trade.booking;
+
+import io.tallystick.fx.ledger.Code;
+import java.util.List;
+import io.tallystick.client.RowResult;
+import java.util.ArrayList;
+import io.tallystick.fx.history.History;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.protocol.TransferResult;
+import io.tallystick.fx.ledger.TradeRows;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.client.ChainResult;
+
+/** Submits independent chains of {@link TradeRows} in as few requests as possible. */
+final class Chains {
+  private final History history;
+  private final TradeRows rows = new TradeRows(new Ids());
+
+  Chains(History history) {
+    this.history = history;
+  }
+
+  /**
+   * Result of a chain.
+   *
+   * @param row the decisive row: of a refused chain the one that broke it
+   */
+  record Answer(Posting row, RowResult result) {
+    /** Whether an earlier refusal had burnt the id, so that the chain can be retried at once. */
+    boolean wasBurnt() {
+      return result.is(TransferResult.ID_ALREADY_FAILED);
+    }
+
+    boolean isOfUti() {
+      return row.code() == Code.UTI;
+    }
+  }
+
+  /** Makes rows whose ids are not known to be burnt. */
+  TradeRows rows() {
+    return rows;
+  }
+
+  /** Returns one answer for each chain. If another desk was first, its transfers are read. */
+  List<Answer> submit(List<List<Posting>> chains) {
+    List<Answer> answers = new ArrayList<>(chains.size());
+    for (Body body : Body.of(chains)) {
+      List<RowResult> results = history.submit(body.rows());
+      for (int from = 0; from < results.size(); ) {
+        List<Posting> chain = chains.get(answers.size());
+        ChainResult decisive = ChainResult.of(results.subList(from, from + chain.size()));
+        answers.add(new Answer(chain.get(decisive.row()), decisive.result()));
+        if (decisive.result().isBurnt()) {
+          rows.renew(chain.get(decisive.row()));
+        }
+        from += chain.size();
+      }
+    }
+    if (!answers.stream().allMatch(answer -> answer.result.isCreated())) {
+      history.catchUp();
+    }
+    return answers;
+  }
+}
