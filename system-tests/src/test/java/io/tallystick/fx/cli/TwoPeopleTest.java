@@ -66,7 +66,7 @@ class TwoPeopleTest {
     try (LedgerClient client = desk.client(desk.anna)) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
       HistorySource snapshot = new HistorySource(folder.resolve("snapshot"), SharedTail.none(), 0);
-      
+
       History all = new History(ledger, snapshot);
       assertThat(all.taken()).as("the desk's steps and tables").isGreaterThan(5);
       assertThat(all.save()).isTrue();

@@ -1,6 +1,5 @@
 package io.tallystick.fx.desk;
 
-import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.calendar.FormerDates;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.day.DayClose;
@@ -38,6 +37,7 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Admission;
@@ -89,7 +89,8 @@ public final class Desk {
     Steps steps = new Steps(history, rules.versions());
     int placesMax = TradeRoom.placesMax(Runtime.getRuntime().maxMemory());
     this.trades =
-        new TradeDesk(ledger, history, past, new Admission(rules.tables(), checks, history, placesMax));
+        new TradeDesk(
+            ledger, history, past, new Admission(rules.tables(), checks, history, placesMax));
     this.balances = new PositionReader(ledger, rules.tables(), rules.scales(), clock);
     DefaultContext context =
         new DefaultContext(

@@ -34,7 +34,7 @@ final class BankPort implements AutoCloseable {
   private static final int QUEUE_LOW = 100;
 
   /** Unwritten messages at which a bank that does not read is disconnected. */
-  private static final int UNWRITTEN_MAX = 2 * BoundedResends.RESENT_MAX;
+  private static final int UNWRITTEN_MAX = 2 * SessionStore.RESENT_MAX;
 
   private final ThreadedSocketAcceptor acceptor;
 
@@ -58,7 +58,7 @@ final class BankPort implements AutoCloseable {
               + damaged
               + ": the bank should log on with 141=Y and send its unacknowledged reports again");
     }
-    Backlog backlog = new Backlog();
+
     SessionSettings settings = settings(config, own, dictionary);
     try {
       SSLContext tls = SSLContext.getInstance("TLS");
@@ -66,15 +66,14 @@ final class BankPort implements AutoCloseable {
           own.keys().toArray(KeyManager[]::new),
           new TrustManager[] {new PinnedCertificate(config.certificate(), clock)},
           null);
-      Connections connections = new Connections(config, own.compId(), tls, backlog, events);
+      Connections connections = new Connections(config, own.compId(), tls, events);
       BankPort port =
           new BankPort(
               ThreadedSocketAcceptor.newBuilder()
-                  .withApplication(
-                      new BankApplication(config, desk, backlog, connections, clock, events))
+                  .withApplication(new BankApplication(config, desk, connections, clock, events))
                   .withSettings(settings)
                   .withMessageStoreFactory(
-                      id -> new BoundedResends(new FileStoreFactory(settings).create(id)))
+                      id -> new SessionStore(new FileStoreFactory(settings).create(id)))
                   .withLogFactory(id -> new SessionLog(config, events))
                   .withMessageFactory(new quickfix.fix44.MessageFactory())
                   .withQueueWatermarks(QUEUE_LOW, QUEUE_HIGH)

@@ -15,7 +15,6 @@ import quickfix.FixVersions;
 import quickfix.MessageUtils;
 import quickfix.Session;
 import quickfix.field.MsgSeqNum;
-import quickfix.field.MsgType;
 import quickfix.field.SenderCompID;
 import quickfix.field.TargetCompID;
 import quickfix.field.TestMessageIndicator;
@@ -43,7 +42,7 @@ final class Connections extends IoFilterAdapter {
   private final FixSession config;
   private final String deskCompId;
   private final SSLContext tls;
-  private final Backlog backlog;
+
   private final FixEvents events;
   private volatile WriteFuture lastWrite;
 
@@ -53,12 +52,11 @@ final class Connections extends IoFilterAdapter {
     final Unprocessed messages = new Unprocessed();
   }
 
-  Connections(
-      FixSession config, String deskCompId, SSLContext tls, Backlog backlog, FixEvents events) {
+  Connections(FixSession config, String deskCompId, SSLContext tls, FixEvents events) {
     this.config = config;
     this.deskCompId = deskCompId;
     this.tls = tls;
-    this.backlog = backlog;
+
     this.events = events;
   }
 
@@ -131,20 +129,12 @@ final class Connections extends IoFilterAdapter {
               + " to TargetCompID "
               + deskCompId);
     }
-    backlog.clear();
     return isOwn;
   }
 
   private boolean isWithinLimit(IoSession connection, Session session, String text) {
-    String type = MessageUtils.getStringField(text, MsgType.FIELD);
-    int sequence = sequence(text);
-    if (MsgType.LOGON.equals(type)) {
-      backlog.clear();
-    } else if (MsgType.TRADE_CAPTURE_REPORT.equals(type)) {
-      backlog.add(sequence, text);
-    }
     int expected = session.getExpectedTargetNum();
-    if (!traffic(connection).messages.add(sequence, text, expected)) {
+    if (!traffic(connection).messages.add(sequence(text), text, expected)) {
       close(
           connection, "message " + expected + " is missing, and too many later ones have arrived");
       return false;

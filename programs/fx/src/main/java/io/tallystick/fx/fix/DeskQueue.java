@@ -4,66 +4,74 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.ledger.TableVersions;
-import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.Failures;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import quickfix.SessionID;
 
 /**
- * Hands the work of all sessions to one thread, which owns a desk. Reports that are waiting are
- * captured together. A session blocks until its work is done, so the queue holds at most one job of
- * each.
+ * Hands the work of all sessions to one thread, which owns a desk. The reports that are waiting are
+ * captured and answered together, in one turn. Each session limits its own.
  */
-final class DeskQueue implements SharedDesk, AutoCloseable {
-  /**
-   * An idle desk reads other desks' transfers this often, so that the next report does not have to.
-   */
-  private static final Duration IDLE = Duration.ofMillis(200);
-
-  private final Function<DeskRules, Desk> open;
+final class DeskQueue implements AutoCloseable {
+  private final Function<DeskRules, Desk> desks;
   private final BlockingQueue<Job> jobs = new LinkedBlockingQueue<>();
   private volatile DeskRules rules;
   private volatile boolean isClosed;
-  private TableVersions openedWith;
-  private Desk desk;
 
-  /** Messages to apply, or with none, criteria of trades to list. */
-  private record Job(
-      List<TradeMessage> messages,
-      Predicate<TradeView> criteria,
-      CompletableFuture<List<Capture>> captures,
-      CompletableFuture<List<TradeView>> trades) {
-    Job(List<TradeMessage> messages, Predicate<TradeView> criteria) {
-      this(messages, criteria, new CompletableFuture<>(), new CompletableFuture<>());
-    }
-
+  interface Job {
     /** Has no effect on a job that is done. */
-    void fail(Throwable cause) {
-      captures.completeExceptionally(cause);
+    void fail(RuntimeException cause);
+  }
+
+  /** A report that its session has received. After a failure its outcome is unknown. */
+  interface Report extends Job {
+    SessionID session();
+
+    TradeMessage message();
+
+    /** False once it is answered, or an earlier report of its session has failed. */
+    boolean isAwaited();
+
+    /** Called once the ledger has the report, in the order of its session. */
+    void answer(Capture capture);
+  }
+
+  private record Query(Predicate<TradeView> criteria, CompletableFuture<List<TradeView>> trades)
+      implements Job {
+    @Override
+    public void fail(RuntimeException cause) {
       trades.completeExceptionally(cause);
     }
   }
 
-  DeskQueue(DeskRules rules, Function<DeskRules, Desk> open) {
+  /**
+   * @param desks supplies the desk that works by some rules, at each turn
+   */
+  DeskQueue(DeskRules rules, Function<DeskRules, Desk> desks) {
     this.rules = rules;
-    this.open = open;
+    this.desks = desks;
   }
 
-  @Override
-  public DeskRules rules() {
+  /** The tables in force. */
+  DeskRules rules() {
     return rules;
   }
 
@@ -71,79 +79,89 @@ final class DeskQueue implements SharedDesk, AutoCloseable {
     rules = inForce;
   }
 
-  @Override
-  public List<Capture> apply(List<TradeMessage> messages) {
-    return submit(messages).join();
+  /** Waits for the open trades and those of the latest closed value dates, in order of capture. */
+  List<TradeView> trades(Predicate<TradeView> criteria) {
+    Query query = new Query(criteria, new CompletableFuture<>());
+    add(query);
+    return query.trades.join();
   }
 
-  /** Queues messages for the next {@link #serve}. */
-  CompletableFuture<List<Capture>> submit(List<TradeMessage> messages) {
-    return add(new Job(messages, null)).captures;
-  }
-
-  @Override
-  public List<TradeView> trades(Predicate<TradeView> criteria) {
-    return add(new Job(List.of(), criteria)).trades.join();
-  }
-
-  private Job add(Job job) {
+  void add(Job job) {
     jobs.add(job);
     if (isClosed) {
       close();
     }
-    return job;
   }
 
   /**
-   * Does the jobs that are waiting, after waiting briefly for one. Called by one thread at a time.
+   * Takes a turn. Called by one thread at a time.
+   *
+   * @param idle how long it waits for a job. Without one, it reads other desks' transfers, so that
+   *     the next report does not have to
+   * @return the number of reports of new trades
    */
-  void serve() throws InterruptedException {
+  long serve(Duration idle) throws InterruptedException {
     List<Job> taken = new ArrayList<>();
-    Optional.ofNullable(jobs.poll(IDLE.toMillis(), TimeUnit.MILLISECONDS)).ifPresent(taken::add);
+    Optional.ofNullable(jobs.poll(idle.toMillis(), TimeUnit.MILLISECONDS)).ifPresent(taken::add);
     jobs.drainTo(taken);
     try {
-      DeskRules inForce = rules;
-      if (!inForce.versions().equals(openedWith)) {
-        desk = open.apply(inForce);
-        openedWith = inForce.versions();
-      }
-      // Sessions are independent, and consecutive messages of one kind share their requests to the
-      // ledger.
-      applyTogether(
-          taken.stream()
-              .filter(job -> !job.messages.isEmpty())
-              .sorted(Comparator.comparing(job -> job.messages.get(0).action() != Action.NEW))
-              .toList());
-      List<Job> queries = taken.stream().filter(job -> job.messages.isEmpty()).toList();
+      Desk desk = desks.apply(rules);
+      List<Report> reports = only(Report.class, taken);
+      capture(desk, byKind(reports));
+      List<Query> queries = only(Query.class, taken);
       if (taken.isEmpty() || !queries.isEmpty()) {
         desk.refresh();
       }
       queries.forEach(
-          job -> job.trades.complete(desk.book().trades().filter(job.criteria).toList()));
+          one -> one.trades.complete(desk.book().trades().filter(one.criteria).toList()));
+      return reports.stream().filter(report -> report.message().isNew()).count();
     } catch (RuntimeException | Error e) {
-      taken.forEach(job -> job.fail(e));
+      RuntimeException cause =
+          e instanceof RuntimeException usual ? usual : new CompletionException(e);
+      taken.forEach(job -> job.fail(cause));
       throw e;
     }
   }
 
-  private void applyTogether(List<Job> together) {
+  private static <T> List<T> only(Class<T> kind, List<Job> jobs) {
+    return jobs.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  /**
+   * Consecutive messages of one kind share their requests to the ledger. So all sessions' new
+   * trades come first, then their changes, and so on. Each session keeps its own order.
+   */
+  private static List<Report> byKind(List<Report> reports) {
+    Map<SessionID, Integer> runOf = new HashMap<>();
+    SortedMap<Integer, List<Report>> runs = new TreeMap<>();
+    for (Report report : reports) {
+      int run = runOf.getOrDefault(report.session(), 0);
+      // Runs with even numbers have the new trades.
+      run += report.message().isNew() == (run % 2 == 0) ? 0 : 1;
+      runOf.put(report.session(), run);
+      runs.computeIfAbsent(run, any -> new ArrayList<>()).add(report);
+    }
+    return runs.values().stream().flatMap(List::stream).toList();
+  }
+
+  private static void capture(Desk desk, List<Report> reports) {
+    List<Report> awaited = reports.stream().filter(Report::isAwaited).toList();
     try {
-      List<Capture> captures =
-          desk.apply(together.stream().flatMap(job -> job.messages.stream()).toList());
-      int from = 0;
-      for (Job job : together) {
-        job.captures.complete(captures.subList(from, from + job.messages.size()));
-        from += job.messages.size();
+      List<Capture> captures = desk.apply(awaited.stream().map(Report::message).toList());
+      for (int at = 0; at < awaited.size(); at++) {
+        awaited.get(at).answer(captures.get(at));
       }
     } catch (RuntimeException e) {
       if (Failures.isOutage(e)) {
         throw e;
       }
-      if (together.size() == 1) {
-        together.get(0).fail(e);
+      Map<SessionID, List<Report>> bySession =
+          awaited.stream().collect(Collectors.groupingBy(Report::session));
+      if (bySession.size() == 1) {
+        awaited.forEach(report -> report.fail(e));
       } else {
         // One bank's report must not fail those of others. What was applied is now a repeat.
-        together.forEach(job -> applyTogether(List.of(job)));
+        bySession.values().forEach(own -> capture(desk, own));
       }
     }
   }

@@ -20,7 +20,7 @@ import quickfix.Message;
  * QuickFIX/J's own parser stops at the first repeated tag that its dictionary has in no group.
  */
 final class FixFields {
-  private static final char SOH = '\u0001';
+  static final char SOH = '\u0001';
 
   /** FIX 4.4's lengths of data fields. The field that follows one may contain the delimiter. */
   private static final Set<Integer> DATA_LENGTHS =

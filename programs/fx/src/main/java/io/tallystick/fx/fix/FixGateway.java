@@ -9,10 +9,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -21,6 +23,14 @@ import java.util.function.Function;
  * sessions; another takes over when it ends.
  */
 public final class FixGateway implements Closeable {
+  /** An idle desk reads other desks' transfers this often. */
+  private static final Duration IDLE = Duration.ofMillis(200);
+
+  /** The pause after a turn grows by this for each further report that the turn had. */
+  private static final long PAUSE_OF_REPORT_MS = 2;
+
+  private static final long PAUSE_MS_MAX = 15;
+
   private final FixSettings settings;
   private final DeskQueue desk;
   private final InstantSource clock;
@@ -34,6 +44,11 @@ public final class FixGateway implements Closeable {
 
   private boolean isClosed;
 
+  /** Used by the thread that serves. */
+  private Optional<Opened> opened = Optional.empty();
+
+  private record Opened(Desk desk, DeskRules rules) {}
+
   /**
    * @param open opens a desk that no other thread uses
    */
@@ -45,11 +60,20 @@ public final class FixGateway implements Closeable {
       FixEvents events)
       throws IOException {
     this.settings = settings;
-    this.desk = new DeskQueue(rules, open);
+    this.desk = new DeskQueue(rules, inForce -> deskOf(inForce, open));
     this.clock = clock;
     this.events = events;
     this.lock = new FolderLock(Files.createDirectories(settings.folder()));
     this.retries = new Retries<>(clock);
+  }
+
+  private Desk deskOf(DeskRules rules, Function<DeskRules, Desk> open) {
+    if (opened.filter(one -> one.rules().versions().equals(rules.versions())).isEmpty()) {
+      // The heap may have no room for two books.
+      opened = Optional.empty();
+      opened = Optional.of(new Opened(open.apply(rules), rules));
+    }
+    return opened.get().desk();
   }
 
   /** Works by new tables. Sessions whose rows are unchanged stay connected. */
@@ -92,10 +116,18 @@ public final class FixGateway implements Closeable {
     }
   }
 
-  /** Captures the reports that are waiting, after waiting briefly for one. */
+  /**
+   * Captures the reports that are waiting, after waiting briefly for one.
+   *
+   * <p>A turn's requests cost desk and node far more than its reports. So a turn with several is
+   * followed by a pause in which the next ones gather, unless a session may be waiting for room.
+   */
   public void serve() {
     try {
-      desk.serve();
+      long reports = desk.serve(IDLE);
+      if (reports > 1 && reports < BankApplication.TRADES_AT_ONCE) {
+        Thread.sleep(Math.min(PAUSE_MS_MAX, PAUSE_OF_REPORT_MS * (reports - 1)));
+      }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }

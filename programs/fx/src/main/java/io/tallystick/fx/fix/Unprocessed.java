@@ -24,7 +24,10 @@ final class Unprocessed {
    * @param expected the number of the session's next message
    */
   boolean add(int sequence, String text, int expected) {
-    long own = text.length() + FIELD_BYTES * text.chars().filter(c -> c == '\u0001').count();
+    long own = text.length();
+    for (int at = text.indexOf(FixFields.SOH); at >= 0; at = text.indexOf(FixFields.SOH, at + 1)) {
+      own += FIELD_BYTES;
+    }
     long before = bySequence.getOrDefault(sequence, 0L);
     // The session may keep either of two messages with one number.
     bytes += bySequence.merge(sequence, own, Math::max) - before;

@@ -4,6 +4,7 @@
  * does not delay acknowledgements.
  *
  * <p>Invariants: a session reports only for the member of its row in {@code fix-sessions}. Its
- * sequence number passes a report only after the ledger has it, and a resent report is a repeat.
+ * stored sequence number passes a report only after the ledger has it, and a resent report is a
+ * repeat.
  */
 package io.tallystick.fx.fix;

@@ -41,8 +41,7 @@ public final class History {
     this.ledger = ledger;
     this.tail = source.tail();
     this.copies = new SnapshotCopies(ledger);
-    this.projection =
-        new Projection<>(ledger, new Definition(source, copies), source.snapshot());
+    this.projection = new Projection<>(ledger, new Definition(source, copies), source.snapshot());
     this.state = projection.catchUp();
   }
 

@@ -38,13 +38,12 @@ public final class PastTrades {
 
   private final Ledger ledger;
   private final History history;
-  
+
   private final Ids ids = new Ids();
 
   public PastTrades(Ledger ledger, History history) {
     this.ledger = ledger;
     this.history = history;
-    
   }
 
   /** A book with all trades of a value date: the desk's own, or one read from the ledger. */

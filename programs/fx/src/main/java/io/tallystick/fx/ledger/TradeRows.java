@@ -1,6 +1,5 @@
 package io.tallystick.fx.ledger;
 
-import java.util.function.IntFunction;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeState;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -114,7 +114,10 @@ public final class TradeRows {
    */
   public List<Posting> changed(Change change, List<Posting> claims) {
     Posting record =
-        change.replacement().map(this::capture).orElseGet(() -> referenced(change.reference().orElseThrow()));
+        change
+            .replacement()
+            .map(this::capture)
+            .orElseGet(() -> referenced(change.reference().orElseThrow()));
     List<Posting> rows = new ArrayList<>(List.of(record));
     claims.forEach(row -> rows.add(row.with(record.data())));
     TradeId trade = change.standing().id();
@@ -122,7 +125,10 @@ public final class TradeRows {
     if (change.request() > 0) {
       rows.add(request(trade, match.orElseThrow(), change.request()).with(record.data()));
     }
-    change.withdrawn().ifPresent(held -> rows.addAll(List.of(unmatched(held), cancelled(List.of(held), List.of()))));
+    change
+        .withdrawn()
+        .ifPresent(
+            held -> rows.addAll(List.of(unmatched(held), cancelled(List.of(held), List.of()))));
     if (change.ending().isPresent()) {
       List<TradeId> successors = change.ending().get().successors();
       if (match.isPresent()) {
@@ -145,8 +151,7 @@ public final class TradeRows {
         (one.bank().compareTo(other.bank()) < 0 ? one + " " + other : other + " " + one)
             + ' '
             + number;
-    return Posting.of(
-            unburnt(attempt -> ids.request(note, attempt)), Code.REQUEST, Accounts.none())
+    return Posting.of(unburnt(attempt -> ids.request(note, attempt)), Code.REQUEST, Accounts.none())
         .with(note);
   }
 
@@ -162,7 +167,8 @@ public final class TradeRows {
       note.add(side.toString());
       replaced.add(ChangeState.ended(side, successors).successor().map(TradeId::id).orElse(""));
     }
-    return end(sides.get(0), TradeState.CANCELLED, note + (successors.isEmpty() ? "" : " " + replaced));
+    return end(
+        sides.get(0), TradeState.CANCELLED, note + (successors.isEmpty() ? "" : " " + replaced));
   }
 
   /** The replacements in whose favour the trades in the note of an end were cancelled. */

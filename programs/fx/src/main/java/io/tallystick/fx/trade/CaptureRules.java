@@ -9,8 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the message of a new trade is one, or a copy of a trade that the desk has.
- * Pure.
+ * Decides whether the message of a new trade is one, or a copy of a trade that the desk has. Pure.
  *
  * <p>References, ExecIDs and TradeIDs hold within a venue. Reports of two venues are the same trade
  * only if one of them is flagged as resent, whichever arrives first.
@@ -156,8 +155,7 @@ public final class CaptureRules {
    */
   private Optional<Trade> original(
       Kind kind, Trade stated, Delivery delivery, Predicate<Trade> isCandidate) {
-    List<Trade> same =
-        sharing(kind, stated).stream().filter(isCandidate).toList();
+    List<Trade> same = sharing(kind, stated).stream().filter(isCandidate).toList();
     return Stream.concat(
             same.stream().filter(one -> delivery.isVenueOf(one.origin().report())),
             same.stream()

@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The effect of an amendment, a cancellation or a duplicate. It is recorded in one chain.
@@ -29,20 +29,28 @@ public record Change(
   public record Ending(List<TradeId> successors, boolean areMatched) {}
 
   static Change repeat(TradeView standing, TradeId reported) {
-    return new Change(standing, reported, Optional.empty(), Optional.empty(), false, Optional.empty());
+    return new Change(
+        standing, reported, Optional.empty(), Optional.empty(), false, Optional.empty());
   }
 
   static Change adding(TradeView standing, TradeReference reference) {
     return new Change(
-        standing, reference.trade(), Optional.empty(), Optional.of(reference), false, Optional.empty());
+        standing,
+        reference.trade(),
+        Optional.empty(),
+        Optional.of(reference),
+        false,
+        Optional.empty());
   }
 
   static Change requesting(TradeView standing, TradeReference reference, Optional<Ending> ending) {
-    return new Change(standing, standing.id(), Optional.empty(), Optional.of(reference), true, ending);
+    return new Change(
+        standing, standing.id(), Optional.empty(), Optional.of(reference), true, ending);
   }
 
   static Change replacing(TradeView standing, Trade replacement, Optional<Ending> ending) {
-    return new Change(standing, replacement.id(), Optional.of(replacement), Optional.empty(), true, ending);
+    return new Change(
+        standing, replacement.id(), Optional.of(replacement), Optional.empty(), true, ending);
   }
 
   public boolean isRepeat() {
@@ -56,7 +64,9 @@ public record Change(
 
   /** Its number among the requests on a matched pair; 0 if it is none. */
   public int request() {
-    return isRequest && standing.state() == TradeState.MATCHED ? standing.change().requests() + 1 : 0;
+    return isRequest && standing.state() == TradeState.MATCHED
+        ? standing.change().requests() + 1
+        : 0;
   }
 
   /** The replacement of the bank's earlier request. */

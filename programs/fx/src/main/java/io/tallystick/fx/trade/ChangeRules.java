@@ -160,7 +160,8 @@ public final class ChangeRules {
 
   private boolean isEqual(TradeMessage message, TradeReference before) {
     return message.action() == before.action()
-        && (message.action() == Action.CANCEL || MatchKey.areEqual(message.trade(), versions.get(before.trade()).trade()));
+        && (message.action() == Action.CANCEL
+            || MatchKey.areEqual(message.trade(), versions.get(before.trade()).trade()));
   }
 
   /** Part of stored ids: it must not change between releases. */
@@ -170,17 +171,17 @@ public final class ChangeRules {
     }
     Trade trade = message.trade();
     return Stream.of(
-                trade.counterparty(),
-                trade.paidCurrency(),
-                trade.paidAmount(),
-                trade.receivedCurrency(),
-                trade.receivedAmount(),
-                trade.terms().tradeDate(),
-                trade.terms().valueDate(),
-                trade.references().uti(),
-                trade.references().brokerReference())
-            .map(Object::toString)
-            .collect(Collectors.joining("\n"));
+            trade.counterparty(),
+            trade.paidCurrency(),
+            trade.paidAmount(),
+            trade.receivedCurrency(),
+            trade.receivedAmount(),
+            trade.terms().tradeDate(),
+            trade.terms().valueDate(),
+            trade.references().uti(),
+            trade.references().brokerReference())
+        .map(Object::toString)
+        .collect(Collectors.joining("\n"));
   }
 
   private Change repeat(TradeMessage message, TradeReference before, TradeView standing) {
@@ -190,7 +191,8 @@ public final class ChangeRules {
     Trade wanted = wanted(standing);
     boolean isCancelling = standing.change().kind() == ChangeState.Kind.CANCEL_REQUESTED;
     boolean isInForce =
-        message.action() == Action.CANCEL ? isCancelling
+        message.action() == Action.CANCEL
+            ? isCancelling
             : !isCancelling && MatchKey.areEqual(message.trade(), wanted);
     boolean isReused =
         !before.id().equals(message.id())
@@ -262,7 +264,8 @@ public final class ChangeRules {
   private Change amend(TradeMessage message, Stored stored, TradeView standing) {
     Trade stated = message.trade();
     Trade old = standing.trade();
-    if (message.route() == TradeMessage.Local.FOR_UNMATCHED && standing.state() != TradeState.ALLEGED) {
+    if (message.route() == TradeMessage.Local.FOR_UNMATCHED
+        && standing.state() != TradeState.ALLEGED) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "trade_not_alleged",
@@ -274,8 +277,9 @@ public final class ChangeRules {
         MatchKey.areEqual(stated, old)
             && (standing.state() != TradeState.ALLEGED || inherited.equals(old.references()));
     if (isUnchanged && !standing.state().endedUnsettled()) {
-      return Change.requesting(standing, reference(message, stored, standing.id()), Optional.empty());
-}
+      return Change.requesting(
+          standing, reference(message, stored, standing.id()), Optional.empty());
+    }
     requireOpen(standing);
     Trade wanted = wanted(standing);
     if (standing.change().isRequested() && MatchKey.areEqual(stated, wanted)) {
@@ -331,7 +335,8 @@ public final class ChangeRules {
             && (standing.trade().references().hasOtherUti(match.trade().references())
                 ? MatchKey.areMirrored(ours.orElseThrow(), theirs.orElseThrow())
                 : MatchKey.canMatch(ours.orElseThrow(), theirs.orElseThrow()));
-    List<TradeId> successors = Stream.concat(ours.stream(), theirs.stream()).map(Trade::id).toList();
+    List<TradeId> successors =
+        Stream.concat(ours.stream(), theirs.stream()).map(Trade::id).toList();
     return Optional.of(new Change.Ending(successors, areMatched));
   }
 

@@ -51,7 +51,7 @@ public record ChangeState(Kind kind, Optional<TradeId> replacement, int requests
   }
 
   ChangeState with(Kind other, Optional<TradeId> otherReplacement) {
- return new ChangeState(other, otherReplacement, requests);
+    return new ChangeState(other, otherReplacement, requests);
   }
 
   ChangeState withRequests(int number) {

@@ -13,10 +13,8 @@ import java.util.Set;
  * @param isOtherProduct whether a cancellation states a product that the desk does not capture
  */
 public record Delivery(
-    VenueReport report,
-    Set<String> venueNames,
-    Optional<CurrencyPair> pair,
-    boolean isOtherProduct) implements TradeMessage.Route {
+    VenueReport report, Set<String> venueNames, Optional<CurrencyPair> pair, boolean isOtherProduct)
+    implements TradeMessage.Route {
   /** Whether the report may be a copy of a trade with which it shares no id. */
   public boolean isSuspect() {
     return report.isResent() || hasOnlyDealId();

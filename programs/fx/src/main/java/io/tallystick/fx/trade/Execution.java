@@ -30,7 +30,9 @@ public record Execution(Kind kind, MatchKey terms, String id) {
         case EXEC_ID -> ids.execId();
         case DEAL_ID -> prefixed("deal\t", ids.dealId());
         case PARTS ->
-            prefixed("parts\t", ids.dealId().isEmpty() ? ids.execId().split(" ", 2)[0] : DEAL_ID.id(ids));
+            prefixed(
+                "parts\t",
+                ids.dealId().isEmpty() ? ids.execId().split(" ", 2)[0] : DEAL_ID.id(ids));
         case TERMS, RESENT_TERMS -> "";
       };
     }
@@ -40,12 +42,14 @@ public record Execution(Kind kind, MatchKey terms, String id) {
     }
 
     boolean includes(Trade trade) {
-      return this == TERMS || (this == RESENT_TERMS ? trade.isResent() : !id(trade.venueIds()).isEmpty());
+      return this == TERMS
+          || (this == RESENT_TERMS ? trade.isResent() : !id(trade.venueIds()).isEmpty());
     }
 
     Execution of(Trade trade) {
       MatchKey terms = MatchKey.of(trade);
-      return new Execution(this, this == PARTS ? terms.withoutAmounts() : terms, id(trade.venueIds()));
+      return new Execution(
+          this, this == PARTS ? terms.withoutAmounts() : terms, id(trade.venueIds()));
     }
   }
 

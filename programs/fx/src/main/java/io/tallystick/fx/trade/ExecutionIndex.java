@@ -1,12 +1,12 @@
 package io.tallystick.fx.trade;
 
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The trades of a {@link TradeBook} by execution. Each kind is indexed at its first query, since

@@ -31,9 +31,7 @@ final class MatchChoice {
   }
 
   private static List<CapturedTrade> having(
-      Trade ours,
-      List<CapturedTrade> theirs,
-      BiPredicate<References, References> relation) {
+      Trade ours, List<CapturedTrade> theirs, BiPredicate<References, References> relation) {
     return theirs.stream()
         .filter(one -> relation.test(ours.references(), one.trade.references()))
         .toList();

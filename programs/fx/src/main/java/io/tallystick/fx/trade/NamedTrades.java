@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.tallystick.fx.trade;
 
-import java.util.Set;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
-import java.time.LocalDate;
+import java.util.Set;
 
 /**
  * The places that banks take in a {@link TradeBook}. Each side of a trade takes one. While it is

@@ -108,7 +108,8 @@ public record Trade(
             theirs.side.mirrored(),
             theirs.terms,
             References.NONE);
-    return TradeMessage.of(Action.AMEND, amended, reference(), stated).via(TradeMessage.Local.FOR_UNMATCHED);
+    return TradeMessage.of(Action.AMEND, amended, reference(), stated)
+        .via(TradeMessage.Local.FOR_UNMATCHED);
   }
 
   /** Whether the two are the legs of a swap, which may share a UTI. Either may be the near leg. */

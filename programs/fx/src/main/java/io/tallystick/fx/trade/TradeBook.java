@@ -1,8 +1,8 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -38,7 +38,6 @@ public final class TradeBook {
   /** Code of a UTI that belongs to another trade of the bank. */
   public static final String UTI_USED = "uti_used";
 
-  
   private final Map<TradeId, CapturedTrade> entries = new LinkedHashMap<>();
 
   private final Places places = new Places();
@@ -304,7 +303,8 @@ public final class TradeBook {
    * @param closed value dates, whose trades take no places
    */
   public TradeRoom room(int placesMax, Set<LocalDate> closed, Tolerance tolerance) {
-    return new TradeRoom(placesMax, places.byBank(closed), trade -> waiting.matches(trade, tolerance));
+    return new TradeRoom(
+        placesMax, places.byBank(closed), trade -> waiting.matches(trade, tolerance));
   }
 
   public ExecutionIndex executions() {

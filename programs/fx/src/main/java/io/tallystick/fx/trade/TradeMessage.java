@@ -19,8 +19,8 @@ public record TradeMessage(
 
   /**
    * @param objection the refusal of a field that changes the meaning of the trade. It applies
-   *     unless the message repeats one that the desk has taken: an acknowledgement stays valid, even
-   *     if it was given by a release that ignored the field
+   *     unless the message repeats one that the desk has taken: an acknowledgement stays valid,
+   *     even if it was given by a release that ignored the field
    */
   record Stated(Trade trade, Optional<TallystickException> objection) implements Content {}
 
@@ -152,7 +152,9 @@ public record TradeMessage(
 
   /** Whether an earlier message came from the same venue. Files count as one venue. */
   boolean isFromVenueOf(TradeReference earlier) {
-    return delivery().map(how -> how.isVenueOf(earlier.report())).orElse(earlier.report().isEmpty());
+    return delivery()
+        .map(how -> how.isVenueOf(earlier.report()))
+        .orElse(earlier.report().isEmpty());
   }
 
   /** The id that follows from its reference. */

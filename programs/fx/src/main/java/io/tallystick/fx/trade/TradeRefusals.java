@@ -49,7 +49,10 @@ public final class TradeRefusals {
   /** A trade that another desk changed at the same time. */
   public static TallystickException changed(TradeId id) {
     return TallystickException.field(
-        ErrorKind.CONFLICT, "trade_changed", "trade_id", id.toString(),
+        ErrorKind.CONFLICT,
+        "trade_changed",
+        "trade_id",
+        id.toString(),
         "another desk changed it at the same time: check it, then retry");
   }
 
@@ -59,7 +62,7 @@ public final class TradeRefusals {
   }
 
   static TallystickException notFound(String field, String value, String rule) {
-    return TallystickException.field(ErrorKind.NOT_FOUND, TradeBook.TRADE_NOT_FOUND, field, value, rule);
+    return TallystickException.field(
+        ErrorKind.NOT_FOUND, TradeBook.TRADE_NOT_FOUND, field, value, rule);
   }
-
-  }
+}

@@ -1,12 +1,12 @@
 package io.tallystick.fx.trade;
 
-import java.util.Set;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
-import io.tallystick.base.ErrorKind;
-import java.util.HashSet;
-import io.tallystick.base.TallystickException;
 
 /**
  * Applies the limit on open trades to those of one request. A bank may add a trade while it has
@@ -28,7 +28,8 @@ public final class TradeRoom {
 
   private int free;
 
-  TradeRoom(int placesMax, Map<String, Integer> taken, Function<Trade, List<CapturedTrade>> candidates) {
+  TradeRoom(
+      int placesMax, Map<String, Integer> taken, Function<Trade, List<CapturedTrade>> candidates) {
     this.placesMax = placesMax;
     this.taken = taken;
     this.candidates = candidates;
@@ -40,14 +41,17 @@ public final class TradeRoom {
     return (int) Math.min(Integer.MAX_VALUE, Math.max(1, heapBytes / STEP_BYTES) * PLACES_OF_STEP);
   }
 
-  /** Takes two of the bank's places, or the one kept for a match. Returns false if it has neither. */
+  /**
+   * Takes two of the bank's places, or the one kept for a match. Returns false if it has neither.
+   */
   public boolean tryTake(Trade trade) {
     if (taken.getOrDefault(trade.party(), 0) < free) {
       taken.merge(trade.party(), 2, Integer::sum);
       free -= 2;
       return true;
     }
-    List<CapturedTrade> open = candidates.apply(trade).stream().filter(one -> !promised.contains(one)).toList();
+    List<CapturedTrade> open =
+        candidates.apply(trade).stream().filter(one -> !promised.contains(one)).toList();
     return MatchChoice.among(trade, open).map(promised::add).orElse(false);
   }
 

@@ -126,12 +126,12 @@ public final class TradeRow {
    */
   public TradeMessage message(
       Action action, String reference, String replaces, UnaryOperator<String> cells) {
-    TradeId id =
-        TradeId.ofReference(required(cells, "party"), reference(reference, "trade_id"));
+    TradeId id = TradeId.ofReference(required(cells, "party"), reference(reference, "trade_id"));
     if (action == Action.CANCEL) {
       return TradeMessage.cancellation(id.bank(), reference, reference(replaces, "replaces"));
     }
-    Trade trade = read(column -> column.equals("trade_id") ? id.id() : cells.apply(column), reference);
+    Trade trade =
+        read(column -> column.equals("trade_id") ? id.id() : cells.apply(column), reference);
     return TradeMessage.of(action, reference, reference(replaces, "replaces"), trade);
   }
 
@@ -176,7 +176,9 @@ public final class TradeRow {
         required(cells, "counterparty"),
         side(required(cells, "side")),
         terms,
-        new References(reference(cells.apply("uti"), "uti"), reference(cells.apply("broker_ref"), "broker_ref")),
+        new References(
+            reference(cells.apply("uti"), "uti"),
+            reference(cells.apply("broker_ref"), "broker_ref")),
         reference.isEmpty() ? Origin.NONE : Origin.of(id, reference, "", "", Optional.empty()));
   }
 

@@ -1,15 +1,16 @@
 package io.tallystick.fx.trade;
 
-import java.util.List;
+import io.tallystick.fx.trade.CaptureRules.Fresh;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashSet;
-import java.util.HashMap;
-import io.tallystick.fx.trade.CaptureRules.Fresh;
 
 /**
- * New trades that are decided but not yet in the book, so that {@link CaptureRules} cannot see them.
+ * New trades that are decided but not yet in the book, so that {@link CaptureRules} cannot see
+ * them.
  */
 public final class UnbookedTrades {
   private final Map<TradeId, Trade> trades = new HashMap<>();

@@ -81,7 +81,9 @@ final class UnmatchedTrades {
   /** The candidates of a trade that is not captured yet: exact ones, or else close ones. */
   List<CapturedTrade> matches(Trade trade, Tolerance tolerance) {
     List<CapturedTrade> exact = candidates(trade);
-    return exact.isEmpty() && !tolerance.equals(Tolerance.NONE) ? index().candidates(trade, tolerance) : exact;
+    return exact.isEmpty() && !tolerance.equals(Tolerance.NONE)
+        ? index().candidates(trade, tolerance)
+        : exact;
   }
 
   /** Trades with the mirrored terms and no other UTI, oldest first. */

@@ -262,7 +262,8 @@ public final class Samples {
                     euros,
                     bank.equals("A") ? "B" : "A",
                     euros * 11 / 10));
-    return TradeMessage.of(action,
+    return TradeMessage.of(
+        action,
         words[2],
         action == Action.NEW ? "" : words[3],
         words.length > amount + 1 ? withUti(trade, words[amount + 1]) : trade);

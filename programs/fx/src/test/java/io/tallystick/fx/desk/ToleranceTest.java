@@ -155,9 +155,7 @@ class ToleranceTest extends DeskCase {
     Trade theirs = Samples.trade("B/2 sells EUR 2000 to A for USD 2201");
     desk.apply(List.of(TradeMessage.of(Action.AMEND, "2", "1", ours)));
     TradeView last =
-        desk.apply(List.of(TradeMessage.of(Action.AMEND, "2", "1", theirs)))
-            .get(0)
-            .view();
+        desk.apply(List.of(TradeMessage.of(Action.AMEND, "2", "1", theirs))).get(0).view();
     assertThat(last.match()).contains(ours.id());
     assertThat(desk.schedule().dues()).map(Due::amount).containsExactly(0L, 2_200L, 2_000L, 0L);
   }

@@ -1,14 +1,12 @@
 package io.tallystick.fx.desk;
 
-import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.fx.funding.Payment;
-import quickfix.field.ExecID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Accounts;
@@ -25,6 +23,7 @@ import io.tallystick.fx.trade.VenueReport;
 import io.tallystick.fx.trade.VenueReport.Resent;
 import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -110,7 +109,8 @@ class VenueReportsTest extends DeskCase {
 
   private static TradeMessage with(String counterparty, TradeMessage message) {
     Trade trade = message.trade();
-    return TradeMessage.of(message.action(),
+    return TradeMessage.of(
+        message.action(),
         message.reference(),
         message.replaces(),
         new Trade(trade.id(), counterparty, trade.side(), trade.terms(), trade.references()));
@@ -179,11 +179,14 @@ class VenueReportsTest extends DeskCase {
     assertThat(openTrades(desk)).isEqualTo(open);
 
     Ledger shared = InMemoryLedger.unsigned(Code::isOurs);
-    List<Desk> stale = messages(reports).stream().map(any -> open(shared, folder.resolve("none"))).toList();
+    List<Desk> stale =
+        messages(reports).stream().map(any -> open(shared, folder.resolve("none"))).toList();
     for (int at = 0; at < stale.size(); at++) {
       send(stale.get(at), messages(reports).subList(at, at + 1));
     }
-    assertThat(openTrades(open(shared, folder.resolve("none")))).as("on a desk each").isEqualTo(open);
+    assertThat(openTrades(open(shared, folder.resolve("none"))))
+        .as("on a desk each")
+        .isEqualTo(open);
   }
 
   @Test
@@ -359,7 +362,10 @@ class VenueReportsTest extends DeskCase {
     send("X new 1 100");
     Delivery named =
         new Delivery(
-            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO), Set.of("EBS", "X", "Y"), Optional.empty(), false);
+            new VenueReport("EBS", "Y", 1, VenueIds.NONE, Resent.NO),
+            Set.of("EBS", "X", "Y"),
+            Optional.empty(),
+            false);
     assertThat(send(desk, List.of(message("Y new 1 100").delivered(named)))).isEqualTo("1");
   }
 

@@ -77,7 +77,7 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
   private boolean hasFaults = true;
   private int faults;
 
-  GatewaySimulation(long seed, Path folder, Path dictionary) throws ConfigError {
+  GatewaySimulation(long seed, Path folder, Path dictionary) throws ConfigError, IOException {
     this.random = new Random(seed);
     this.folder = folder;
     List<FixSession> rows = new ArrayList<>();

@@ -284,7 +284,9 @@ class ReportReaderTest {
             new Delivery(
                 new VenueReport(
                     "BANK-A", "BANK-A", 1, new VenueIds(execId, dealId, allocation), resent),
-                Set.of("BANK-A"), Optional.empty(), false));
+                Set.of("BANK-A"),
+                Optional.empty(),
+                false));
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import quickfix.ConfigError;
 import quickfix.DefaultSessionFactory;
-import quickfix.MemoryStoreFactory;
+import quickfix.MemoryStore;
 import quickfix.MessageUtils;
 import quickfix.Responder;
 import quickfix.Session;
@@ -25,7 +25,7 @@ final class SimulatedSession implements Responder, AutoCloseable {
 
   private final FixSession config;
   private final SimulatedGateway gateway;
-  private final Backlog backlog = new Backlog();
+  private final SessionStore store = new SessionStore(new MemoryStore());
   private final Session session;
   private final Consumer<String> answers;
 
@@ -44,15 +44,15 @@ final class SimulatedSession implements Responder, AutoCloseable {
       Path dictionary,
       FixEvents events,
       Consumer<String> answers)
-      throws ConfigError {
+      throws ConfigError, IOException {
     this.config = config;
     this.gateway = gateway;
     this.answers = answers;
     FixSettings own = new FixSettings("SIMULATED", "127.0.0.1", List.of(), dictionary.getParent());
     this.session =
         new DefaultSessionFactory(
-                new BankApplication(config, gateway, backlog, null, () -> Samples.CAPTURE, events),
-                new MemoryStoreFactory(),
+                new BankApplication(config, gateway.queue(), null, () -> Samples.CAPTURE, events),
+                id -> store,
                 id -> new SessionLog(config, events),
                 new quickfix.fix44.MessageFactory())
             .create(BankPort.id(config, own), BankPort.settings(config, own, dictionary));
@@ -78,20 +78,22 @@ final class SimulatedSession implements Responder, AutoCloseable {
                 " 34=%d 49=%s 56=SIMULATED 52=%s %s"
                     .formatted(sequence, config.compId(), TIME, header)));
     inFlight.add(text);
-    if (fields.startsWith("35=AE")) {
-      backlog.add(sequence, text);
-    }
   }
 
-  /** Logs on if necessary and delivers one message. Returns false if there was nothing to do. */
+  /**
+   * Logs on if necessary and delivers one message, or lets the gateway answer those before it.
+   * Returns false if there was nothing to do.
+   */
   boolean deliver() {
-    if (gateway.isBusy()) {
-      return false;
-    }
     if (!isConnected) {
       isConnected = true;
       session.setResponder(this);
       report("35=A 98=0 108=0");
+    }
+    boolean isReportNext = !inFlight.isEmpty() && inFlight.peek().contains("\u000135=AE\u0001");
+    // A session's thread would block here.
+    if (store.waiting() >= (isReportNext ? 3 : 1)) {
+      return gateway.serve();
     }
     String text = inFlight.poll();
     if (text == null) {
@@ -99,11 +101,6 @@ final class SimulatedSession implements Responder, AutoCloseable {
     }
     try {
       session.next(MessageUtils.parse(session, text));
-    } catch (RuntimeException e) {
-      // The application throws after it has disconnected, so that the number is not used.
-      if (isConnected) {
-        throw e;
-      }
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
@@ -112,9 +109,7 @@ final class SimulatedSession implements Responder, AutoCloseable {
 
   /** Breaks the connection, which loses what is in flight. */
   void cut() throws IOException {
-    if (!gateway.isBusy()) {
-      session.disconnect("cut", /* logError= */ false);
-    }
+    session.disconnect("cut", /* logError= */ false);
   }
 
   @Override
@@ -141,7 +136,6 @@ final class SimulatedSession implements Responder, AutoCloseable {
   public void disconnect() {
     isConnected = false;
     inFlight.clear();
-    backlog.clear();
   }
 
   @Override

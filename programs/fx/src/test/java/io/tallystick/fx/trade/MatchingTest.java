@@ -81,8 +81,8 @@ class MatchingTest {
   void oneUtiIsANearMissWhateverDiffers() {
     TradeBook book = Trades.book();
     Trades.capture(book, Trades.trade("uti=U"), Trades.NOON);
-    Trades.capture(book, 
-        Trades.mirrored("uti=U, base_amount=500000.00, quote_amount=550000.00"), Trades.NOON);
+    Trades.capture(
+        book, Trades.mirrored("uti=U, base_amount=500000.00, quote_amount=550000.00"), Trades.NOON);
     assertThat(book.nearMisses("A").get(0).differences())
         .extracting(Difference::field)
         .containsExactly("base_amount", "quote_amount");

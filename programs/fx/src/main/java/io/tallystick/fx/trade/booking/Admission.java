@@ -1,9 +1,8 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.fx.trade.TradeRoom;
-import io.tallystick.fx.history.History;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.history.History;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.position.AmountBound;
 import io.tallystick.fx.position.Positions;
@@ -11,6 +10,7 @@ import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeNote;
+import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.program.ledger.Posting;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.tallystick.fx.trade.booking;
 
-import java.util.Set;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
+import java.util.Set;
 
 /**
  * Result of one trade or message. Either the view or the refusal is null.

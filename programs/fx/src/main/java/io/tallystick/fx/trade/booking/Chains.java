@@ -1,16 +1,16 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.fx.ledger.Code;
-import java.util.List;
-import io.tallystick.client.RowResult;
-import java.util.ArrayList;
-import io.tallystick.fx.history.History;
-import io.tallystick.program.ledger.Body;
-import io.tallystick.fx.ledger.Ids;
-import io.tallystick.protocol.TransferResult;
-import io.tallystick.fx.ledger.TradeRows;
-import io.tallystick.program.ledger.Posting;
 import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.history.History;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.ledger.TradeRows;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.TransferResult;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Submits independent chains of {@link TradeRows} in as few requests as possible. */
 final class Chains {

@@ -1,24 +1,24 @@
 package io.tallystick.fx.trade.booking;
 
-import java.time.Instant;
-import io.tallystick.fx.trade.UnbookedTrades;
-import io.tallystick.fx.trade.Delivery;
-import io.tallystick.fx.trade.TradeRoom;
-import io.tallystick.fx.trade.CaptureRules;
-import io.tallystick.fx.history.PastTrades;
-import io.tallystick.fx.trade.TradeMessage;
-import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.history.History;
+import io.tallystick.fx.history.PastTrades;
+import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.fx.trade.CaptureRules;
 import io.tallystick.fx.trade.CaptureRules.Alias;
 import io.tallystick.fx.trade.CaptureRules.Decision;
 import io.tallystick.fx.trade.CaptureRules.Fresh;
 import io.tallystick.fx.trade.CaptureRules.Repeat;
-import io.tallystick.fx.history.History;
-import io.tallystick.fx.ledger.Refusals;
+import io.tallystick.fx.trade.Delivery;
 import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRefusals;
+import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.trade.TradeVersions;
+import io.tallystick.fx.trade.UnbookedTrades;
+import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Posting;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,8 @@ final class NewTrades {
     List<Trade> trades = messages.stream().map(TradeMessage::trade).toList();
     // The ledger would take a copy that shares no id with its original, and is never asked about a
     // trade beyond the limit. Another desk may have captured either before.
-    if (messages.stream().anyMatch(message -> message.delivery().filter(Delivery::isSuspect).isPresent())
+    if (messages.stream()
+            .anyMatch(message -> message.delivery().filter(Delivery::isSuspect).isPresent())
         || !trades.stream().allMatch(admission.room()::tryTake)) {
       history.catchUp();
     }
@@ -127,7 +128,8 @@ final class NewTrades {
   /** The refusal of a report is checked against the ledger, which may have its original. */
   private void decide(Pending pending, TradeVersions inMemory, Instant moment) {
     boolean isFirst = pending.refusal.isEmpty();
-    Optional<TallystickException> refusal = tryDecide(pending, isFirst ? inMemory : versions, moment);
+    Optional<TallystickException> refusal =
+        tryDecide(pending, isFirst ? inMemory : versions, moment);
     if (refusal.isPresent() && isFirst && pending.message.delivery().isPresent()) {
       refusal = tryDecide(pending, versions, moment);
     }
@@ -135,7 +137,8 @@ final class NewTrades {
   }
 
   /** Returns the refusal of the message, if there is one. */
-  private Optional<TallystickException> tryDecide(Pending pending, TradeVersions known, Instant moment) {
+  private Optional<TallystickException> tryDecide(
+      Pending pending, TradeVersions known, Instant moment) {
     try {
       Decision decision = new CaptureRules(known).decide(pending.message);
       if (pending.refusal.isPresent() && decision.equals(pending.decision)) {
@@ -188,6 +191,8 @@ final class NewTrades {
     if (!answer.result().isTakenOtherwise()) {
       return Optional.of(Refusals.error("trade " + trade.id(), answer.result()));
     }
-    return answer.isOfUti() ? utis.refusal(trade, answer.row()) : Optional.of(TradeRefusals.idConflict(trade.id()));
+    return answer.isOfUti()
+        ? utis.refusal(trade, answer.row())
+        : Optional.of(TradeRefusals.idConflict(trade.id()));
   }
 }

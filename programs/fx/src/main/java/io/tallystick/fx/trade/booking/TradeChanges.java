@@ -1,8 +1,5 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.fx.trade.TradeRoom;
-import io.tallystick.fx.trade.TradeBook;
-import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.ledger.Refusals;
@@ -10,12 +7,15 @@ import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeRules;
 import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRefusals;
+import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,7 +58,12 @@ final class TradeChanges {
    * @param catchUp reads other desks' transfers and records pending matches
    */
   TradeChanges(
-      TradeBook book, TradeVersions versions, Admission admission, UtiClaims utis, Chains chains, Runnable catchUp) {
+      TradeBook book,
+      TradeVersions versions,
+      Admission admission,
+      UtiClaims utis,
+      Chains chains,
+      Runnable catchUp) {
     this.book = book;
     this.versions = versions;
     this.admission = admission;
@@ -101,10 +106,12 @@ final class TradeChanges {
       if (message.action() == Action.AMEND) {
         message.requireNoObjection();
       }
-      List<Posting> claims = change.replacement().map(one -> admit(one, change, moment)).orElse(List.of());
+      List<Posting> claims =
+          change.replacement().map(one -> admit(one, change, moment)).orElse(List.of());
       return new Booking(message, change, chains.rows().changed(change, claims));
     } catch (TallystickException e) {
-      return new Done(Capture.refused(message.id(), message.objection().orElse(Capture.asRefusal(e))));
+      return new Done(
+          Capture.refused(message.id(), message.objection().orElse(Capture.asRefusal(e))));
     }
   }
 
@@ -121,7 +128,9 @@ final class TradeChanges {
     if (!replacement.references().uti().equals(replaced.references().uti())) {
       utis.claim(replacement).ifPresent(claims::add);
     }
-    versions.claimsOf(replacement).forEach(one -> claims.add(chains.rows().claimExecution(replacement, one)));
+    versions
+        .claimsOf(replacement)
+        .forEach(one -> claims.add(chains.rows().claimExecution(replacement, one)));
     return claims;
   }
 
@@ -132,7 +141,10 @@ final class TradeChanges {
     for (int at = 0; at < bookings.size(); at++) {
       Booking booking = bookings.get(at);
       Answer answer = answers.get(at);
-      results.add(answer.result().isCreated() ? booked(booking) : retry(booking.message, answer, moment, tries));
+      results.add(
+          answer.result().isCreated()
+              ? booked(booking)
+              : retry(booking.message, answer, moment, tries));
     }
     return results;
   }
@@ -146,7 +158,9 @@ final class TradeChanges {
       return Capture.refused(message.id(), TradeRefusals.changed(message.id()));
     }
     Plan plan = plan(message, moment);
-    return plan instanceof Booking again ? book(List.of(again), moment, tries + 1).get(0) : ((Done) plan).result;
+    return plan instanceof Booking again
+        ? book(List.of(again), moment, tries + 1).get(0)
+        : ((Done) plan).result;
   }
 
   /**

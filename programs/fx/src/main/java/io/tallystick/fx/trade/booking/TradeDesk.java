@@ -1,6 +1,5 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.PastTrades;
@@ -14,6 +13,7 @@ import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -86,7 +86,8 @@ public final class TradeDesk {
     while (results.size() < messages.size()) {
       List<TradeMessage> left = messages.subList(results.size(), messages.size());
       boolean isNew = left.get(0).isNew();
-      List<TradeMessage> run = left.stream().takeWhile(message -> message.isNew() == isNew).toList();
+      List<TradeMessage> run =
+          left.stream().takeWhile(message -> message.isNew() == isNew).toList();
       results.addAll(isNew ? newTrades.capture(run, moment) : changes.apply(run, moment));
       matchWithinTolerance(moment);
     }
@@ -194,5 +195,4 @@ public final class TradeDesk {
         .map(match -> Ops.chain(List.of(rows.ended(id, match, end), rows.ended(match, id, end))))
         .orElseGet(() -> rows.endedAlone(id, end));
   }
-
-  }
+}

@@ -1,17 +1,17 @@
 package io.tallystick.fx.trade.booking;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.fx.trade.TradeRefusals;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.fx.trade.TradeId;
-import java.util.Optional;
+import io.tallystick.fx.ledger.TradeRows;
 import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.fx.ledger.TradeRows;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.program.ledger.Settled;
+import java.util.Optional;
 
 /**
  * A UTI belongs to one trade or swap of each bank. Once that trade has ended without settling, the
