@@ -11,6 +11,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -29,7 +30,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -41,9 +41,7 @@ public final class Acceptor implements AutoCloseable {
 
   public static final int ECHO_SECONDS = 30;
 
-  private final RowBatcher calls;
-  private final ScheduledThreadPoolExecutor timers =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("card-deadlines"));
+  private final BatchedCalls calls;
   private final Deadlines deadlines;
   private final EventLoopGroup threads;
   private final ChannelGroup links = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -79,9 +77,9 @@ public final class Acceptor implements AutoCloseable {
 
   /** Receives what an operator should know, on any thread. No text has a card number. */
   public interface Events extends Alarms {
-    void link(String peer, String what);
+    default void link(String peer, String what) {}
 
-    void failure(String text);
+    default void failure(String text) {}
 
     /** Precedes each response, except that to a well-formed 0800. */
     default void responded(ResponseCode code) {}
@@ -102,8 +100,9 @@ public final class Acceptor implements AutoCloseable {
       Settings settings,
       InstantSource clock,
       Events events) {
-    calls = new RowBatcher(ledger);
-    timers.setRemoveOnCancelPolicy(true);
+    int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    threads = new NioEventLoopGroup(count, new DaemonThreads("card-links"));
+    calls = new BatchedCalls(ledger, threads);
     deadlines =
         new Deadlines(
             new Authoriser(calls, directory, clock, events),
@@ -111,8 +110,6 @@ public final class Acceptor implements AutoCloseable {
             settings.deadline(),
             new SecureRandom().nextInt(),
             events::failure);
-    int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    threads = new NioEventLoopGroup(count, new DaemonThreads("card-links"));
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
@@ -144,7 +141,7 @@ public final class Acceptor implements AutoCloseable {
   }
 
   private Runnable after(Duration delay, Runnable task) {
-    Future<?> timer = timers.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+    Future<?> timer = threads.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
     return () -> timer.cancel(false);
   }
 
@@ -154,7 +151,9 @@ public final class Acceptor implements AutoCloseable {
     // After the decoder, so that a frame that never ends counts as silence.
     IdleStateHandler silence =
         new IdleStateHandler(settings.echoAfter().toMillis(), 0, 0, TimeUnit.MILLISECONDS);
-    channel.pipeline().addLast(new FrameDecoder(), silence, link);
+    // The responses of one batch are written in one task, and leave together after it.
+    FlushConsolidationHandler flushes = new FlushConsolidationHandler(Link.IN_FLIGHT_MAX, true);
+    channel.pipeline().addLast(flushes, new FrameDecoder(), silence, link);
   }
 
   public InetSocketAddress address() {
@@ -167,7 +166,6 @@ public final class Acceptor implements AutoCloseable {
     listener.close().awaitUninterruptibly();
     links.forEach(link -> link.config().setAutoRead(false));
     deadlines.close();
-    timers.shutdownNow();
     links.close().awaitUninterruptibly();
     threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     calls.close();

@@ -52,24 +52,39 @@ public final class CardDirectory {
   private final WrongExpiries wrongExpiries;
   private final AcquirerShares shares;
   private final Projection<KnownCards> states;
-  private final KnownCards cards;
+  private volatile KnownCards cards;
   private volatile Tables tables;
   private volatile Set<String> suspended = Set.of();
   private volatile Instant refreshed;
   private long readToNs;
 
-  /** Reads the tables and all cards. Fails with {@code tables_missing} before the first load. */
-  public CardDirectory(Ledger ledger, InstantSource clock, Alarms alarms) {
+  private CardDirectory(Ledger ledger, InstantSource clock, Alarms alarms) {
     this.ledger = ledger;
     this.clock = clock;
     this.catalogue = new Catalogue(ledger);
     this.limits = new IssuerLimits(ledger);
     this.shares = new AcquirerShares(ledger, alarms);
     this.wrongExpiries = new WrongExpiries(clock, alarms);
-    catalogue.membersAsOf(Long.MAX_VALUE);
     this.states = new Projection<>(ledger, new KnownCards.Definition());
-    this.cards = states.catchUp();
-    refresh();
+  }
+
+  /** Reads the tables and all cards. Fails with {@code tables_missing} before the first load. */
+  public static CardDirectory read(Ledger ledger, InstantSource clock, Alarms alarms) {
+    CardDirectory directory = new CardDirectory(ledger, clock, alarms);
+    directory.catalogue.membersAsOf(Long.MAX_VALUE);
+    directory.cards = directory.states.catchUp();
+    directory.refresh();
+    return directory;
+  }
+
+  /** A directory of samples, which is never refreshed. */
+  static CardDirectory of(
+      Ledger ledger, InstantSource clock, Alarms alarms, Tables tables, KnownCards cards) {
+    CardDirectory directory = new CardDirectory(ledger, clock, alarms);
+    directory.tables = tables;
+    directory.cards = cards;
+    directory.refreshed = clock.instant();
+    return directory;
   }
 
   /** Reads what has changed. */

@@ -5,18 +5,22 @@ import io.tallystick.cards.card.CardResponse;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.program.cli.Failures;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
  * Answers every request in time. An acquirer that gets 91 takes that copy as declined, so the copy
- * is withdrawn. Advices and reversals are not: the acquirer repeats them. Thread-safe.
+ * is withdrawn. Advices and reversals are not: the acquirer repeats them.
+ *
+ * <p>Calls to the ledger overtake each other, so a card's message is decided only once the one
+ * before it has been answered. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure ends in a callback.
 final class Deadlines implements AutoCloseable {
@@ -32,6 +36,9 @@ final class Deadlines implements AutoCloseable {
   private final AtomicInteger copies;
   private final Semaphore places = new Semaphore(UNFINISHED_MAX);
   private final AtomicReference<String> latestFailure = new AtomicReference<>("");
+
+  /** By token, the response to the card's latest message, until that is answered. */
+  private final Map<String, CompletableFuture<CardResponse>> latest = new ConcurrentHashMap<>();
 
   /**
    * Creates the deadlines of one acceptor.
@@ -59,25 +66,33 @@ final class Deadlines implements AutoCloseable {
       return;
     }
     CardRequest request = received.isWithdrawnIfLate() ? received.asCopy(nextCopy()) : received;
-    AtomicBoolean isAnswered = new AtomicBoolean();
+    String card = request.key().token();
+    CompletableFuture<CardResponse> answer = new CompletableFuture<>();
+    CompletableFuture<CardResponse> previous = latest.put(card, answer);
     Runnable cancelTimer =
         timers.after(
-            deadline,
-            () -> {
-              if (!isAnswered.getAndSet(true)) {
-                callback.accept(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE));
-              }
-            });
+            deadline, () -> answer.complete(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE)));
+    answer.thenAccept(
+        response -> {
+          cancelTimer.run();
+          latest.remove(card, answer);
+          callback.accept(response);
+        });
+    if (previous == null) {
+      decide(request, answer);
+    } else {
+      // As a new task, or a long queue of messages that end at once would overflow the stack.
+      previous.thenRun(() -> timers.after(Duration.ZERO, () -> decide(request, answer)));
+    }
+  }
+
+  private void decide(CardRequest request, CompletableFuture<CardResponse> answer) {
     CompletableFuture.completedFuture(request)
         .thenCompose(authoriser::respond)
         .whenComplete(
             (decided, thrown) -> {
-              cancelTimer.run();
               CardResponse response = thrown == null ? decided : CardResponse.of(report(thrown));
-              boolean isLate = isAnswered.getAndSet(true);
-              if (!isLate) {
-                callback.accept(response);
-              }
+              boolean isLate = !answer.complete(response);
               boolean mayHold = thrown != null || (isLate && response.code().isApproval());
               if (mayHold && request.isWithdrawnIfLate()) {
                 withdraw(request);

@@ -3,12 +3,14 @@ package io.tallystick.cards.cli;
 import io.tallystick.cards.acceptor.Acceptor;
 import io.tallystick.cards.acceptor.CardDirectory;
 import io.tallystick.cards.acceptor.ResponseCounts;
+import io.tallystick.cards.acceptor.SampleLoad;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.cli.WarmUp;
 import io.tallystick.program.health.HealthOption;
 import io.tallystick.program.health.HealthPort;
 import io.tallystick.program.health.ProgramHealth;
@@ -79,7 +81,10 @@ final class AcceptorCommand extends LedgerCommand {
         "reversals that found no original",
         counts::unmatchedReversals);
     Acceptor.Events events = events(log, counts);
-    CardDirectory directory = new CardDirectory(ledger, context.clock(), events);
+    CardDirectory directory = CardDirectory.read(ledger, context.clock(), events);
+    WarmUp.run(context, log, new SampleLoad(ledger, context.clock())::round);
+    // A card may have been blocked meanwhile.
+    directory.refresh();
     Acceptor acceptor = new Acceptor(ledger, directory, keys, settings, context.clock(), events);
     Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
     try (ServerTasks tasks = new ServerTasks(3, log::failure)) {

@@ -113,7 +113,7 @@ final class DemoCards implements Acceptor.Events {
             "%s sends %,d ISO 8583 requests",
             ACQUIRER.code(),
             rate * schedule.seconds()));
-    CardDirectory directory = new CardDirectory(ledger, clock, this);
+    CardDirectory directory = CardDirectory.read(ledger, clock, this);
     CardTraffic traffic =
         new CardTraffic(cards, ACQUIRER.bin(), random, clock.instant(), approved::add);
     try (ServerTasks tasks = new ServerTasks(1, screen);

@@ -39,7 +39,7 @@ public final class LivingPurchases implements AutoCloseable {
     used.addAll(Collections.nCopies(CARDS / 10, used.get(0)));
     this.traffic =
         new CardTraffic(used, DemoCards.ACQUIRER.bin(), random, clock.instant(), purchase -> {});
-    this.directory = new CardDirectory(ledger, clock, cards);
+    this.directory = CardDirectory.read(ledger, clock, cards);
     this.acceptor =
         new Acceptor(ledger, directory, keys, Acceptor.Settings.onLoopback(), clock, cards);
   }

@@ -76,7 +76,7 @@ public final class Issuing implements AutoCloseable, Acceptor.Events {
     Clearer.load(ledger);
     Clearer.load(ledger, Map.of(TableName.LINKS, "A,,\nC,,yes\nB,,"));
     fund(Samples.CARD, "EUR", 9_000);
-    directory = new CardDirectory(ledger, clock, this);
+    directory = CardDirectory.read(ledger, clock, this);
   }
 
   private static SealedCard sealed(String number) {

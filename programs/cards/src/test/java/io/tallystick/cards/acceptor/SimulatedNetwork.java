@@ -55,7 +55,7 @@ final class SimulatedNetwork {
   /** An acceptor's process. Once it is dead, only its calls in flight still reach the ledger. */
   final class Instance implements LedgerCalls, Timers {
     private final CardDirectory directory =
-        new CardDirectory(issuing.ledger, issuing.clock, issuing);
+        CardDirectory.read(issuing.ledger, issuing.clock, issuing);
     private final Deadlines deadlines;
     private final Map<EmbeddedChannel, Consumer<ReceivedMessage>> waiting = new LinkedHashMap<>();
     private boolean isDead;

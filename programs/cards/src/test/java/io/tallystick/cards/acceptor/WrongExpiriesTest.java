@@ -89,7 +89,7 @@ class WrongExpiriesTest {
   }
 
   private CardDirectory directory(List<String> alarms) {
-    return new CardDirectory(issuing.ledger, issuing.clock, (code, text) -> alarms.add(text));
+    return CardDirectory.read(issuing.ledger, issuing.clock, (code, text) -> alarms.add(text));
   }
 
   private Map<Integer, String> request(String expiry) {

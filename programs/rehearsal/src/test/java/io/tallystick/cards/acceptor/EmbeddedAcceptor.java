@@ -21,7 +21,7 @@ public final class EmbeddedAcceptor {
 
   public EmbeddedAcceptor(
       Ledger ledger, CardKeys keys, InstantSource clock, Acceptor.Events events) {
-    directory = new CardDirectory(ledger, clock, events);
+    directory = CardDirectory.read(ledger, clock, events);
     Deadlines deadlines =
         new Deadlines(
             new Authoriser(new DirectCalls(ledger), directory, clock, events),

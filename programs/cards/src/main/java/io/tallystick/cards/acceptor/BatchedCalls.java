@@ -1,0 +1,114 @@
+package io.tallystick.cards.acceptor;
+
+import io.tallystick.base.DaemonThreads;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.HistoryRead;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Sends the chains of concurrent messages in shared requests, and reads their histories so. */
+final class BatchedCalls implements LedgerCalls, AutoCloseable {
+  private static final Duration CHAIN_PACE = Duration.ofMillis(4);
+
+  /** Longer, since few messages read: they would rarely share a request otherwise. */
+  private static final Duration HISTORY_PACE = Duration.ofMillis(12);
+
+  /** Of one history. A longer one is read on alone, so that it delays no other message. */
+  private static final int SHARED_ROWS_MAX = 12;
+
+  /** Threads for the reads of increments, reversals, advices and repeats. */
+  private static final int READERS = 64;
+
+  private final Ledger ledger;
+  private final Batcher<List<Posting>, List<RowResult>> chains;
+  private final Batcher<HistoryRead, HistoryRead> histories;
+  private final Ledger sharingHistories;
+
+  /** Its queue is bounded by {@link Deadlines#UNFINISHED_MAX}. */
+  private final ExecutorService readers =
+      Executors.newFixedThreadPool(READERS, new DaemonThreads("card-reader"));
+
+  /** Apart from the readers, which may all be waiting for it. */
+  private final ExecutorService sharedReads =
+      Executors.newFixedThreadPool(Batcher.IN_FLIGHT_MAX, new DaemonThreads("card-histories"));
+
+  /**
+   * Starts its threads.
+   *
+   * @param links the links' threads, where the responses of a request are then written together
+   */
+  BatchedCalls(Ledger ledger, Executor links) {
+    this.ledger = ledger;
+    this.chains = new Batcher<>(CHAIN_PACE, this::submitAll, links);
+    this.histories = new Batcher<>(HISTORY_PACE, this::readAll, Runnable::run);
+    this.sharingHistories =
+        new ForwardingLedger(ledger) {
+          @Override
+          public void history(String account, long fromNs, Predicate<Settled> wantsMore) {
+            readShared(account, fromNs, wantsMore);
+          }
+        };
+  }
+
+  @Override
+  public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
+    return chains.add(chain);
+  }
+
+  private CompletableFuture<List<List<RowResult>>> submitAll(List<List<Posting>> all) {
+    List<Posting> rows = new ArrayList<>();
+    all.forEach(rows::addAll);
+    return ledger
+        .submit(rows)
+        .thenApply(
+            results -> {
+              List<List<RowResult>> byChain = new ArrayList<>(all.size());
+              int from = 0;
+              for (List<Posting> chain : all) {
+                byChain.add(results.subList(from, from + chain.size()));
+                from += chain.size();
+              }
+              return byChain;
+            });
+  }
+
+  @Override
+  public <T> CompletableFuture<T> read(Function<Ledger, T> query) {
+    return CompletableFuture.supplyAsync(() -> query.apply(sharingHistories), readers);
+  }
+
+  private void readShared(String account, long fromNs, Predicate<Settled> wantsMore) {
+    List<Settled> wanted = new ArrayList<>();
+    Predicate<Settled> first =
+        row -> wantsMore.test(row) && wanted.add(row) && wanted.size() < SHARED_ROWS_MAX;
+    histories.add(new HistoryRead(account, fromNs, first)).join();
+    if (wanted.size() == SHARED_ROWS_MAX) {
+      long passedNs = wanted.get(SHARED_ROWS_MAX - 1).timestampNs();
+      ledger.history(account, fromNs, row -> row.timestampNs() >= passedNs || wantsMore.test(row));
+    }
+  }
+
+  private CompletableFuture<List<HistoryRead>> readAll(List<HistoryRead> reads) {
+    return CompletableFuture.runAsync(() -> ledger.histories(reads), sharedReads)
+        .thenApply(done -> reads);
+  }
+
+  @Override
+  public void close() {
+    chains.close();
+    histories.close();
+    readers.shutdownNow();
+    sharedReads.shutdownNow();
+  }
+}

@@ -1,0 +1,63 @@
+package io.tallystick.program.ledger;
+
+import io.tallystick.client.RowResult;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * The ledger of a warm-up. Nothing that is written reaches the real one: every row counts as
+ * created, and shows only in the history of the account that it debits. Thread-safe.
+ */
+public final class DryLedger extends ForwardingLedger {
+  /** By account, newest first. */
+  private final Map<String, Deque<Settled>> debits = new HashMap<>();
+
+  private long newestNs;
+
+  /** All reads other than those of histories go to the real ledger. */
+  public DryLedger(Ledger real) {
+    super(real);
+    this.newestNs = real.newestNs();
+  }
+
+  @Override
+  public Map<String, Integer> scales(Set<String> ledgers) {
+    throw new UnsupportedOperationException("a warm-up creates no ledgers");
+  }
+
+  @Override
+  public void open(List<AccountDraft> accounts) {}
+
+  @Override
+  public synchronized CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+    List<RowResult> results = new ArrayList<>(rows.size());
+    for (Posting row : rows) {
+      debits
+          .computeIfAbsent(row.movement().debit(), account -> new ArrayDeque<>())
+          .push(Settled.of(row, new PublicId(row.id()), ++newestNs));
+      results.add(new RowResult(RowResult.CREATED, newestNs, row.movement().amount(), ""));
+    }
+    return CompletableFuture.completedFuture(results);
+  }
+
+  @Override
+  public synchronized void history(String account, long fromNs, Predicate<Settled> wantsMore) {
+    for (Settled row : debits.getOrDefault(account, new ArrayDeque<>())) {
+      if (!wantsMore.test(row)) {
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void histories(List<HistoryRead> reads) {
+    reads.forEach(read -> history(read.account(), read.fromNs(), read.wantsMore()));
+  }
+}
