@@ -71,7 +71,7 @@ public final class CardDirectory {
   /** Reads the tables and all cards. Fails with {@code tables_missing} before the first load. */
   public static CardDirectory read(Ledger ledger, InstantSource clock, Alarms alarms) {
     CardDirectory directory = new CardDirectory(ledger, clock, alarms);
-    directory.catalogue.membersAsOf(Long.MAX_VALUE);
+    directory.catalogue.members();
     directory.cards = directory.states.catchUp();
     directory.refresh();
     return directory;

@@ -4,7 +4,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cards.mailbox.PaymentFile;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.payment.DuePayOuts;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
@@ -195,16 +194,12 @@ public final class AutomaticPayOuts {
     Instant last = requested.get(payment);
     return retries.isDue(payment)
         && (last == null || !clock.instant().isBefore(last.plus(BETWEEN_REQUESTS)))
-        && (sinceNs.containsKey(payment.currency()) || use(payment) == Use.COLLATERAL);
-  }
-
-  private Use use(Payment payment) {
-    return payments.purpose(payment) == Purpose.COLLATERAL ? Use.COLLATERAL : Use.SETTLEMENT;
+        && (sinceNs.containsKey(payment.currency()) || payments.purpose(payment) == Use.COLLATERAL);
   }
 
   private void pay(Payment payment, BankTables tables, PayOuts orders, String who)
       throws IOException {
-    Use use = use(payment);
+    Use use = payments.purpose(payment);
     boolean hasNostro = tables.payingFrom(payment.currency(), use).isPresent();
     if (hasNostro && payments.isPaidOut(payment)) {
       // Repeating it would send the order again, as a possible duplicate.
@@ -257,7 +252,7 @@ public final class AutomaticPayOuts {
     boolean isOld = ledger.newestNs() - payOuts.fixedNs(payment) > AT_GATE_MAX.toNanos();
     boolean isStuck =
         refusal == PayOutRefusal.LACKS_MONEY || (refusal == PayOutRefusal.AT_GATE && isOld);
-    if (isStuck && use(payment) == Use.SETTLEMENT) {
+    if (isStuck && payments.purpose(payment) == Use.SETTLEMENT) {
       withholdAgain(payment, who);
     }
     if (refusal == PayOutRefusal.ENDED) {

@@ -1,7 +1,6 @@
 package io.tallystick.cards.bank;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.payment.MemberDebts;
@@ -45,7 +44,7 @@ public final class CardBank implements BankProgram {
 
   @Override
   public MemberMoney money(Ledger ledger) {
-    return new CardMoney(ledger, books, new Catalogue(ledger, parsed).membersAsOf(Long.MAX_VALUE));
+    return new CardMoney(ledger, books, new Catalogue(ledger, parsed).members());
   }
 
   @Override
@@ -105,14 +104,9 @@ public final class CardBank implements BankProgram {
 
   /** The rows that repay a member's debt from a typed pay-in. */
   public List<Posting> repayment(Ledger ledger, Payment payment, Use use) {
-    String member = payment.member();
-    String currency = payment.currency();
-    String account =
-        use == Use.COLLATERAL
-            ? Accounts.collateral(member, currency)
-            : Accounts.settlement(member, currency);
     return new Debts(money(ledger))
-        .repaymentOfTyped(member, currency, account, payment.amount(), payment.reference());
+        .repaymentOfTyped(
+            payment.member(), payment.currency(), payment.account(use), payment.amount(), payment.reference());
   }
 
   /** The network also gets back what members have repaid of its cover. */
@@ -120,14 +114,14 @@ public final class CardBank implements BankProgram {
   public void collectDebts(Ledger ledger) {
     BankProgram.super.collectDebts(ledger);
     new MemberDebts(ledger)
-        .releaseClaims(new Catalogue(ledger, parsed).membersAsOf(Long.MAX_VALUE));
+        .releaseClaims(new Catalogue(ledger, parsed).members());
   }
 
   @Override
   public void requirePayable(Ledger ledger, String member) {
     collectDebts(ledger);
     Optional<TallystickException> refusal =
-        new PayOutGate(ledger, new Catalogue(ledger, parsed)).read(List.of(member)).refusal(member);
+        new PayOutGate(ledger, new Catalogue(ledger, parsed)).read(member).refusal();
     if (refusal.isPresent()) {
       throw refusal.get();
     }

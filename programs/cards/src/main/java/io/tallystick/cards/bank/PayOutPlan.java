@@ -91,7 +91,7 @@ public final class PayOutPlan {
   public List<Plan> read(Set<String> currencies) {
     Map<String, List<WithheldNets.Account>> withheld =
         new WithheldNets(ledger)
-            .of(catalogue.membersAsOf(Long.MAX_VALUE)).stream()
+            .of(catalogue.members()).stream()
                 .filter(account -> currencies.contains(account.currency()))
                 .collect(
                     Collectors.groupingBy(
@@ -101,7 +101,7 @@ public final class PayOutPlan {
 
   private Plan read(String currency, List<WithheldNets.Account> accounts) {
     BankTables tables = bank.tables(ledger);
-    PayOutGate.Standing standing = gate.read(tables.members());
+    Map<String, PayOutGate.Standing> standings = gate.read(tables.members());
     Optional<Nostro> nostro = tables.payingFrom(currency, Use.SETTLEMENT);
     long cash = nostro.map(one -> cash(one, tables)).orElseGet(() -> recorded(currency));
     // After the balances: a pay-out that is made in between must not count twice, or its amount
@@ -110,10 +110,10 @@ public final class PayOutPlan {
     cash -= promised.values().stream().mapToLong(Long::longValue).sum();
     Map<String, Long> refunds = nostro.map(this::refunds).orElse(Map.of());
     Map<String, Long> free = new HashMap<>();
-    refunds.forEach((member, amount) -> free.put(member, standing.funds(member, currency).net()));
+    refunds.forEach((member, amount) -> free.put(member, standings.get(member).in(currency).funds().net()));
     List<Line> lines = new ArrayList<>();
     for (WithheldNets.Account account : accounts) {
-      lines.add(line(account, standing, promised.getOrDefault(account.member(), 0L)));
+      lines.add(line(account, standings.get(account.member()), promised.getOrDefault(account.member(), 0L)));
       free.computeIfPresent(account.member(), (member, funds) -> funds - account.amount());
     }
     for (Map.Entry<String, Long> refund : refunds.entrySet()) {
@@ -127,11 +127,11 @@ public final class PayOutPlan {
       WithheldNets.Account account, PayOutGate.Standing standing, long promised) {
     String member = account.member();
     String currency = account.currency();
-    Balances funds = standing.funds(member, currency);
+    Balances funds = standing.in(currency).funds();
     long left = Math.max(0, Math.min(account.amount(), funds.net() - promised));
     long spent = account.amount() - left;
-    long owes = standing.inWindows(member, currency);
-    Optional<TallystickException> refusal = standing.refusal(member);
+    long owes = standing.in(currency).windows().debits();
+    Optional<TallystickException> refusal = standing.refusal();
     if (refusal.isPresent()) {
       return new Line(account, owes, spent, 0, 0, refusal.get().getMessage());
     }
@@ -179,7 +179,7 @@ public final class PayOutPlan {
   private long recorded(String currency) {
     List<String> accounts = new ArrayList<>(bank.money(ledger).accounts(Nostro.unlisted(currency)));
     catalogue
-        .membersAsOf(Long.MAX_VALUE)
+        .members()
         .forEach(member -> accounts.add(Accounts.debt(member.code(), currency)));
     return ledger.balances(accounts, Ledger.NOW).values().stream().mapToLong(Balances::net).sum();
   }

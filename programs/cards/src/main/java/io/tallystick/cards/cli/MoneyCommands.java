@@ -4,7 +4,6 @@ import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.mailbox.PaymentFile;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.payment.CollateralReturns;
 import io.tallystick.cards.payment.DuePayOuts;
 import io.tallystick.cards.table.Catalogue;
@@ -76,7 +75,6 @@ final class MoneyCommands {
     @Override
     PaymentReport move(Ledger ledger, Payment payment) {
       CardPayments cardPayments = new CardPayments(ledger);
-      Purpose purpose = collateral ? Purpose.COLLATERAL : Purpose.SETTLEMENT;
       Use use = collateral ? Use.COLLATERAL : Use.SETTLEMENT;
       CardBank bank = new CardBank();
       List<Posting> linked =
@@ -89,7 +87,7 @@ final class MoneyCommands {
                   reference,
                   nostro -> nostro.use() == use));
       linked.addAll(bank.repayment(ledger, payment, use));
-      return PaymentReport.of(cardPayments.payIn(payment, purpose, who(), linked));
+      return PaymentReport.of(cardPayments.payIn(payment, use, who(), linked));
     }
   }
 

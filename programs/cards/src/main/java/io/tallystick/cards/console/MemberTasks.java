@@ -151,7 +151,7 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
       Balances held = balance(Accounts.collateral(code, currency));
       if (held.available() > 0) {
         CollateralReturns returns = new CollateralReturns(day.ledger());
-        CollateralReturns.Use use = returns.use(code, currency, day.clock().now());
+        CollateralReturns.Needs use = returns.needs(code, currency, day.clock().now());
         Task task =
             new Task(
                     Tone.INFO,
@@ -164,7 +164,7 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
         } else if (use.free() > 0
             && day.payOuts().returns().stream()
                 .noneMatch(one -> one.member().equals(code) && one.currency().equals(currency))
-            && new PayOutGate(day.ledger()).read(List.of(code)).refusal(code).isEmpty()) {
+            && new PayOutGate(day.ledger()).read(code).refusal().isEmpty()) {
           task.step("If it asks for it, or has left", giveBack(code, currency, use.free()));
         }
         tasks.add(task);

@@ -61,7 +61,8 @@ public final class Answers {
         "a member has no accounts yet: load the tables again, then repeat this");
   }
 
-  private static TallystickException refused(String code, String text) {
+  /** A step that the state of the ledger does not allow. */
+  public static TallystickException refused(String code, String text) {
     return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
   }
 }

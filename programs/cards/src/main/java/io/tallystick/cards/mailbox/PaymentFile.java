@@ -1,5 +1,6 @@
 package io.tallystick.cards.mailbox;
 
+import io.tallystick.program.cli.Money;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.Member;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.Currency;
 
 /** Writes payment orders for the settlement bank. A repeated pay-out writes the same file. */
 public final class PaymentFile {
@@ -31,13 +31,11 @@ public final class PaymentFile {
 
   /** Writes the file of a settled pay-out. */
   public Path write(Payment payment, Settled paid) throws IOException {
-    int places = Currency.getInstance(payment.currency()).getDefaultFractionDigits();
-    String id = paid.id().toReference();
     Order order =
         new Order(
-            id,
+            paid.id().toReference(),
             payment.reference(),
-            BigDecimal.valueOf(payment.amount(), Math.max(0, places)),
+            BigDecimal.valueOf(payment.amount(), Money.scale(payment.currency())),
             payment.currency(),
             paid.time().truncatedTo(ChronoUnit.SECONDS),
             party(MemberName.NETWORK),

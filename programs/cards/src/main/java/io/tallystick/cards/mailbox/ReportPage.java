@@ -1,7 +1,6 @@
 package io.tallystick.cards.mailbox;
 
 import io.tallystick.base.WholeFile;
-import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.mailbox.Statements.Written;
 import io.tallystick.cards.statement.Entry;
@@ -17,7 +16,6 @@ import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -74,12 +72,8 @@ public final class ReportPage {
     byCurrency.forEach((currency, own) -> content.append(currency(window, currency, own)));
     content.append(rejects(window).html());
     Path file = folder.resolve("index.html");
-    WholeFile page = new WholeFile(file);
-    try (OutputStream stream = page.open()) {
-      String html = Page.page("Window " + window, content.toString(), "");
-      stream.write(html.getBytes(StandardCharsets.UTF_8));
-    }
-    page.finish();
+    String html = Page.page("Window " + window, content.toString(), "");
+    WholeFile.write(file, stream -> stream.write(html.getBytes(StandardCharsets.UTF_8)));
     return file;
   }
 
@@ -129,25 +123,18 @@ public final class ReportPage {
   private CategoryChart positions(int window, String title, List<Written> statements) {
     long endNs = reads.mark(window).orElseThrow().timestampNs();
     long beginNs = reads.beganNs(firstShown(window));
-    List<String> accounts =
-        statements.stream()
-            .map(one -> Accounts.position(one.head().member(), one.head().currency()))
-            .toList();
+    List<String> accounts = statements.stream().map(one -> one.head().account()).toList();
     List<String> labels = new ArrayList<>();
-    List<List<Double>> values = new ArrayList<>();
-    accounts.forEach(account -> values.add(new ArrayList<>()));
+    List<Map<String, Balances>> moments = new ArrayList<>();
     for (int moment = 0; moment <= MOMENTS; moment++) {
       long atNs = beginNs + (endNs - beginNs) / MOMENTS * moment;
       labels.add(TIME.format(Instant.ofEpochSecond(0, atNs)));
-      Map<String, Balances> balances = ledger.balances(accounts, atNs);
-      for (int member = 0; member < accounts.size(); member++) {
-        long position = balances.get(accounts.get(member)).net();
-        values.get(member).add(position / scale(statements.get(member)));
-      }
+      moments.add(ledger.balances(accounts, atNs));
     }
     List<Series> series = new ArrayList<>();
-    for (int member = 0; member < accounts.size(); member++) {
-      series.add(new Series(statements.get(member).head().member(), values.get(member)));
+    for (Written one : statements) {
+      List<Double> values = moments.stream().map(at -> at.get(one.head().account()).net() / scale(one)).toList();
+      series.add(new Series(one.head().member(), values));
     }
     return new CategoryChart("Positions over time, " + title, Form.LINES, labels, series);
   }
@@ -209,6 +196,6 @@ public final class ReportPage {
   }
 
   private static double scale(Written statement) {
-    return Math.pow(10, statement.head().scale());
+    return Math.pow(10, Money.scale(statement.head().currency()));
   }
 }

@@ -1,31 +1,33 @@
 package io.tallystick.cards.mailbox;
 
+import java.util.Optional;
 import io.tallystick.base.WholeFile;
 import io.tallystick.cards.file.CardRanges;
 import io.tallystick.cards.statement.Camt053;
-import io.tallystick.cards.statement.Entry;
 import io.tallystick.cards.statement.EntrySums;
 import io.tallystick.cards.statement.RecordTable;
 import io.tallystick.cards.statement.StatementHead;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.tables.TableWriter;
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The two files of one statement, written while its transfers are read. */
-final class StatementFiles implements AutoCloseable {
+/**
+ * The two files of one statement, written while its transfers are read. A failure shows only at the
+ * end, so that it stops no other statement.
+ */
+final class StatementFiles {
   private final StatementHead head;
-  private final Path table;
-  private final Path message;
+  private final List<Path> files;
   private final WholeFile tableFile;
   private final TableWriter rows;
   private final RecordTable records;
   private final EntrySums sums;
-  private boolean finished;
+  private Optional<IOException> failure = Optional.empty();
 
   /**
    * Begins them in a member's folder.
@@ -35,9 +37,8 @@ final class StatementFiles implements AutoCloseable {
   StatementFiles(Path folder, StatementHead head, CardRanges ranges, boolean spreadsheet)
       throws IOException {
     this.head = head;
-    this.table = folder.resolve(names(head).get(0));
-    this.message = folder.resolve(names(head).get(1));
-    this.tableFile = new WholeFile(table);
+    this.files = names(head).stream().map(folder::resolve).toList();
+    this.tableFile = new WholeFile(files.get(0));
     this.rows =
         TableWriter.of(
             new OutputStreamWriter(tableFile.open(), StandardCharsets.UTF_8), spreadsheet);
@@ -47,42 +48,38 @@ final class StatementFiles implements AutoCloseable {
 
   /** The names of the table and of the message. */
   static List<String> names(StatementHead head) {
-    String name = head.member() + '-' + head.currency() + '-' + head.window();
+    String name = head.member() + '-' + head.currency() + '-' + head.period().window();
     return List.of(name + ".csv", name + ".camt053.xml");
   }
 
   /** Adds a transfer that debited or credited the position. */
-  void add(Settled settled) throws IOException {
-    sums.add(settled);
-    records.add(settled);
+  void add(Settled settled) {
+    try {
+      if (failure.isEmpty()) {
+        records.add(settled, sums.add(settled));
+      }
+    } catch (IOException e) {
+      failure = Optional.of(e);
+    }
   }
 
   /** Publishes both files under their names. */
-  List<Path> finish() throws IOException {
+  Statements.Written finish() throws IOException {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
     rows.close();
     tableFile.finish();
-    WholeFile messageFile = new WholeFile(message);
-    try (OutputStream stream = messageFile.open()) {
-      Camt053.write(stream, head, sums.entries());
-    }
-    messageFile.finish();
-    finished = true;
-    return List.of(table, message);
+    WholeFile.write(files.get(1), stream -> Camt053.write(stream, head, sums.entries()));
+    return new Statements.Written(head, sums.entries(), files);
   }
 
-  StatementHead head() {
-    return head;
-  }
-
-  List<Entry> entries() {
-    return sums.entries();
-  }
-
-  @Override
-  public void close() throws IOException {
-    if (!finished) {
+  /** Removes the table unless it was published. */
+  void drop() {
+    try (Closeable unfinished = tableFile::drop) {
       rows.close();
-      tableFile.drop();
+    } catch (IOException reportedByFinish) {
+      // At worst a hidden file stays, as after a kill.
     }
   }
 }

@@ -1,10 +1,13 @@
 package io.tallystick.cards.mailbox;
 
+import java.util.Collection;
+import io.tallystick.program.inbox.MemberFolders;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.TreeMap;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.KeptCards;
-import io.tallystick.cards.file.CardRanges;
-import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.statement.Entry;
 import io.tallystick.cards.statement.StatementHead;
 import io.tallystick.cards.table.Catalogue;
@@ -13,7 +16,6 @@ import io.tallystick.cards.table.SettlementDay;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.cards.window.WindowReads;
 import io.tallystick.client.Balances;
-import io.tallystick.program.currency.SettlementZones;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
@@ -21,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -90,72 +91,69 @@ public final class Statements {
                         "window_not_closed",
                         "window " + window + " was not closed yet"));
     long beganNs = reads.beganNs(window);
-    CardRanges ranges = catalogue.asOf(mark.timestampNs()).bins();
-    try (OpenStatements open = new OpenStatements(out, ranges, spreadsheet)) {
-      begin(window, beganNs, mark.timestampNs(), isWanted, open);
-      if (!open.isEmpty()) {
-        read(beganNs + 1, mark.timestampNs(), open);
-      }
-      return open.finish();
-    }
-  }
-
-  private void read(long fromNs, long toNs, OpenStatements open) {
-    if (KeptCards.issuerAccounts(ledger, catalogue.membersAsOf(toNs)).isEmpty()) {
-      ledger.transfers(fromNs, toNs, open::add);
-      return;
-    }
-    // Authorisations fill a window with small batches, each of which would cost a request.
-    for (String account : open.accounts()) {
-      ledger.transfersOf(account, fromNs, toNs, settled -> open.add(account, settled));
-    }
-  }
-
-  private void begin(
-      int window,
-      long beganNs,
-      long closedNs,
-      Predicate<StatementHead> isWanted,
-      OpenStatements open) {
-    Tables tables = catalogue.asOf(closedNs);
-    List<String> accounts = new ArrayList<>();
-    for (Member member : tables.members().values()) {
-      member.currencies().forEach(one -> accounts.add(Accounts.position(member.code(), one)));
-    }
-    Map<String, Balances> opening = ledger.balances(accounts, beganNs);
-    Map<String, Balances> closing = ledger.balances(accounts, closedNs);
-    Instant closed = instant(closedNs);
-    for (Member member : tables.members().values()) {
-      for (String currency : member.currencies()) {
-        String account = Accounts.position(member.code(), currency);
-        StatementHead head =
-            new StatementHead(
-                member.code(),
-                member.name(),
-                member.bic(),
-                currency,
-                Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits()),
-                window,
-                instant(beganNs),
-                closed,
-                day(tables, currency, closed),
-                opening.get(account).net(),
-                closing.get(account).net());
-        if (isWanted.test(head)) {
-          open.begin(account, head);
+    Tables tables = catalogue.asOf(mark.timestampNs());
+    Map<String, StatementFiles> byAccount = new TreeMap<>();
+    List<Written> written = new ArrayList<>();
+    List<IOException> failures = new ArrayList<>();
+    try {
+      for (StatementHead head : heads(tables, window, beganNs, mark).filter(isWanted).toList()) {
+        try {
+          Path folder = MemberFolders.of(out, head.member());
+          byAccount.put(head.account(), new StatementFiles(folder, head, tables.bins(), spreadsheet));
+        } catch (IOException e) {
+          failures.add(e);
         }
       }
+      read(byAccount, tables, beganNs + 1, mark.timestampNs());
+      for (StatementFiles files : byAccount.values()) {
+        try {
+          written.add(files.finish());
+        } catch (IOException e) {
+          failures.add(e);
+        }
+      }
+    } finally {
+      byAccount.values().forEach(StatementFiles::drop);
     }
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
+    }
+    return written;
   }
 
-  private static LocalDate day(Tables tables, String currency, Instant closed) {
-    return tables
-        .settlementDay(currency, closed)
-        .map(SettlementDay::day)
-        .orElse(closed.atZone(SettlementZones.of(currency)).toLocalDate());
+  private void read(Map<String, StatementFiles> byAccount, Tables tables, long fromNs, long toNs) {
+    if (byAccount.isEmpty() || !KeptCards.issuerAccounts(ledger, tables.members().values()).isEmpty()) {
+      // Authorisations fill a window with small batches, each of which would cost a request.
+      byAccount.forEach((account, files) -> ledger.transfersOf(account, fromNs, toNs, files::add));
+      return;
+    }
+    ledger.transfers(
+        fromNs,
+        toNs,
+        settled -> {
+          for (String account : List.of(settled.movement().debit(), settled.movement().credit())) {
+            Optional.ofNullable(byAccount.get(account)).ifPresent(files -> files.add(settled));
+          }
+        });
   }
 
-  private static Instant instant(long timestampNs) {
-    return Instant.ofEpochSecond(0, timestampNs);
+  private Stream<StatementHead> heads(Tables tables, int window, long beganNs, Settled mark) {
+    Collection<Member> members = tables.members().values();
+    Map<String, Map<String, Balances>> opening = reads.positions(members, beganNs);
+    Map<String, Map<String, Balances>> closing = reads.positions(members, mark.timestampNs());
+    Stream.Builder<StatementHead> heads = Stream.builder();
+    for (Member member : members) {
+      for (String currency : member.currencies()) {
+        Optional<LocalDate> day = tables.settlementDay(currency, mark.time()).map(SettlementDay::day);
+        heads.add(
+            new StatementHead(
+                member,
+                currency,
+                new StatementHead.Period(window, Instant.ofEpochSecond(0, beganNs), mark.time(), day),
+                opening.get(currency).get(member.code()).net(),
+                closing.get(currency).get(member.code()).net()));
+      }
+    }
+    return heads.build();
   }
 }

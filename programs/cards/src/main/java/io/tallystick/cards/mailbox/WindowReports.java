@@ -139,22 +139,23 @@ public final class WindowReports {
       String currency = state.currency();
       for (Map.Entry<String, Long> net : reads.nets(window, currency).byMember().entrySet()) {
         if (net.getValue() < 0) {
-          send(
+          FundingNotice notice =
               new FundingNotice(
                   net.getKey(),
                   window,
                   currency,
                   -net.getValue(),
                   schedule.settlementDay(currency, mark.time()),
-                  banks.payingFrom(currency, Nostro.Use.SETTLEMENT)));
+                  banks.payingFrom(currency, Nostro.Use.SETTLEMENT));
+          send(window, net.getKey(), notice.fileName(), notice::writeTo);
         }
       }
     }
   }
 
-  private void send(FundingNotice notice) throws IOException {
-    if (notice.window() > checkedTo || isMissing(notice.member(), notice.fileName())) {
-      outboxes.deliverOrKeep(notice.member(), notice.fileName(), notice::writeTo);
+  private void send(int window, String member, String name, WholeFile.Content content) throws IOException {
+    if (window > checkedTo || isMissing(member, name)) {
+      outboxes.deliverOrKeep(member, name, content);
     }
   }
 
@@ -172,10 +173,7 @@ public final class WindowReports {
         new FileHeader(MemberName.NETWORK, window, mark.time().truncatedTo(ChronoUnit.SECONDS));
     String name = MemberName.NETWORK + "-window-" + window + ".disputes";
     for (Map.Entry<String, List<DisputeRecord>> party : parties.entrySet()) {
-      if (window > checkedTo || isMissing(party.getKey(), name)) {
-        outboxes.deliverOrKeep(
-            party.getKey(), name, stream -> stream.write(file(header, party.getValue())));
-      }
+      send(window, party.getKey(), name, stream -> stream.write(file(header, party.getValue())));
     }
   }
 

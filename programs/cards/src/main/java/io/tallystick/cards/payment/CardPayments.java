@@ -1,5 +1,6 @@
 package io.tallystick.cards.payment;
 
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
@@ -13,6 +14,7 @@ import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -42,12 +44,6 @@ public final class CardPayments {
   private final Catalogue catalogue;
   private final Ids ids = new Ids();
 
-  /** Purpose of a pay-in. */
-  public enum Purpose {
-    SETTLEMENT,
-    COLLATERAL
-  }
-
   /**
    * A payment of a member.
    *
@@ -56,7 +52,33 @@ public final class CardPayments {
    * @param amount minor units, above 0
    * @param reference the bank's or the operator's own; a repeat has no effect
    */
-  public record Payment(String member, String currency, long amount, String reference) {}
+  public record Payment(String member, String currency, long amount, String reference) {
+    /** The key of an id, for one kind of transfer under this reference. */
+    String key(String kind) {
+      return String.join("/", kind, member, currency, reference);
+    }
+
+    /** The member's account that it is paid to or from. */
+    public String account(Use use) {
+      return use == Use.COLLATERAL
+          ? Accounts.collateral(member, currency)
+          : Accounts.settlement(member, currency);
+    }
+
+    /** As a pay-in. */
+    Movement in(Use use) {
+      return new Movement(Accounts.outside(member, currency), account(use), amount, currency);
+    }
+
+    /** Minor units in its currency, such as {@code 1,200.00 EUR}. */
+    String text(long minorUnits) {
+      return text(minorUnits, currency);
+    }
+
+    static String text(long minorUnits, String currency) {
+      return Money.format(minorUnits, currency) + ' ' + currency;
+    }
+  }
 
   public CardPayments(Ledger ledger) {
     this(ledger, new Catalogue(ledger));
@@ -69,7 +91,7 @@ public final class CardPayments {
   }
 
   /** Records a pay-in entered by an operator. Requires approval by a second person. */
-  public PaymentOutcome payIn(Payment payment, Purpose purpose, String who) {
+  public PaymentOutcome payIn(Payment payment, Use purpose, String who) {
     return payIn(payment, purpose, who, List.of());
   }
 
@@ -79,23 +101,15 @@ public final class CardPayments {
    * @param repayment the rows that repay the member's debt from it
    */
   public PaymentOutcome payIn(
-      Payment payment, Purpose purpose, String who, List<Posting> repayment) {
-    Movement movement =
-        new Movement(
-            Accounts.outside(payment.member(), payment.currency()),
-            purpose == Purpose.SETTLEMENT
-                ? Accounts.settlement(payment.member(), payment.currency())
-                : Accounts.collateral(payment.member(), payment.currency()),
-            payment.amount(),
-            payment.currency());
+      Payment payment, Use purpose, String who, List<Posting> repayment) {
     IntFunction<Posting> row =
         attempt ->
             ReferenceNote.on(
-                Posting.of(payInId(payment, attempt), Code.PAY_IN, movement),
+                Posting.of(payInId(payment, attempt), Code.PAY_IN, payment.in(purpose)),
                 "pay-in",
                 payment.reference(),
                 who);
-    return treasury.manualPayIn(booking(row), repayment, this::approved);
+    return treasury.manualPayIn(booking(row), repayment, (first, rows) -> FourEyes.typed(first, rows, ids));
   }
 
   private Id payInId(Payment payment, int attempt) {
@@ -118,15 +132,7 @@ public final class CardPayments {
    * @param order the first rows of the order by which the bank pays
    */
   public PaymentOutcome payOut(Payment payment, String who, List<Posting> order) {
-    boolean isCollateral = purpose(payment) == Purpose.COLLATERAL;
-    Movement movement =
-        new Movement(
-            isCollateral
-                ? Accounts.collateral(payment.member(), payment.currency())
-                : Accounts.settlement(payment.member(), payment.currency()),
-            Accounts.outside(payment.member(), payment.currency()),
-            payment.amount(),
-            payment.currency());
+    Movement movement = payment.in(purpose(payment)).back();
     String note = "pay-out " + payment.reference() + " by " + who;
     IntFunction<Posting> row =
         attempt -> Posting.of(payOutId(payment, attempt), Code.PAY_OUT, movement).with(note);
@@ -138,10 +144,10 @@ public final class CardPayments {
   }
 
   /** The account from which a pay-out is made. */
-  public Purpose purpose(Payment payOut) {
+  public Use purpose(Payment payOut) {
     return new CollateralReturns(ledger).isApproved(payOut)
-        ? Purpose.COLLATERAL
-        : Purpose.SETTLEMENT;
+        ? Use.COLLATERAL
+        : Use.SETTLEMENT;
   }
 
   /** Whether a server makes this pay-out by itself. */
@@ -184,57 +190,38 @@ public final class CardPayments {
 
   /** Refuses a pay-out above the member's available funds, or of funds that it still needs. */
   public void requireFunds(Payment payment) {
-    if (purpose(payment) == Purpose.COLLATERAL) {
+    if (purpose(payment) == Use.COLLATERAL) {
       new CollateralReturns(ledger)
           .requireFree(payment, Instant.ofEpochSecond(0, ledger.newestNs()));
       return;
     }
-    String account = Accounts.settlement(payment.member(), payment.currency());
-    Balances balance = ledger.balances(List.of(account), Ledger.NOW).get(account);
-    if (balance.available() >= payment.amount()) {
-      new PayOutGate(ledger, catalogue)
-          .read(List.of(payment.member()))
-          .requireFunded(payment, isDue(payment));
-      requireHeadroom(payment);
-      return;
+    PayOutGate.Standing standing = new PayOutGate(ledger, catalogue).read(payment.member());
+    Balances funds = standing.in(payment.currency()).funds();
+    if (funds.available() < payment.amount()) {
+      String hold =
+          funds.debitsPending() == 0
+              ? ""
+              : "; another " + Money.format(funds.debitsPending(), payment.currency()) + " is on hold";
+      throw Answers.refused(
+          Treasury.FUNDS_MISSING,
+          payment.member() + " has " + payment.text(funds.available()) + " to pay out" + hold);
     }
-    String currency = payment.currency();
-    String hold =
-        balance.debitsPending() == 0
-            ? ""
-            : "; another " + Money.format(balance.debitsPending(), currency) + " is on hold";
-    throw TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        Treasury.FUNDS_MISSING,
-        payment.member()
-            + " has "
-            + Money.format(balance.available(), currency)
-            + ' '
-            + currency
-            + " to pay out"
-            + hold);
+    standing.requireFunded(payment, isDue(payment));
+    stopAt(payment).ifPresent(stopAt -> requireHeadroom(payment, stopAt));
   }
 
   /** A pay-in that has made room for refunds stays until their window has settled. */
-  private void requireHeadroom(Payment payment) {
-    String member = payment.member();
-    String currency = payment.currency();
-    OptionalLong stopAt = stopAt(payment);
-    if (stopAt.isEmpty()) {
-      return;
-    }
-    long unfunded = UnfundedDebits.beforePayOut(ledger, member, currency);
-    if (unfunded + payment.amount() > stopAt.getAsLong()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
+  private void requireHeadroom(Payment payment, long stopAt) {
+    long unfunded = UnfundedDebits.beforePayOut(ledger, payment.member(), payment.currency());
+    if (unfunded + payment.amount() > stopAt) {
+      throw Answers.refused(
           OVER_LIMIT,
-          "%s would owe %s %s more than its funds, and its stop_at is %s: pay out at most %s"
+          "%s would owe %s more than its funds, and its stop_at is %s: pay out at most %s"
               .formatted(
-                  member,
-                  Money.format(unfunded + payment.amount(), currency),
-                  currency,
-                  Money.format(stopAt.getAsLong(), currency),
-                  Money.format(Math.max(0, stopAt.getAsLong() - unfunded), currency)));
+                  payment.member(),
+                  payment.text(unfunded + payment.amount()),
+                  Money.format(stopAt, payment.currency()),
+                  Money.format(Math.max(0, stopAt - unfunded), payment.currency())));
     }
   }
 
@@ -252,8 +239,7 @@ public final class CardPayments {
   }
 
   private Id payOutId(Payment payment, int attempt) {
-    String key = payment.member() + '/' + payment.currency() + '/' + payment.reference();
-    return ids.of("payout/" + key + '/' + attempt);
+    return ids.of(payment.key("payout") + '/' + attempt);
   }
 
   /**
@@ -271,11 +257,7 @@ public final class CardPayments {
     String key = "correct/" + debited.reference();
     IntFunction<Posting> row =
         attempt -> Posting.of(ids.of(key, attempt), Code.CORRECTION, movement).with(note);
-    return treasury.payIn(booking(row), List.of(), this::approved);
-  }
-
-  private List<Posting> approved(Posting row, List<Posting> repayment) {
-    return FourEyes.typed(row, repayment, ids);
+    return FourEyes.request(ledger, booking(row), Evidence.NONE, first -> List.of());
   }
 
   static Booking booking(IntFunction<Posting> row) {

@@ -1,18 +1,13 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.dispute.DisputeStep;
-import io.tallystick.cards.file.Kind;
-import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.table.Catalogue;
-import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
 import io.tallystick.client.UserData;
@@ -25,13 +20,9 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Treasury;
 import io.tallystick.program.ledger.Treasury.Booking;
 import io.tallystick.program.ledger.WaitingRow;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -40,14 +31,12 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class CollateralReturns {
-  private static final long DAY_NS = Duration.ofDays(1).toNanos();
-
   private final Ledger ledger;
   private final Treasury treasury;
   private final Ids ids = new Ids();
 
   /** A member's collateral in one currency, and what it secures, in minor units. */
-  public record Use(long collateral, long debt, long windows, long holds, long disputes) {
+  public record Needs(long collateral, long debt, long windows, long holds, long disputes) {
     /** The collateral that can be returned, in minor units. */
     public long free() {
       return Math.max(0, collateral - debt - windows - holds - disputes);
@@ -55,10 +44,9 @@ public final class CollateralReturns {
 
     /** The amounts as a sentence without its full stop. */
     public String text(String currency) {
-      return "of %s %s, debts need %s, unsettled windows %s, open holds %s and open disputes %s"
+      return "of %s, debts need %s, unsettled windows %s, open holds %s and open disputes %s"
           .formatted(
-              Money.format(collateral, currency),
-              currency,
+              Payment.text(collateral, currency),
               Money.format(debt, currency),
               Money.format(windows, currency),
               Money.format(holds, currency),
@@ -72,7 +60,7 @@ public final class CollateralReturns {
   }
 
   /** Settlement funds secure nothing here, since the member can take them out too. */
-  public Use use(String member, String currency, Instant now) {
+  public Needs needs(String member, String currency, Instant now) {
     String issuer = CardholderAccounts.issuer(member, currency);
     // In this order, what moves on in between counts twice, rather than not at all.
     long holds =
@@ -88,13 +76,13 @@ public final class CollateralReturns {
     String position = Accounts.position(member, currency);
     String collateral = Accounts.collateral(member, currency);
     Map<String, Balances> balances = ledger.balances(List.of(position, collateral), Ledger.NOW);
-    PayOutGate.Standing standing = new PayOutGate(ledger).read(List.of(member));
+    PayOutGate.Dues dues = new PayOutGate(ledger).read(member).in(currency);
     // Each window counts by itself: the credit of one is paid out before the next is funded.
-    long open = balances.get(position).net() - standing.netted(member, currency);
-    long windows = standing.inWindows(member, currency) + Math.max(0, -open);
-    return new Use(
+    long open = balances.get(position).net() - dues.windows().net();
+    long windows = dues.windows().debits() + Math.max(0, -open);
+    return new Needs(
         balances.get(collateral).available(),
-        standing.debt(member, currency),
+        dues.debt(),
         windows,
         holds,
         disputes);
@@ -106,19 +94,18 @@ public final class CollateralReturns {
   }
 
   /** Refuses a return of collateral that is still needed. */
-  Use requireFree(Payment payment, Instant now) {
-    Use use = use(payment.member(), payment.currency(), now);
-    if (use.free() < payment.amount()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
+  Needs requireFree(Payment payment, Instant now) {
+    Needs needs = needs(payment.member(), payment.currency(), now);
+    if (needs.free() < payment.amount()) {
+      throw Answers.refused(
           "collateral_needed",
           "%s can get back at most %s: %s"
               .formatted(
                   payment.member(),
-                  Money.format(use.free(), payment.currency()),
-                  use.text(payment.currency())));
+                  Money.format(needs.free(), payment.currency()),
+                  needs.text(payment.currency())));
     }
-    return use;
+    return needs;
   }
 
   /**
@@ -145,25 +132,20 @@ public final class CollateralReturns {
     String currency = payment.currency();
     String member = payment.member();
     String what =
-        "return of %s %s of collateral to %s as %s"
-            .formatted(
-                Money.format(payment.amount(), currency), currency, member, payment.reference());
+        "return of %s of collateral to %s as %s"
+            .formatted(payment.text(payment.amount()), member, payment.reference());
     // A repeat would state other figures, and so be taken for another request.
     if (waiting(member, currency).anyMatch(note -> note.startsWith(what + " by "))) {
       return PaymentOutcome.WAITING;
     }
+    String needs = requireFree(payment, now).text(currency);
+    String sales = payment.text(new DisputableSales(ledger).upTo(member, currency, now));
     Evidence evidence =
         Evidence.NONE
-            .and("A " + what + ": " + requireFree(payment, now).text(currency) + '.')
-            .and(
-                "Sales of up to %s %s can still be charged back."
-                    .formatted(
-                        Money.format(disputable(member, currency, now), currency), currency));
+            .and("A " + what + ": " + needs + '.')
+            .and("Sales of up to " + sales + " can still be charged back.");
     List<Posting> due = List.of(DuePayOuts.row(Code.PAY_OUT_DUE, payment, ids));
-    return treasury.payIn(
-        booking(payment, what + " by " + who),
-        List.of(),
-        (row, none) -> evidence.on(FourEyes.typed(row, due, ids)));
+    return FourEyes.request(ledger, booking(payment, what + " by " + who), evidence, row -> due);
   }
 
   /** Whether any return to a member waits for approval. */
@@ -178,34 +160,8 @@ public final class CollateralReturns {
         .filter(note -> note.contains(currency + " of collateral to " + member + " as "));
   }
 
-  /** The member's sales and cash as an acquirer, within the longest deadline for a chargeback. */
-  private long disputable(String member, String currency, Instant now) {
-    OptionalInt days =
-        new Catalogue(ledger).latest(Set.of(TableName.REASONS)).reasons().longestChargeback();
-    if (days.isEmpty()) {
-      return 0;
-    }
-    String position = Accounts.position(member, currency);
-    long fromNs = CaseState.day(now).minusDays(days.getAsInt()).toEpochDay() * DAY_NS;
-    AtomicLong sum = new AtomicLong();
-    ledger.transfersOf(
-        position,
-        Math.max(0, fromNs),
-        ledger.newestNs(),
-        row -> {
-          if (Kind.ofCode(row.code()).filter(Kind::isDebit).isPresent()
-              && row.movement().credit().equals(position)
-              && !RecordNote.isReversal(row.note())) {
-            sum.addAndGet(row.movement().amount());
-          }
-        });
-    return sum.get();
-  }
-
   private Booking booking(Payment payment, String note) {
-    String key =
-        String.join(
-            "/", "collateral-return", payment.member(), payment.currency(), payment.reference());
+    String key = payment.key("collateral-return");
     UserData amount = new UserData(ids.digest(Long.toString(payment.amount())), 0, 0);
     return CardPayments.booking(
         attempt ->

@@ -1,5 +1,7 @@
 package io.tallystick.cards.payment;
 
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.projection.Projection;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Code;
@@ -20,10 +22,8 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -36,19 +36,13 @@ import java.util.stream.Collectors;
  * fixed once, so that every program orders the same one. Not thread-safe.
  */
 public final class DuePayOuts {
-  /** As long as an approved pay-out is tried. */
-  private static final long TRIED_NS = Duration.ofDays(7).toNanos();
-
   private final Ledger ledger;
   private final WindowReads reads;
   private final WithheldNets withheld;
   private final CardPayments payments;
   private final Ids ids = new Ids();
 
-  /** When each pay-out that has not ended was fixed, oldest first. */
-  private final Map<Payment, Long> due = new LinkedHashMap<>();
-
-  private long readToNs;
+  private final Projection<OpenPayOuts> open;
 
   /** Settlements up to this time have their pay-outs; 0 before the first read. */
   private long fixedToNs;
@@ -57,6 +51,7 @@ public final class DuePayOuts {
     this.ledger = ledger;
     this.reads = new WindowReads(ledger);
     this.withheld = new WithheldNets(ledger);
+    this.open = new Projection<>(ledger, new OpenPayOuts.Definition());
     this.payments = new CardPayments(ledger);
   }
 
@@ -192,32 +187,21 @@ public final class DuePayOuts {
   public Map<String, Long> promised(String currency) {
     return due().stream()
         .filter(payment -> payment.currency().equals(currency) && !payments.isPaidOut(payment))
-        .filter(payment -> payments.purpose(payment) == CardPayments.Purpose.SETTLEMENT)
+        .filter(payment -> payments.purpose(payment) == Nostro.Use.SETTLEMENT)
         .collect(Collectors.groupingBy(Payment::member, Collectors.summingLong(Payment::amount)));
   }
 
   /** When a pay-out that {@link #due} has returned was fixed, in nanoseconds since 1970. */
   public long fixedNs(Payment payment) {
-    return due.get(payment);
+    return open.state().fixedNs(payment);
   }
 
   /** The pay-outs of the last seven days that have not ended, oldest first. */
   public List<Payment> due() {
-    long newestNs = ledger.newestNs();
-    long fromNs = Math.max(readToNs + 1, newestNs - TRIED_NS);
-    if (fromNs <= newestNs) {
-      ledger
-          .find(Query.of(Code.PAY_OUT_DUE).between(fromNs, newestNs))
-          .forEach(row -> due.put(payment(row), row.timestampNs()));
-      if (!due.isEmpty()) {
-        ledger.forEach(
-            Query.of(Code.PAY_OUT_ENDED).between(fromNs, newestNs),
-            row -> due.remove(payment(row)));
-      }
-      readToNs = newestNs;
-    }
-    due.values().removeIf(fixedNs -> fixedNs < newestNs - TRIED_NS);
-    return List.copyOf(due.keySet());
+    OpenPayOuts payOuts = open.catchUp();
+    open.saveIfDue();
+    payOuts.shorten(open.cursorNs());
+    return payOuts.all();
   }
 
   /**
@@ -245,19 +229,8 @@ public final class DuePayOuts {
    */
   static Posting row(int code, Payment payment, Ids ids) {
     String kind = code == Code.PAY_OUT_DUE ? "pay-out-due" : "pay-out-ended";
-    String key = String.join("/", kind, payment.member(), payment.currency(), payment.reference());
-    return Posting.of(ids.of(key), code, Accounts.none())
-        .with(
-            String.join(
-                " ",
-                payment.member(),
-                payment.currency(),
-                Long.toString(payment.amount()),
-                payment.reference()));
-  }
-
-  private static Payment payment(Settled row) {
-    String[] words = row.note().split(" ", 4);
-    return new Payment(words[0], words[1], Long.parseLong(words[2]), words[3]);
+    String amount = Long.toString(payment.amount());
+    return Posting.of(ids.of(payment.key(kind)), code, Accounts.none())
+        .with(String.join(" ", payment.member(), payment.currency(), amount, payment.reference()));
   }
 }

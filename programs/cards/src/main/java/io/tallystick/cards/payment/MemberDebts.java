@@ -1,7 +1,6 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
@@ -12,7 +11,6 @@ import io.tallystick.cards.table.Member;
 import io.tallystick.cards.table.MemberAccounts;
 import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
-import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.Codes;
@@ -58,16 +56,13 @@ public final class MemberDebts {
     Evidence debt = requireOwed(drawn);
     long collateral = balance(movement.debit()).available();
     if (collateral < drawn.amount()) {
-      throw refused("nothing_to_draw", member + " has collateral of " + text(collateral, currency));
+      throw Answers.refused("nothing_to_draw", member + " has collateral of " + Payment.text(collateral, currency));
     }
-    Evidence evidence = debt.and("Its collateral is " + text(collateral, currency) + '.');
+    Evidence evidence = debt.and("Its collateral is " + Payment.text(collateral, currency) + '.');
     // Exact, so that the approval fails if the member has repaid the debt meanwhile.
     Movement repaid =
         new Movement(funds, Accounts.debt(member, currency), drawn.amount(), currency);
-    return treasury.payIn(
-        booking,
-        List.of(),
-        (row, none) -> evidence.on(FourEyes.typed(row, List.of(repay(row, repaid)), ids)));
+    return FourEyes.request(ledger, booking, evidence, row -> List.of(repay(row, repaid)));
   }
 
   /**
@@ -87,14 +82,13 @@ public final class MemberDebts {
     Evidence evidence = requireOwed(lost).and(kept(member));
     long collateral = balance(Accounts.collateral(member, currency)).available();
     if (collateral > 0) {
-      throw refused(
+      throw Answers.refused(
           "collateral_not_drawn",
           "%s has collateral of %s: use it first, with cards member draw"
-              .formatted(member, text(collateral, currency)));
+              .formatted(member, Payment.text(collateral, currency)));
     }
     ledger.open(List.of(network));
-    return treasury.payIn(
-        booking, List.of(), (row, none) -> evidence.on(FourEyes.typed(row, none, ids)));
+    return FourEyes.request(ledger, booking, evidence, row -> List.of());
   }
 
   /** For the approver: what a member can take out once it owes nothing. */
@@ -109,26 +103,25 @@ public final class MemberDebts {
       long worth =
           ledger.balances(accounts, Ledger.NOW).values().stream().mapToLong(Balances::net).sum();
       if (worth > 0) {
-        amounts.add(text(worth, currency));
+        amounts.add(Payment.text(worth, currency));
       }
     }
     return "It keeps " + (amounts.isEmpty() ? "nothing" : String.join(", ", amounts)) + '.';
   }
 
   private Booking booking(String kind, Payment payment, int code, Movement movement, String who) {
-    String key = String.join("/", kind, payment.member(), payment.currency(), payment.reference());
     return CardPayments.booking(
         attempt ->
-            Posting.of(ids.of(key, attempt), code, movement)
+            Posting.of(ids.of(payment.key(kind), attempt), code, movement)
                 .with(kind + ' ' + payment.reference() + " by " + who));
   }
 
   /** Refuses more than the member owes. Returns its debt, for the approver. */
   private Evidence requireOwed(Payment payment) {
     long debt = -balance(Accounts.debt(payment.member(), payment.currency())).net();
-    String owes = payment.member() + " owes " + text(debt, payment.currency());
+    String owes = payment.member() + " owes " + payment.text(debt);
     if (debt < payment.amount()) {
-      throw refused("amount_above_debt", owes);
+      throw Answers.refused("amount_above_debt", owes);
     }
     return Evidence.NONE.and(owes + '.');
   }
@@ -138,14 +131,7 @@ public final class MemberDebts {
    * goes to the member's other debts first, since those are missing at the bank.
    */
   public void releaseClaims(Collection<Member> members) {
-    List<String> accounts = new ArrayList<>();
-    for (Member member : members) {
-      for (String currency : member.currencies()) {
-        accounts.add(Accounts.covered(member.code(), currency));
-        accounts.add(Accounts.debt(member.code(), currency));
-      }
-    }
-    Map<String, Balances> balances = ledger.balances(accounts, Ledger.NOW);
+    Map<String, Balances> balances = ledger.balances(Member.accounts(members, Accounts::covered, Accounts::debt), Ledger.NOW);
     for (Member member : members) {
       for (String currency : member.currencies()) {
         String account = Accounts.covered(member.code(), currency);
@@ -184,11 +170,4 @@ public final class MemberDebts {
     return ledger.balances(List.of(account), Ledger.NOW).get(account);
   }
 
-  private static String text(long amount, String currency) {
-    return Money.format(amount, currency) + ' ' + currency;
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
-  }
 }

@@ -1,16 +1,17 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.window.OpenWindows;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.window.Suspensions;
-import io.tallystick.cards.window.WindowDebts;
 import io.tallystick.client.Balances;
-import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class PayOutGate {
 
   private final Ledger ledger;
   private final Catalogue catalogue;
-  private final WindowDebts windows;
+  private final OpenWindows windows;
 
   public PayOutGate(Ledger ledger) {
     this(ledger, new Catalogue(ledger));
@@ -45,97 +46,71 @@ public final class PayOutGate {
   public PayOutGate(Ledger ledger, Catalogue catalogue) {
     this.ledger = ledger;
     this.catalogue = catalogue;
-    this.windows = new WindowDebts(ledger, catalogue);
+    this.windows = new OpenWindows(ledger, catalogue);
   }
 
   /** Reads the standing of some members in all their currencies. */
-  public Standing read(Collection<String> names) {
-    List<WindowDebts.Debt> debts = windows.read();
-    Map<String, Member> members = new HashMap<>();
-    List<String> accounts = new ArrayList<>();
-    for (Member member : catalogue.membersAsOf(Long.MAX_VALUE)) {
-      if (names.contains(member.code())) {
-        members.put(member.code(), member);
-        for (String currency : member.currencies()) {
-          accounts.add(Accounts.settlement(member.code(), currency));
-          accounts.add(Accounts.debt(member.code(), currency));
-        }
+  public Map<String, Standing> read(Collection<String> names) {
+    Map<String, OpenWindows.Debt> debts = windows.debts();
+    List<Member> members =
+        catalogue.members().stream().filter(member -> names.contains(member.code())).toList();
+    Map<String, Balances> balances =
+        ledger.balances(Member.accounts(members, Accounts::settlement, Accounts::debt), Ledger.NOW);
+    Set<String> suspended = Suspensions.at(ledger, names, Ledger.NOW);
+    Map<String, Standing> standings = new HashMap<>();
+    for (Member member : members) {
+      String code = member.code();
+      SortedMap<String, Dues> dues = new TreeMap<>();
+      for (String currency : member.currencies()) {
+        dues.put(
+            currency,
+            new Dues(
+                balances.get(Accounts.settlement(code, currency)),
+                -balances.get(Accounts.debt(code, currency)).net(),
+                debts.getOrDefault(Accounts.position(code, currency), OpenWindows.Debt.NONE)));
       }
+      standings.put(code, new Standing(code, dues, suspended.contains(code)));
     }
-    return new Standing(
-        members,
-        debts,
-        ledger.balances(accounts, Ledger.NOW),
-        Suspensions.at(ledger, names, Ledger.NOW));
+    return standings;
   }
 
-  /** The debts, funds and suspensions of some members at one reading. Amounts are minor units. */
-  public static final class Standing {
-    private final Map<String, Member> members;
-    private final List<WindowDebts.Debt> windows;
-    private final Map<String, Balances> balances;
-    private final Set<String> suspended;
+  public Standing read(String member) {
+    return read(List.of(member)).get(member);
+  }
 
-    private Standing(
-        Map<String, Member> members,
-        List<WindowDebts.Debt> windows,
-        Map<String, Balances> balances,
-        Set<String> suspended) {
-      this.members = members;
-      this.windows = windows;
-      this.balances = balances;
-      this.suspended = suspended;
+  /**
+   * What a member has and owes in one currency.
+   *
+   * @param funds the balance of its settlement account
+   * @param debt minor units that it owes outside the windows
+   */
+  public record Dues(Balances funds, long debt, OpenWindows.Debt windows) {}
+
+  /** A member at one reading. */
+  public record Standing(String member, SortedMap<String, Dues> byCurrency, boolean isSuspended) {
+    public Dues in(String currency) {
+      return byCurrency.get(currency);
     }
 
-    /** The balance of a member's settlement account. */
-    public Balances funds(String member, String currency) {
-      return balances.get(Accounts.settlement(member, currency));
-    }
-
-    /** What a member owes outside the windows. */
-    public long debt(String member, String currency) {
-      return -balances.get(Accounts.debt(member, currency)).net();
-    }
-
-    /** A member's net debits in closed windows that have not settled. */
-    public long inWindows(String member, String currency) {
-      return WindowDebts.sum(windows, member, currency, WindowDebts.Debt::debit);
-    }
-
-    /** The part of a member's position that is in those windows; negative if it owes. */
-    long netted(String member, String currency) {
-      return -WindowDebts.sum(windows, member, currency, WindowDebts.Debt::amount);
-    }
-
-    private long overdue(String member, String currency) {
-      return WindowDebts.sum(windows, member, currency, WindowDebts.Debt::overdue);
-    }
-
-    /** Why a member is paid nothing; empty if it may be paid. */
-    public Optional<TallystickException> refusal(String member) {
-      for (String currency : members.get(member).currencies()) {
-        if (debt(member, currency) > 0) {
-          return unpaid(OWES, member + " owes %s %s", debt(member, currency), currency);
+    /** Why the member is paid nothing; empty if it may be paid. */
+    public Optional<TallystickException> refusal() {
+      for (String currency : byCurrency.keySet()) {
+        Dues dues = in(currency);
+        if (dues.debt() > 0) {
+          return unpaid(OWES, " owes " + Payment.text(dues.debt(), currency));
         }
-        long missing = overdue(member, currency) - Math.max(0, funds(member, currency).available());
+        long missing = dues.windows().overdue() - Math.max(0, dues.funds().available());
         if (missing > 0) {
-          return unpaid(OVERDUE, member + " is overdue with %s %s", missing, currency);
+          return unpaid(OVERDUE, " is overdue with " + Payment.text(missing, currency));
         }
       }
-      return suspended.contains(member)
-          ? Optional.of(
-              refused(
-                  SUSPENDED, member + " is suspended: nothing is paid out until it is reinstated"))
-          : Optional.empty();
+      String text = member + " is suspended: nothing is paid out until it is reinstated";
+      return isSuspended ? Optional.of(Answers.refused(SUSPENDED, text)) : Optional.empty();
     }
 
-    private static Optional<TallystickException> unpaid(
-        String code, String text, long amount, String currency) {
+    private Optional<TallystickException> unpaid(String code, String text) {
       return Optional.of(
-          refused(
-              code,
-              text.formatted(Money.format(amount, currency), currency)
-                  + ": nothing is paid out until it has paid that in"));
+          Answers.refused(code, member + text + ": nothing is paid out until it has paid that in"));
     }
 
     /**
@@ -143,20 +118,15 @@ public final class PayOutGate {
      *
      * @param isAutomatic an operator may pay out the funds for nets that are not due yet
      */
-    void requireFunded(CardPayments.Payment payment, boolean isAutomatic) {
-      String member = payment.member();
-      String currency = payment.currency();
-      long owes = isAutomatic ? inWindows(member, currency) : overdue(member, currency);
-      if (owes > 0 && funds(member, currency).available() - owes < payment.amount()) {
-        throw refused(
+    void requireFunded(Payment payment, boolean isAutomatic) {
+      Dues dues = in(payment.currency());
+      long owes = isAutomatic ? dues.windows().debits() : dues.windows().overdue();
+      if (owes > 0 && dues.funds().available() - owes < payment.amount()) {
+        throw Answers.refused(
             WINDOW_UNFUNDED,
-            "%s owes %s %s in unsettled windows: the pay-out waits until it has paid that in"
-                .formatted(member, Money.format(owes, currency), currency));
+            "%s owes %s in unsettled windows: the pay-out waits until it has paid that in"
+                .formatted(member, payment.text(owes)));
       }
     }
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
   }
 }

@@ -50,12 +50,8 @@ public final class WithheldNets {
 
   /** The accounts of these members from which something is withheld. */
   public List<Account> of(Collection<Member> members) {
-    List<String> names = new ArrayList<>();
-    members.forEach(
-        member ->
-            member.currencies().forEach(one -> names.add(Accounts.withheld(member.code(), one))));
     long atNs = ledger.newestNs();
-    Map<String, Balances> balances = ledger.balances(names, atNs);
+    Map<String, Balances> balances = ledger.balances(Member.accounts(members, Accounts::withheld), atNs);
     List<Account> accounts = new ArrayList<>();
     for (Member member : members) {
       for (String currency : member.currencies()) {
@@ -89,9 +85,8 @@ public final class WithheldNets {
 
   /** The row that withholds an amount of a window's net. Its reference makes the id. */
   Posting credit(Payment net, int window, String cause) {
-    String key = String.join("/", cause, net.member(), net.currency(), net.reference());
     return Posting.of(
-            ids.of(key), Code.NET_WITHHELD, in(net.member(), net.currency(), net.amount()))
+            ids.of(net.key(cause)), Code.NET_WITHHELD, in(net.member(), net.currency(), net.amount()))
         .with(new UserData(Id.ZERO, window, 0));
   }
 

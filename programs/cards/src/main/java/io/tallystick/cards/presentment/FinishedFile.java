@@ -48,6 +48,16 @@ public record FinishedFile(long accepted, long rejected, List<CurrencyTotal> cle
                 + amounts);
   }
 
+  /** Whether a mark with these totals has had room for all currencies. */
+  public boolean hasAllTotals() {
+    return cleared.size() < CURRENCIES_MAX;
+  }
+
+  /** Minor units that were debited to cardholders in a currency. */
+  public long debits(String currency) {
+    return cleared.stream().filter(one -> one.currency().equals(currency)).mapToLong(CurrencyTotal::debits).sum();
+  }
+
   /** Marks a file whose remainder is lost, so that the next one does not wait. */
   public static Posting abandoned(String member, int sequence, String who, Ids ids) {
     return mark(member, sequence, ids)

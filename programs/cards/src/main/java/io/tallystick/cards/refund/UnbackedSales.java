@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
 /**
@@ -43,8 +44,7 @@ public final class UnbackedSales {
   private final WindowClock clock;
   private final Ids ids = new Ids();
 
-  /** By currency. */
-  private final Map<String, Projection<UnsettledWindows>> windows = new HashMap<>();
+  private final Projection<UnsettledWindows> windows;
 
   /** By position. */
   private final Map<String, Projection<Sums>> sums = new HashMap<>();
@@ -61,24 +61,21 @@ public final class UnbackedSales {
   public UnbackedSales(Ledger ledger) {
     this.ledger = ledger;
     this.clock = new WindowClock(ledger);
+    this.windows = UnsettledWindows.of(ledger);
   }
 
   public Unsettled read(String member, String currency) {
-    UnsettledWindows unsettled =
-        windows
-            .computeIfAbsent(
-                currency,
-                any -> new Projection<>(ledger, new UnsettledWindows.Definition(currency)))
-            .catchUp();
+    UnsettledWindows unsettled = windows.catchUp();
+    IntPredicate isUnsettled = window -> unsettled.includes(window, currency);
     Sums all =
         sums.computeIfAbsent(
                 Accounts.position(member, currency),
-                position -> new Projection<>(ledger, new Records(position, unsettled)))
+                position -> new Projection<>(ledger, new Records(position, currency)))
             .catchUp(ledger.newestNs());
     return new Unsettled(
-        Sums.total(all.unbacked, unsettled),
-        Sums.total(all.toKeptCards, unsettled),
-        timeNs -> unsettled.includes(clock.windowOf(timeNs)));
+        Sums.total(all.unbacked, isUnsettled),
+        Sums.total(all.toKeptCards, isUnsettled),
+        timeNs -> isUnsettled.test(clock.windowOf(timeNs)));
   }
 
   /** Minor units by window. Those of settled windows may be incomplete. */
@@ -98,8 +95,8 @@ public final class UnbackedSales {
       toKeptCards.merge((int) change.data128().high(), change.data128().low(), Long::sum);
     }
 
-    static long total(Map<Integer, Long> byWindow, UnsettledWindows unsettled) {
-      return byWindow.keySet().stream().filter(unsettled::includes).mapToLong(byWindow::get).sum();
+    static long total(Map<Integer, Long> byWindow, IntPredicate isUnsettled) {
+      return byWindow.keySet().stream().filter(isUnsettled::test).mapToLong(byWindow::get).sum();
     }
 
     @Override
@@ -117,11 +114,11 @@ public final class UnbackedSales {
   /** Its feed has the records that the owner of a position has sent. */
   private final class Records implements Projection.Definition<Sums> {
     private final String position;
-    private final UnsettledWindows unsettled;
+    private final String currency;
 
-    Records(String position, UnsettledWindows unsettled) {
+    Records(String position, String currency) {
       this.position = position;
-      this.unsettled = unsettled;
+      this.currency = currency;
     }
 
     @Override
@@ -148,7 +145,7 @@ public final class UnbackedSales {
     @Override
     public Feed feed() {
       return (any, fromNs, toNs, each) -> {
-        long sinceNs = Math.max(fromNs, new WindowReads(ledger).beganNs(unsettled.oldest()));
+        long sinceNs = Math.max(fromNs, new WindowReads(ledger).beganNs(windows.state().oldest(currency)));
         Deque<Settled> principal = new ArrayDeque<>();
         List<Original> part = new ArrayList<>();
         ledger.transfersOf(

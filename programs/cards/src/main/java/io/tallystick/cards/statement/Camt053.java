@@ -37,33 +37,34 @@ public final class Camt053 {
   }
 
   private void document(List<Entry> entries) throws XMLStreamException {
-    String created = head.to().toString();
+    String created = head.period().to().toString();
     camt.report(
-        new Head(/* isStatement= */ true, head.id(), created, head.window(), 1, 1),
+        new Head(/* isStatement= */ true, head.id(), created, head.period().window(), 1, 1),
         () -> {
           xml.text("CreDtTm", created);
           xml.element("FrToDt", this::period);
           camt.account(
-              "pos:" + head.member() + ':' + head.currency(),
+              head.account(),
               () -> xml.element("Ownr", this::owner));
-          camt.balance("OPBD", head.opening(), head.day(head.to()));
-          camt.balance("CLBD", head.closing(), head.day(head.to()));
+          camt.balance("OPBD", head.opening(), head.day(head.period().to()));
+          camt.balance("CLBD", head.closing(), head.day(head.period().to()));
           xml.element("TxsSummry/TtlNtries", () -> totals(entries));
           for (Entry entry : entries) {
-            camt.entry(booked(entry), () -> details(entry));
+            Booked booked = new Booked(entry.amount(), entry.reversal(), Optional.of(entry.booked()), entry.value());
+            camt.entry(booked, () -> details(entry));
           }
         });
   }
 
   private void period() throws XMLStreamException {
-    xml.text("FrDtTm", head.from().toString());
-    xml.text("ToDtTm", head.to().toString());
+    xml.text("FrDtTm", head.period().from().toString());
+    xml.text("ToDtTm", head.period().to().toString());
   }
 
   private void owner() throws XMLStreamException {
-    String name = head.name().isEmpty() ? head.member() : head.name();
+    String name = head.owner().name().isEmpty() ? head.member() : head.owner().name();
     xml.text("Nm", IsoText.of(name, IsoText.NAME_MAX));
-    xml.optional("Id/OrgId/AnyBIC", head.bic());
+    xml.optional("Id/OrgId/AnyBIC", head.owner().bic());
   }
 
   private void totals(List<Entry> entries) throws XMLStreamException {
@@ -77,14 +78,6 @@ public final class Camt053 {
           xml.text("Amt", head.amount(net));
           camt.side(net);
         });
-  }
-
-  private static Booked booked(Entry entry) {
-    return new Booked(
-        entry.amount(),
-        entry.reversal(),
-        Optional.of(entry.dates().booked()),
-        entry.dates().value());
   }
 
   private void details(Entry entry) throws XMLStreamException {

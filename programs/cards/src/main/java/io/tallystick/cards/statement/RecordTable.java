@@ -5,13 +5,9 @@ import io.tallystick.cards.file.CardRanges;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordNote;
-import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,7 +34,6 @@ public final class RecordTable {
   private final TableWriter out;
   private final StatementHead head;
   private final CardRanges ranges;
-  private final String account;
 
   /**
    * Writes the column names.
@@ -49,7 +44,6 @@ public final class RecordTable {
     this.ranges = ranges;
     this.out = out;
     this.head = head;
-    this.account = Accounts.position(head.member(), head.currency());
     List<String> columns =
         new ArrayList<>(List.of("transfer", "kind", "counterparty", "amount", "currency"));
     FIELDS.forEach(field -> columns.add(field.wireName()));
@@ -57,17 +51,14 @@ public final class RecordTable {
   }
 
   /** Adds a transfer. Its amount is negative if it debited the member. */
-  public void add(Settled settled) throws IOException {
-    Movement movement = settled.movement();
-    boolean credit = movement.credit().equals(account);
-    long amount = credit ? movement.amount() : -movement.amount();
+  public void add(Settled settled, Entry entry) throws IOException {
     List<String> cells =
         new ArrayList<>(
             List.of(
                 settled.id().toReference(),
-                Code.name(settled.code()),
-                EntrySums.counterparty(credit ? movement.debit() : movement.credit()),
-                BigDecimal.valueOf(amount, head.scale()).toPlainString(),
+                entry.kind(),
+                entry.counterparty(),
+                head.decimal(entry.amount()),
                 head.currency()));
     FIELDS.forEach(field -> cells.add(cell(settled.note(), field)));
     out.row(cells.toArray(String[]::new));

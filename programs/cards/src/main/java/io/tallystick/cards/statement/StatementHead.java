@@ -1,49 +1,53 @@
 package io.tallystick.cards.statement;
 
-import io.tallystick.program.currency.SettlementZones;
+import io.tallystick.cards.ledger.Accounts;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-
+import io.tallystick.cards.table.Member;
+import io.tallystick.program.cli.Money;
+import java.util.Optional;
+import io.tallystick.program.currency.SettlementZones;
 /**
  * Header of a statement.
  *
- * @param member short name of the account's owner
- * @param name full name of the owner
- * @param bic of its bank; may be empty
- * @param currency three letters
- * @param scale decimal places of the currency
- * @param window number of the window
- * @param from when the window began
- * @param to when it was closed
- * @param settlementDay day on which the window settles: value date of its sales and fees
- * @param opening position at its beginning, in minor units
+ * @param opening position at the window's beginning, in minor units
  * @param closing position at its close, in minor units
  */
-public record StatementHead(
-    String member,
-    String name,
-    String bic,
-    String currency,
-    int scale,
-    int window,
-    Instant from,
-    Instant to,
-    LocalDate settlementDay,
-    long opening,
-    long closing) {
+public record StatementHead(Member owner, String currency, Period period, long opening, long closing) {
+  /**
+   * A window, from its beginning to its close.
+   *
+   * @param settlementDay value date of its sales and fees; empty for the day of its close
+   */
+  public record Period(int window, Instant from, Instant to, Optional<LocalDate> settlementDay) {}
+
+  /** The short name of the account's owner. */
+  public String member() {
+    return owner.code();
+  }
+
   /** The statement's id, which is the same if it is written again. */
   public String id() {
-    return member + '/' + currency + '/' + window;
+    return member() + '/' + currency + '/' + period.window();
+  }
+
+  public String account() {
+    return Accounts.position(member(), currency);
   }
 
   /** The date of a time in the currency's settlement system. */
   LocalDate day(Instant time) {
-    return time.atZone(SettlementZones.of(currency)).toLocalDate();
+    return LocalDate.ofInstant(time, SettlementZones.of(currency));
   }
 
-  /** Minor units as a decimal number without a sign. */
+  /** Minor units as a decimal number. */
+  String decimal(long minorUnits) {
+    return BigDecimal.valueOf(minorUnits, Money.scale(currency)).toPlainString();
+  }
+
+  /** The same without a sign. */
   String amount(long minorUnits) {
-    return BigDecimal.valueOf(Math.abs(minorUnits), scale).toPlainString();
+    return decimal(Math.abs(minorUnits));
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.cards.table;
 
-import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
@@ -18,7 +17,7 @@ public record Cap(String member, String currency, long cap, OptionalLong stopAt)
   private static final long CAP_MAX = 1_000_000_000_000_000L;
 
   static Cap of(Row row) {
-    String currency = row.currency("currency", row.required("currency").toUpperCase(Locale.ROOT));
+    String currency = row.requiredCurrency();
     OptionalLong stopAt =
         row.text("stop_at").isEmpty()
             ? OptionalLong.empty()

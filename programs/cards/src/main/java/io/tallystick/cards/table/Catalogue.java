@@ -81,6 +81,11 @@ public final class Catalogue {
     return Tables.of(rows(inForce(some, timestampNs)));
   }
 
+  /** The members now, without the other tables. Fails with {@code tables_missing}. */
+  public Collection<Member> members() {
+    return membersAsOf(Long.MAX_VALUE);
+  }
+
   /** The members as of a time, without the other tables. */
   public Collection<Member> membersAsOf(long timestampNs) {
     Settled change = inForce(TableName.MEMBERS, timestampNs).orElseThrow(Catalogue::missing);
@@ -93,15 +98,9 @@ public final class Catalogue {
    * account would use up its reference.
    */
   public void requireMember(String name, String currency) {
-    for (Member member : membersAsOf(Long.MAX_VALUE)) {
-      if (member.code().equals(name) && member.currencies().contains(currency)) {
-        return;
-      }
+    if (find(name).filter(member -> member.currencies().contains(currency)).isEmpty()) {
+      throw unknown(name + " is not a member that clears " + currency);
     }
-    throw TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        "member_unknown",
-        name + " is not a member that clears " + currency + ": see members.csv");
   }
 
   /**
@@ -110,15 +109,15 @@ public final class Catalogue {
    * @throws TallystickException {@code member_unknown}
    */
   public Member member(String name) {
-    return membersAsOf(Long.MAX_VALUE).stream()
-        .filter(member -> member.code().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "member_unknown",
-                    name + " is not a member: see members.csv"));
+    return find(name).orElseThrow(() -> unknown(name + " is not a member"));
+  }
+
+  private Optional<Member> find(String name) {
+    return members().stream().filter(member -> member.code().equals(name)).findFirst();
+  }
+
+  private static TallystickException unknown(String text) {
+    return TallystickException.of(ErrorKind.NOT_FOUND, "member_unknown", text + ": see members.csv");
   }
 
   /** The rows in force at a time, by table. */

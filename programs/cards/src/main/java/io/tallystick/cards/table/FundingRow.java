@@ -8,7 +8,6 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,7 +24,7 @@ public record FundingRow(
   private static final int DAYS_MAX = 30;
 
   static FundingRow of(Row row) {
-    String currency = row.currency("currency", row.required("currency").toUpperCase(Locale.ROOT));
+    String currency = row.requiredCurrency();
     boolean paysOut = row.isYes("pay_out");
     return new FundingRow(
         currency,

@@ -1,11 +1,21 @@
 package io.tallystick.cards.table;
 
+import java.util.stream.Collectors;
+import io.tallystick.base.ErrorKind;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.tallystick.base.TallystickException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -55,6 +65,37 @@ public record Member(
     }
     return new Member(
         row.member("member"), row.text("name"), bic, currencies, !state.isEmpty(), arnDigits);
+  }
+
+  /** The names of some kinds of accounts, of these members in all their currencies. */
+  @SafeVarargs
+  public static List<String> accounts(
+      Collection<Member> members, BinaryOperator<String>... kinds) {
+    List<String> names = new ArrayList<>();
+    for (Member member : members) {
+      for (BinaryOperator<String> kind : kinds) {
+        member.currencies.forEach(currency -> names.add(kind.apply(member.code, currency)));
+      }
+    }
+    return names;
+  }
+
+  /** The currencies that at least two of these members clear: it takes two for a record. */
+  static SortedSet<String> sharedCurrencies(Stream<Member> members) {
+    Set<String> seen = new HashSet<>();
+    return members
+        .flatMap(member -> member.currencies.stream())
+        .filter(currency -> !seen.add(currency))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The refusal of a fee that the network has no position to receive. */
+  static TallystickException notOfNetwork(String fee, String currency) {
+    return TallystickException.of(
+        ErrorKind.INVALID,
+        "network_currency_missing",
+        "%s %2$s, which NETWORK does not clear: add %2$s to the currencies of NETWORK in the table of members"
+            .formatted(fee, currency));
   }
 
   String[] texts() {

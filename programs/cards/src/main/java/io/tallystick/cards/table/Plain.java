@@ -1,8 +1,7 @@
 package io.tallystick.cards.table;
 
+import io.tallystick.program.ledger.KeyedIds;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,11 +19,7 @@ final class Plain {
     return validFrom.equals(LocalDate.EPOCH) ? "" : validFrom.toString();
   }
 
-  static String table(TableName name, Stream<String[]> rows) {
-    return table(name, name.columns().size(), rows);
-  }
-
-  /** The same with only the first columns. */
+  /** With the first columns of the table. */
   static String table(TableName name, int columns, Stream<String[]> rows) {
     String header = String.join(",", name.columns().subList(0, columns)) + '\n';
     return header
@@ -36,20 +31,12 @@ final class Plain {
   }
 
   private static String quoted(String text) {
-    boolean isPlain =
-        text.indexOf(',') < 0
-            && text.indexOf('"') < 0
-            && text.indexOf('\n') < 0
-            && text.indexOf('\r') < 0;
+    boolean isPlain = text.chars().noneMatch(c -> ",\"\n\r".indexOf(c) >= 0);
     return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 
+  /** A text's version. */
   static String sha256(String text) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(KeyedIds.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

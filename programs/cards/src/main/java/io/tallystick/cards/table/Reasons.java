@@ -1,7 +1,6 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import java.util.Set;
 import io.tallystick.cards.file.Stage;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,8 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The table {@code reasons}. A row with a reason takes precedence, then one with a currency. */
@@ -65,25 +62,12 @@ public final class Reasons {
 
   /** Refuses fees in a currency in which the network has no position to receive them. */
   void refuseUnpayable(Collection<Member> members, Member network) {
-    // It takes two members to dispute; those that have left still can.
-    List<String> disputable =
-        members.stream()
-            .flatMap(member -> member.currencies().stream())
-            .collect(Collectors.groupingBy(code -> code, TreeMap::new, Collectors.counting()))
-            .entrySet()
-            .stream()
-            .filter(count -> count.getValue() > 1)
-            .map(Map.Entry::getKey)
-            .toList();
+    // Members that have left can still dispute.
+    Set<String> disputable = Member.sharedCurrencies(members.stream());
     for (ReasonRow row : all().filter(one -> one.fee() > 0).toList()) {
-      for (String currency : row.currency().isEmpty() ? disputable : List.of(row.currency())) {
+      for (String currency : row.currency().isEmpty() ? disputable : Set.of(row.currency())) {
         if (!network.currencies().contains(currency)) {
-          throw TallystickException.of(
-              ErrorKind.INVALID,
-              "network_currency_missing",
-              ("reasons has a fee for a %s in %2$s, which NETWORK does not clear: add %2$s to the"
-                      + " currencies of NETWORK in the table of members")
-                  .formatted(row.stage().wireName(), currency));
+          throw Member.notOfNetwork("reasons has a fee for a " + row.stage().wireName() + " in", currency);
         }
       }
     }

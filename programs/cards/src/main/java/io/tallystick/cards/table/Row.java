@@ -1,5 +1,6 @@
 package io.tallystick.cards.table;
 
+import io.tallystick.nostro.table.BankRow;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.MemberName;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
  * @param line its line in the file, from 1
  * @param texts by column; a column that is missing counts as empty
  */
-public record Row(String file, int line, Map<String, String> texts) {
+public record Row(String file, int line, Map<String, String> texts) implements BankRow.Fields {
   private static final Set<String> COUNTRIES = Set.of(Locale.getISOCountries());
   private static final Pattern BREAKS = Pattern.compile("[\t\r\n]+");
   private static final Pattern WHOLE = Pattern.compile("[.]0$");
@@ -32,7 +33,8 @@ public record Row(String file, int line, Map<String, String> texts) {
    * The text on one line, trimmed; empty if there is none. Refuses control characters, such as
    * colours copied from a terminal, which the ledger does not accept.
    */
-  String text(String column) {
+  @Override
+  public String text(String column) {
     if (!texts.containsKey(column)) {
       return "";
     }
@@ -114,6 +116,11 @@ public record Row(String file, int line, Map<String, String> texts) {
     return code.isEmpty() ? "" : currency(column, code);
   }
 
+  /** The column {@code currency}, which may not be empty. */
+  String requiredCurrency() {
+    return currency("currency", required("currency").toUpperCase(Locale.ROOT));
+  }
+
   /** A required ISO 4217 code. */
   String currency(String column, String code) {
     try {
@@ -154,7 +161,8 @@ public record Row(String file, int line, Map<String, String> texts) {
   }
 
   /** The refusal of one field. */
-  TallystickException malformed(String column, String rule) {
+  @Override
+  public TallystickException malformed(String column, String rule) {
     return TallystickException.field(
         ErrorKind.INVALID,
         "table_value_malformed",

@@ -3,7 +3,6 @@ package io.tallystick.cards.table;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
-import java.util.Locale;
 
 /**
  * A day on which a currency settles.
@@ -15,7 +14,7 @@ import java.util.Locale;
 public record SettlementDay(String currency, LocalDate day, Instant fundingUntil) {
   static SettlementDay of(Row row) {
     return new SettlementDay(
-        row.currency("currency", row.required("currency").toUpperCase(Locale.ROOT)),
+        row.requiredCurrency(),
         row.parsed("settlement_day", LocalDate::parse, "a day as YYYY-MM-DD"),
         row.parsed(
             "funding_until",

@@ -50,11 +50,11 @@ public final class TableLoading {
     rows.putAll(files);
     Tables tables = Tables.of(rows);
     tables.refuseLost(before);
-    Map<TableName, String> texts = tables.texts();
+    Map<TableName, String> texts = new EnumMap<>(TableName.class);
     Map<TableName, Posting> changes = new EnumMap<>(TableName.class);
     for (TableName table : files.keySet()) {
-      change(catalogue, table, texts.get(table), who)
-          .ifPresent(change -> changes.put(table, change));
+      texts.put(table, tables.text(table));
+      change(catalogue, table, texts.get(table), who).ifPresent(change -> changes.put(table, change));
     }
     if (changes.containsKey(TableName.MEMBERS) || changes.containsKey(TableName.SCHEME_FEES)) {
       // Existing tables of earlier releases may violate this rule.
@@ -80,11 +80,8 @@ public final class TableLoading {
     Optional<Settled> current = catalogue.inForce(table, Long.MAX_VALUE);
     int number = current.map(settled -> settled.data().data32()).orElse(0) + 1;
     Posting change = TableStore.inForce(table, text, number, who, ids);
-    boolean same =
-        current
-            .map(settled -> settled.data().data128().equals(change.data().data128()))
-            .orElse(false);
-    return same ? Optional.empty() : Optional.of(change);
+    boolean isInForce = current.filter(one -> one.data().data128().equals(change.data().data128())).isPresent();
+    return isInForce ? Optional.empty() : Optional.of(change);
   }
 
   private void submitParts(List<Posting> parts) {

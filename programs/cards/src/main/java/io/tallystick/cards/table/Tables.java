@@ -1,5 +1,6 @@
 package io.tallystick.cards.table;
 
+import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.MemberName;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -85,8 +85,11 @@ public final class Tables {
     }
     known(rows, TableName.LINKS).forEach(this::addLink);
     holds = new HoldRules(rows(rows, TableName.HOLDS));
-    nostros = BankRows.nostros(rows(rows, TableName.NOSTROS));
-    instructions = BankRows.instructions(known(rows, TableName.SETTLEMENT_INSTRUCTIONS));
+    BankTableRows banks = new BankTableRows(Set.of(Nostro.Use.SETTLEMENT, Nostro.Use.COLLATERAL));
+    nostros = rows(rows, TableName.NOSTROS).stream().map(row -> banks.nostro(row, Money.scale(row.requiredCurrency()))).toList();
+    List<Row> payees = known(rows, TableName.SETTLEMENT_INSTRUCTIONS);
+    payees.forEach(Row::requiredCurrency);
+    instructions = payees.stream().map(banks::instruction).toList();
   }
 
   private void addMembers(List<Row> rows) {
@@ -183,32 +186,14 @@ public final class Tables {
    * position there, files could not be finished.
    */
   public void refuseUnpayableFees() {
-    Map<String, Integer> cleared = new TreeMap<>();
-    members.values().stream()
-        .filter(member -> !member.left())
-        .flatMap(member -> member.currencies().stream())
-        .forEach(currency -> cleared.merge(currency, 1, Integer::sum));
-    // It takes two members to clear a record.
-    cleared.values().removeIf(count -> count < 2);
-    cleared.keySet().removeAll(members.get(MemberName.NETWORK).currencies());
-    for (String currency : cleared.keySet()) {
-      schemeFeeRows()
-          .filter(row -> row.ppm() > 0)
-          .filter(row -> List.of("", currency).contains(row.condition().get(FeeAttribute.CURRENCY)))
-          .findFirst()
-          .ifPresent(
-              row -> {
-                throw TallystickException.of(
-                    ErrorKind.INVALID,
-                    "network_currency_missing",
-                    "the scheme fee "
-                        + row.rule()
-                        + " applies to "
-                        + currency
-                        + ", which NETWORK does not clear: add "
-                        + currency
-                        + " to the currencies of NETWORK in the table of members");
-              });
+    SortedSet<String> cleared = Member.sharedCurrencies(members.values().stream().filter(member -> !member.left()));
+    cleared.removeAll(members.get(MemberName.NETWORK).currencies());
+    for (String currency : cleared) {
+      for (SchemeFeeRow row : schemeFeeRows().filter(one -> one.ppm() > 0).toList()) {
+        if (List.of("", currency).contains(row.condition().get(FeeAttribute.CURRENCY))) {
+          throw Member.notOfNetwork("the scheme fee " + row.rule() + " applies to", currency);
+        }
+      }
     }
   }
 
@@ -296,16 +281,14 @@ public final class Tables {
    * What is valid in {@code bins}, {@code reasons} and {@code funding}, but may not be intended.
    */
   public List<String> warnings() {
-    return Stream.concat(
-            Stream.concat(arnDigits.warnings().stream(), reasons.warnings().stream()),
-            funding.values().stream()
-                .filter(row -> row.calendar().isEmpty())
-                .map(
-                    row ->
-                        "there is no calendar of "
-                            + row.currency()
-                            + ", so its windows settle on every weekday"))
-        .toList();
+    List<String> warnings = new ArrayList<>(arnDigits.warnings());
+    warnings.addAll(reasons.warnings());
+    for (FundingRow row : funding.values()) {
+      if (row.calendar().isEmpty()) {
+        warnings.add("there is no calendar of " + row.currency() + ", so its windows settle on every weekday");
+      }
+    }
+    return warnings;
   }
 
   /**
@@ -329,54 +312,27 @@ public final class Tables {
     return instructions;
   }
 
-  /** Each table as CSV, the same for the same content. */
-  public Map<TableName, String> texts() {
-    Map<TableName, String> texts = new EnumMap<>(TableName.class);
-    texts.put(TableName.MEMBERS, membersText());
-    texts.put(
-        TableName.BINS, Plain.table(TableName.BINS, bins.ranges().stream().map(BinRange::texts)));
-    texts.put(
-        TableName.INTERCHANGE,
-        Plain.table(TableName.INTERCHANGE, interchange.rows().stream().map(InterchangeRow::texts)));
-    texts.put(
-        TableName.SCHEME_FEES,
-        Plain.table(TableName.SCHEME_FEES, schemeFeeRows().map(SchemeFeeRow::texts)));
-    texts.put(TableName.CAPS, Plain.table(TableName.CAPS, caps.values().stream().map(Cap::texts)));
-    texts.put(TableName.DAYS, Plain.table(TableName.DAYS, days.all().map(SettlementDay::texts)));
-    texts.put(
-        TableName.SETTLEMENT_INSTRUCTIONS,
-        Plain.table(
-            TableName.SETTLEMENT_INSTRUCTIONS,
-            instructions.stream().map(one -> one.texts().toArray(new String[0]))));
-    texts.put(
-        TableName.NOSTROS,
-        Plain.table(
-            TableName.NOSTROS,
-            nostros.stream()
-                .map(one -> one.texts(Money.scale(one.currency())).toArray(new String[0]))));
-    texts.put(
-        TableName.REASONS, Plain.table(TableName.REASONS, reasons.all().map(ReasonRow::texts)));
-    texts.put(
-        TableName.CLOSES, Plain.table(TableName.CLOSES, closes.stream().map(CloseRow::texts)));
-    texts.put(
-        TableName.FUNDING,
-        Plain.table(TableName.FUNDING, funding.values().stream().map(FundingRow::texts)));
-    texts.put(TableName.LINKS, Plain.table(TableName.LINKS, links.stream().map(LinkRow::texts)));
-    texts.put(TableName.HOLDS, Plain.table(TableName.HOLDS, holds.texts()));
-    return texts;
-  }
-
-  /** Omits the last column, {@code arn_digits}, if unused: tables without it keep their version. */
-  private String membersText() {
-    boolean hasArnDigits = members.values().stream().anyMatch(one -> one.arnDigits().isPresent());
-    int columns = TableName.MEMBERS.columns().size() - (hasArnDigits ? 0 : 1);
-    return Plain.table(TableName.MEMBERS, columns, members.values().stream().map(Member::texts));
-  }
-
-  /** Each table's version: SHA-256 of its text, in hex. */
-  public Map<TableName, String> versions() {
-    Map<TableName, String> versions = new HashMap<>();
-    texts().forEach((name, text) -> versions.put(name, Plain.sha256(text)));
-    return versions;
+  /** A table as CSV, the same for the same content. */
+  public String text(TableName table) {
+    Stream<String[]> rows =
+        switch (table) {
+          case MEMBERS -> members.values().stream().map(Member::texts);
+          case BINS -> bins.ranges().stream().map(BinRange::texts);
+          case INTERCHANGE -> interchange.rows().stream().map(InterchangeRow::texts);
+          case SCHEME_FEES -> schemeFeeRows().map(SchemeFeeRow::texts);
+          case CAPS -> caps.values().stream().map(Cap::texts);
+          case DAYS -> days.all().map(SettlementDay::texts);
+          case SETTLEMENT_INSTRUCTIONS -> instructions.stream().map(one -> one.texts().toArray(String[]::new));
+          case NOSTROS -> nostros.stream().map(one -> one.texts(Money.scale(one.currency())).toArray(String[]::new));
+          case REASONS -> reasons.all().map(ReasonRow::texts);
+          case CLOSES -> closes.stream().map(CloseRow::texts);
+          case FUNDING -> funding.values().stream().map(FundingRow::texts);
+          case LINKS -> links.stream().map(LinkRow::texts);
+          case HOLDS -> holds.texts();
+        };
+    // Without the last column, arn_digits, while it is unused: such tables keep their version.
+    boolean isShorter =
+        table == TableName.MEMBERS && members.values().stream().allMatch(one -> one.arnDigits().isEmpty());
+    return Plain.table(table, table.columns().size() - (isShorter ? 1 : 0), rows);
   }
 }

@@ -1,15 +1,19 @@
 package io.tallystick.cards.window;
 
+import io.tallystick.program.ledger.Treasury.Booking;
+import io.tallystick.program.ledger.Evidence;
+import java.util.function.Function;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Treasury;
 import io.tallystick.base.Checks;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
-import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,25 +47,15 @@ public final class FourEyes {
       StateChange held, Shortfall shortfall, String step, Ids ids, int attempt) {
     Checks.that(held.state() == WindowState.HELD, "collateral is drawn while a window is held");
     String currency = held.currency();
+    String member = shortfall.member();
+    Movement drawn =
+        new Movement(
+            Accounts.collateral(member, currency),
+            Accounts.settlement(member, currency),
+            shortfall.draw(),
+            currency);
     Posting draw =
-        Posting.of(
-                ids.of(
-                    "draw/"
-                        + held.window()
-                        + '/'
-                        + currency
-                        + '/'
-                        + held.number()
-                        + '/'
-                        + shortfall.member(),
-                    attempt),
-                Code.COLLATERAL_DRAWN,
-                new Movement(
-                    Accounts.collateral(shortfall.member(), currency),
-                    Accounts.settlement(shortfall.member(), currency),
-                    shortfall.draw(),
-                    currency))
-            .with(new UserData(Id.ZERO, held.window(), 0));
+        held.row(ids.of("draw/" + held.key() + '/' + member, attempt), Code.COLLATERAL_DRAWN, drawn);
     return Ops.chain(List.of(held.posting(ids), control(held, step, ids, attempt), draw));
   }
 
@@ -73,9 +67,20 @@ public final class FourEyes {
     return Ops.chain(rows);
   }
 
+  /**
+   * Requests such a transfer, unless it is booked.
+   *
+   * @param evidence for the approver
+   * @param following the rows that follow from the transfer
+   */
+  public static PaymentOutcome request(
+      Ledger ledger, Booking booking, Evidence evidence, Function<Posting, List<Posting>> following) {
+    return new Treasury(ledger)
+        .payIn(booking, List.of(), (row, none) -> evidence.on(typed(row, following.apply(row), new Ids())));
+  }
+
   private static Posting control(StateChange change, String step, Ids ids, int attempt) {
-    String key = "window/" + change.window() + '/' + change.currency() + '/' + change.number();
-    return control(key + step, ids, attempt);
+    return control("window/" + change.key() + step, ids, attempt);
   }
 
   private static Posting control(String key, Ids ids, int attempt) {

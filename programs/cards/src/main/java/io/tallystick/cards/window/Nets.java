@@ -43,6 +43,11 @@ public record Nets(SortedMap<String, Long> byMember) {
     return byMember.getOrDefault(member, 0L);
   }
 
+  /** What a member has to pay; 0 for a creditor. */
+  long debit(String member) {
+    return Math.max(0, -of(member));
+  }
+
   /** Sum that all debtors pay together. */
   public long toSettle() {
     return byMember.values().stream().filter(net -> net > 0).mapToLong(Long::longValue).sum();

@@ -23,9 +23,9 @@ public record Netting(Nets nets, long gross) {
    * A window that ended between two marks.
    *
    * @param nets its nets
-   * @param settled false if it was carried
+   * @param end settled or carried
    */
-  public record Ended(Nets nets, boolean settled) {}
+  public record Ended(Nets nets, WindowState end) {}
 
   /**
    * Nets of a window.
@@ -47,7 +47,7 @@ public record Netting(Nets nets, long gross) {
       window.nets().byMember().forEach((member, net) -> nets.merge(member, net, Long::sum));
       // A settlement debits the positions of the payees; carried nets are still unpaid.
       long moved = window.nets().toSettle();
-      gross += window.settled() ? -moved : moved;
+      gross += window.end() == WindowState.SETTLED ? -moved : moved;
     }
     return new Netting(Nets.of(nets), gross);
   }

@@ -1,157 +1,124 @@
 package io.tallystick.cards.window;
 
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.client.UserData;
+import io.tallystick.cards.table.Catalogue;
+import java.util.HashMap;
+import java.time.Instant;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.NoteText;
-import io.tallystick.program.ledger.NumberedTransfers;
-import io.tallystick.program.ledger.NumberedTransfers.Numbered;
-import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.protocol.Id;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.tallystick.program.projection.Projection;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.cards.table.SettlementDay;
+import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.window.UnsettledWindows.Key;
+import io.tallystick.cards.window.UnsettledWindows.Latest;
 
 /**
- * The latest states of all open windows, by currency. A list of them is stored in the ledger from
- * time to time, so that a starting program reads only the changes since then, not the whole
- * history. Not thread-safe.
+ * Reads the closed windows in which members still owe. Their nets and deadlines never change, and
+ * are read once. Not thread-safe.
  */
-final class OpenWindows {
-  /** Number of state changes after which a new list is written. */
-  private static final int CHANGES_MAX = 2_000;
-
-  /** A longer list does not fit into one request, so a start then reads everything. */
-  private static final int LISTED_MAX = 50_000;
-
-  private final Ledger ledger;
+public final class OpenWindows {
   private final WindowReads reads;
-  private final NumberedTransfers lists;
-  private final Ids ids = new Ids();
-  private final SortedMap<Key, StateChange> open =
-      new TreeMap<>(Comparator.comparing(Key::window).thenComparing(Key::currency));
+  private final Catalogue catalogue;
+  private final Projection<UnsettledWindows> unsettled;
+  private Map<Key, Window> known = Map.of();
 
-  /** Changes up to this time are known; 0 before the first read. */
-  private long knownToNs;
-
-  private int changesSinceList;
-
-  /** One currency of a window. */
-  record Key(int window, String currency) {
-    static Key of(StateChange state) {
-      return new Key(state.window(), state.currency());
+  /**
+   * One currency of a closed window.
+   *
+   * @param deadline of its funding; empty if the operator decides
+   * @param carriedIn the nets of the held windows that were carried into it
+   */
+  record Window(Latest latest, Nets nets, Optional<Instant> deadline, List<Nets> carriedIn) {
+    StateChange state() {
+      return latest.state();
     }
-  }
 
-  OpenWindows(Ledger ledger, WindowReads reads) {
-    this.ledger = ledger;
-    this.reads = reads;
-    this.lists = new NumberedTransfers(ledger, number -> ids.of(id(number)));
-  }
-
-  private static String id(int number) {
-    return "open/" + number;
-  }
-
-  /** The latest states, oldest windows first. */
-  List<StateChange> states() {
-    return List.copyOf(open.values());
-  }
-
-  /** Applies a newer state. */
-  void keep(StateChange state) {
-    if (state.state().isLast()) {
-      open.remove(Key.of(state));
-    } else {
-      open.merge(Key.of(state), state, StateChange::later);
+    boolean isPastDeadline(Instant now) {
+      return deadline.filter(time -> !now.isBefore(time)).isPresent();
     }
-  }
 
-  /** Reads the changes since the last call. */
-  void update() {
-    long newestNs = ledger.newestNs();
-    if (knownToNs == 0) {
-      knownToNs = readList();
-    }
-    if (knownToNs == 0) {
-      readAll(newestNs);
-    } else {
-      List<StateChange> changes = reads.changes(knownToNs, Long.MAX_VALUE);
-      changes.forEach(this::keep);
-      changesSinceList += changes.size();
-    }
-    if (changesSinceList >= CHANGES_MAX && open.size() <= LISTED_MAX) {
-      writeList(knownToNs == 0 ? newestNs : knownToNs);
-      changesSinceList = 0;
-    }
-    knownToNs = newestNs;
-  }
-
-  /** Reads all states, newest first. Memory grows only with open windows. */
-  private void readAll(long toNs) {
-    Set<Key> ended = new HashSet<>();
-    reads.forEachChange(
-        toNs,
-        change -> {
-          changesSinceList++;
-          Key key = Key.of(change);
-          if (change.state().isLast()) {
-            ended.add(key);
-          } else if (!ended.contains(key)) {
-            keep(change);
-          }
-          if (change.number() == 1) {
-            ended.remove(key);
-          }
-        });
-  }
-
-  /** Applies the states of the latest list. Returns its time, or 0 if there is none. */
-  private long readList() {
-    Numbered latest = lists.last();
-    if (latest.number() == 0) {
-      return 0;
-    }
-    UserData data = latest.transfer().data();
-    for (int part = 0; part < data.data32(); part++) {
-      String[] words = ledger.find(part(latest.number(), part)).orElseThrow().note().split(" ");
-      for (int at = 0; at < words.length; at += 2) {
-        reads.state(Integer.parseInt(words[at]), words[at + 1]).ifPresent(this::keep);
+    /**
+     * A net is overdue once its window is held or past its funding deadline, and stays overdue if
+     * the held window is carried.
+     */
+    private Debt debt(String member, Instant now) {
+      long debit = nets.debit(member);
+      if (latest.isHeld() || (!latest.isCarried() && isPastDeadline(now))) {
+        return new Debt(nets.of(member), debit, debit);
       }
+      long carried =
+          latest.isCarried() ? 0 : carriedIn.stream().mapToLong(one -> one.debit(member)).sum();
+      return new Debt(nets.of(member), debit, Math.min(debit, carried));
     }
-    return data.data64();
-  }
-
-  private Id part(int number, int part) {
-    return ids.of(id(number) + '/' + part);
   }
 
   /**
-   * Writes a list.
+   * A member's sums over the closed windows of a currency that have not settled, in minor units.
    *
-   * @param toNs later changes are read beside it
+   * @param net negative if it owes
+   * @param debits of the windows in which it owes
+   * @param overdue the part of those that should have been paid
    */
-  private void writeList(long toNs) {
-    int number = lists.last().number() + 1;
-    List<String> keys =
-        open.keySet().stream().map(key -> key.window() + " " + key.currency()).toList();
-    List<Posting> rows = new ArrayList<>();
-    for (String note : NoteText.ofWords("", keys)) {
-      rows.add(row(part(number, rows.size())).with(note));
+  public record Debt(long net, long debits, long overdue) {
+    public static final Debt NONE = new Debt(0, 0, 0);
+
+    private Debt plus(Debt other) {
+      return new Debt(net + other.net, debits + other.debits, overdue + other.overdue);
     }
-    rows.add(row(ids.of(id(number))).with(new UserData(Id.ZERO, toNs, rows.size())));
-    // If another program has used the same number, its list is equivalent.
-    ledger.submit(Ops.chain(rows)).join();
   }
 
-  private static Posting row(Id id) {
-    return Posting.of(id, Code.OPEN_WINDOWS, Accounts.none());
+  public OpenWindows(Ledger ledger, Catalogue catalogue) {
+    this.reads = new WindowReads(ledger);
+    this.catalogue = catalogue;
+    this.unsettled = UnsettledWindows.of(ledger);
+  }
+
+  /** The oldest first. Includes those that were carried into a window which is not netted yet. */
+  List<Window> read() {
+    UnsettledWindows windows = unsettled.catchUp();
+    unsettled.saveIfDue();
+    Map<Key, Window> now = new LinkedHashMap<>();
+    for (Latest latest : windows.owing()) {
+      Key key = Key.of(latest.state());
+      Window old = known.containsKey(key) ? known.get(key) : read(latest, windows.carriedInto(key));
+      now.put(key, new Window(latest, old.nets(), old.deadline(), old.carriedIn()));
+    }
+    known = now;
+    return List.copyOf(now.values());
+  }
+
+  private Window read(Latest window, List<Latest> carriedIn) {
+    Settled mark = reads.mark(window.state().window()).orElseThrow();
+    return new Window(
+        window,
+        nets(window),
+        catalogue
+            .asOf(Set.of(TableName.FUNDING, TableName.DAYS), mark.timestampNs())
+            .settlementDay(window.state().currency(), mark.time())
+            .map(SettlementDay::fundingUntil),
+        carriedIn.stream().filter(Latest::isHeld).map(this::nets).toList());
+  }
+
+  private Nets nets(Latest window) {
+    return reads.nets(window.state().window(), window.state().currency());
+  }
+
+  /** By the name of a member's position. */
+  public Map<String, Debt> debts() {
+    List<Window> windows = read();
+    Instant now = Instant.ofEpochSecond(0, unsettled.cursorNs());
+    Map<String, Debt> debts = new HashMap<>();
+    for (Window window : windows) {
+      for (String member : window.nets().byMember().keySet()) {
+        String position = Accounts.position(member, window.state().currency());
+        debts.merge(position, window.debt(member, now), Debt::plus);
+      }
+    }
+    return debts;
   }
 }

@@ -5,7 +5,6 @@ import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
-import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -62,53 +61,37 @@ public final class Settlement {
 
   private static Posting leg(
       StateChange settled, String member, boolean pays, long amount, Ids ids, int attempt) {
-    String currency = settled.currency();
-    Movement payment =
-        new Movement(
-            Accounts.settlement(member, currency),
-            Accounts.position(member, currency),
-            amount,
-            currency);
-    return Posting.of(
-            ids.settlement(settled.window(), currency, settled.number(), member, attempt),
-            Code.SETTLEMENT,
-            pays ? payment : payment.back())
-        .with(new UserData(Id.ZERO, settled.window(), 0));
+    Movement payment = payment(member, member, amount, settled.currency());
+    Id id = ids.settlement(settled.window(), settled.currency(), settled.number(), member, attempt);
+    return settled.row(id, Code.SETTLEMENT, pays ? payment : payment.back());
   }
 
   private static List<Posting> debt(StateChange settled, Shortfall one, Ids ids, int attempt) {
     String member = one.member();
     String currency = settled.currency();
-    String key = settled.window() + "/" + currency + '/' + settled.number() + '/' + member;
-    Movement paid =
-        new Movement(
-            Accounts.settlement(MemberName.NETWORK, currency),
-            Accounts.position(member, currency),
-            one.missing(),
-            currency);
+    String key = settled.key() + '/' + member;
+    Movement paid = payment(MemberName.NETWORK, member, one.missing(), currency);
     Movement owed =
         new Movement(
             Accounts.debt(member, currency),
             Accounts.covered(member, currency),
             one.missing(),
             currency);
-    UserData window = new UserData(Id.ZERO, settled.window(), 0);
     return List.of(
-        Posting.of(ids.of("covered/" + key, attempt), Code.COVERED_DEBT, paid).with(window),
-        Posting.of(ids.of("claim/" + key, attempt), Code.COVERED_DEBT, owed).with(window));
+        settled.row(ids.of("covered/" + key, attempt), Code.COVERED_DEBT, paid),
+        settled.row(ids.of("claim/" + key, attempt), Code.COVERED_DEBT, owed));
   }
 
   private static Posting cover(StateChange settled, long amount, Ids ids, int attempt) {
-    String currency = settled.currency();
-    return Posting.of(
-            ids.of("cover/" + settled.window() + '/' + currency + '/' + settled.number(), attempt),
-            Code.SETTLEMENT,
-            new Movement(
-                Accounts.settlement(MemberName.NETWORK, currency),
-                Accounts.position(MemberName.NETWORK, currency),
-                amount,
-                currency))
-        .with(new UserData(Id.ZERO, settled.window(), 0))
+    Movement paid = payment(MemberName.NETWORK, MemberName.NETWORK, amount, settled.currency());
+    return settled
+        .row(ids.of("cover/" + settled.key(), attempt), Code.SETTLEMENT, paid)
         .with("covers members that are short");
+  }
+
+  /** From the funds of a payer to the position of a debtor. */
+  private static Movement payment(String payer, String debtor, long amount, String currency) {
+    return new Movement(
+        Accounts.settlement(payer, currency), Accounts.position(debtor, currency), amount, currency);
   }
 }

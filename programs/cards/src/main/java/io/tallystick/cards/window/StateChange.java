@@ -1,5 +1,7 @@
 package io.tallystick.cards.window;
 
+import io.tallystick.protocol.Id;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
@@ -60,29 +62,45 @@ public record StateChange(
    * The transfer that records it. Its user data contains the note's digest, which approvers sign.
    */
   public Posting posting(Ids ids) {
-    String note = currency + ' ' + number + ' ' + reason;
-    int small = state.number() | (covered ? COVERED : 0);
     return Posting.of(ids.state(window, currency, number), Code.WINDOW_STATE, Accounts.none())
-        .with(new UserData(ids.digest(note), window, small))
-        .with(note);
+        .with(new UserData(ids.digest(note()), window, flags()))
+        .with(note());
+  }
+
+  /** Names the state in the keys of its transfers, such as {@code 7/EUR/3}. */
+  String key() {
+    return window + "/" + currency + '/' + number;
+  }
+
+  /** A transfer that settles with this state. It has the window in {@code user_data_64}. */
+  Posting row(Id id, int code, Movement movement) {
+    return Posting.of(id, code, movement).with(new UserData(Id.ZERO, window, 0));
+  }
+
+  String note() {
+    return currency + ' ' + number + ' ' + reason;
+  }
+
+  /** Its {@code user_data_32}. */
+  int flags() {
+    return state.number() | (covered ? COVERED : 0);
   }
 
   /** Parses a state. */
-  public static StateChange of(Settled settled) {
-    UserData data = settled.data();
-    String[] parts = settled.note().split(" ", 3);
+  public static StateChange of(Settled row) {
+    return of((int) row.data().data64(), row.data().data32(), row.note());
+  }
+
+  static StateChange of(int window, int flags, String note) {
+    String[] parts = note.split(" ", 3);
     if (parts.length != 3 || !parts[1].matches("[1-9][0-9]{0,8}")) {
       throw TallystickException.of(
           ErrorKind.DAMAGED,
           "window_note_malformed",
-          "transfer " + settled.id() + " has a note without currency and number");
+          "a state of window " + window + " has a note without currency and number");
     }
-    return new StateChange(
-        (int) data.data64(),
-        parts[0],
-        Integer.parseInt(parts[1]),
-        WindowState.of(data.data32() & ~COVERED),
-        (data.data32() & COVERED) != 0,
-        parts[2]);
+    int number = Integer.parseInt(parts[1]);
+    WindowState state = WindowState.of(flags & ~COVERED);
+    return new StateChange(window, parts[0], number, state, (flags & COVERED) != 0, parts[2]);
   }
 }

@@ -14,7 +14,6 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Treasury;
 import io.tallystick.program.ledger.Treasury.Booking;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +79,6 @@ public final class Suspensions {
                     "request_waiting",
                     "another request for " + member + " waits: approve or decline that one first"),
             Answers::refused);
-    return new Treasury(ledger)
-        .payIn(booking, List.of(), (row, none) -> evidence.on(FourEyes.typed(row, none, ids)));
+    return FourEyes.request(ledger, booking, evidence, row -> List.of());
   }
 }

@@ -1,33 +1,66 @@
 package io.tallystick.cards.window;
 
+import java.util.ArrayDeque;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.projection.Feed;
-import io.tallystick.program.projection.Projection;
+import java.util.Comparator;
 import java.io.DataInput;
 import java.io.DataOutput;
+import java.util.Deque;
+import io.tallystick.program.projection.Feed;
 import java.io.IOException;
+import io.tallystick.program.ledger.Ledger;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.ledger.Settled;
+import java.util.SortedMap;
 import java.util.TreeMap;
-
 /**
- * The windows whose records have yet to settle in one currency. Those of a carried window settle
- * with the window that was open when it was carried.
+ * The netted windows whose nets have yet to settle, by currency. A carried window stays among them
+ * until the window into which it was carried has settled.
  */
 public final class UnsettledWindows implements Projection.State {
-  private final String currency;
+  /** The oldest windows first. */
+  private final SortedMap<Key, Latest> windows =
+      new TreeMap<>(Comparator.comparing(Key::window).thenComparing(Key::currency));
 
-  /** Of each netted window that has not settled: the window with which it will. */
-  private final NavigableMap<Integer, Integer> settlesWith = new TreeMap<>();
+  /** By currency, the latest window that is netted. */
+  private final Map<String, Integer> netted = new TreeMap<>();
 
   private int closed;
-  private int netted;
 
-  public record Definition(String currency) implements Projection.Definition<UnsettledWindows> {
+  /** One currency of a window. */
+  record Key(int window, String currency) {
+    static Key of(StateChange state) {
+      return new Key(state.window(), state.currency());
+    }
+  }
+
+  /**
+   * The latest state of one currency of a window.
+   *
+   * @param settlesWith its own number, or that of the window that was open when it was carried
+   * @param isHeld whether it is held, or was when it was carried
+   */
+  record Latest(StateChange state, int settlesWith, boolean isHeld) {
+    boolean isCarried() {
+      return state.state() == WindowState.CARRIED;
+    }
+
+    boolean isCarriedInto(Key other) {
+      return isCarried() && other.equals(new Key(settlesWith, state.currency()));
+    }
+  }
+
+  /** Reads nothing yet. */
+  public static Projection<UnsettledWindows> of(Ledger ledger) {
+    return new Projection<>(ledger, new Definition());
+  }
+
+  private static final class Definition implements Projection.Definition<UnsettledWindows> {
     @Override
     public String name() {
-      return "unsettled-windows-1/" + currency;
+      return "unsettled-windows-2";
     }
 
     @Override
@@ -37,23 +70,23 @@ public final class UnsettledWindows implements Projection.State {
 
     @Override
     public UnsettledWindows empty() {
-      return new UnsettledWindows(currency);
+      return new UnsettledWindows();
     }
 
     @Override
     public UnsettledWindows read(DataInput in) throws IOException {
-      UnsettledWindows windows = empty();
-      windows.closed = in.readInt();
-      windows.netted = in.readInt();
+      UnsettledWindows read = empty();
+      read.closed = in.readInt();
       for (int left = in.readInt(); left > 0; left--) {
-        windows.settlesWith.put(in.readInt(), in.readInt());
+        read.netted.put(in.readUTF(), in.readInt());
       }
-      return windows;
+      for (int left = in.readInt(); left > 0; left--) {
+        StateChange state =
+            StateChange.of(in.readInt(), in.readInt(), in.readUTF());
+        read.windows.put(Key.of(state), new Latest(state, in.readInt(), in.readBoolean()));
+      }
+      return read;
     }
-  }
-
-  private UnsettledWindows(String currency) {
-    this.currency = currency;
   }
 
   @Override
@@ -62,37 +95,71 @@ public final class UnsettledWindows implements Projection.State {
       closed = (int) row.data().data64();
       return;
     }
-    StateChange change = StateChange.of(row);
-    int window = change.window();
-    if (change.currency().equals(currency)) {
-      switch (change.state()) {
-        case NETTED -> {
-          netted = Math.max(netted, window);
-          settlesWith.put(window, window);
-        }
-        case CARRIED -> settlesWith.replaceAll((own, with) -> with == window ? closed + 1 : with);
-        case SETTLED -> settlesWith.values().removeIf(with -> with == window);
-        case FUNDING, HELD -> {}
-      }
+    StateChange state = StateChange.of(row);
+    Key key = Key.of(state);
+    netted.merge(state.currency(), state.window(), Math::max);
+    switch (state.state()) {
+      case NETTED, FUNDING, HELD ->
+          windows.put(key, new Latest(state, state.window(), state.state() == WindowState.HELD));
+      case CARRIED -> windows.put(key, new Latest(state, closed + 1, windows.get(key).isHeld()));
+      case SETTLED -> settle(key);
+    }
+  }
+
+  private void settle(Key window) {
+    Deque<Key> settled = new ArrayDeque<>(List.of(window));
+    while (!settled.isEmpty()) {
+      Key key = settled.pop();
+      windows.remove(key);
+      carriedInto(key).forEach(carried -> settled.push(Key.of(carried.state())));
     }
   }
 
   @Override
   public void write(DataOutput out) throws IOException {
     out.writeInt(closed);
-    out.writeInt(netted);
-    out.writeInt(settlesWith.size());
-    for (Map.Entry<Integer, Integer> window : settlesWith.entrySet()) {
-      out.writeInt(window.getKey());
-      out.writeInt(window.getValue());
+    out.writeInt(netted.size());
+    for (Map.Entry<String, Integer> currency : netted.entrySet()) {
+      out.writeUTF(currency.getKey());
+      out.writeInt(currency.getValue());
+    }
+    out.writeInt(windows.size());
+    for (Latest latest : windows.values()) {
+      out.writeInt(latest.state().window());
+      out.writeInt(latest.state().flags());
+      out.writeUTF(latest.state().note());
+      out.writeInt(latest.settlesWith());
+      out.writeBoolean(latest.isHeld());
     }
   }
 
-  public boolean includes(int window) {
-    return window > netted || settlesWith.containsKey(window);
+  /** The oldest first. Leaves out the carried ones whose nets are part of a later window's. */
+  List<Latest> owing() {
+    return windows.values().stream()
+        .filter(one -> !one.isCarried() || !isNetted(one.settlesWith(), one.state().currency()))
+        .toList();
   }
 
-  public int oldest() {
-    return settlesWith.isEmpty() ? netted + 1 : settlesWith.firstKey();
+  List<Latest> carriedInto(Key window) {
+    return windows.headMap(window).values().stream()
+        .filter(one -> one.isCarriedInto(window))
+        .toList();
+  }
+
+  private boolean isNetted(int window, String currency) {
+    return window <= netted.getOrDefault(currency, 0);
+  }
+
+  /** Whether the records of a window, which may be the open one, have yet to settle. */
+  public boolean includes(int window, String currency) {
+    return !isNetted(window, currency) || windows.containsKey(new Key(window, currency));
+  }
+
+  public int oldest(String currency) {
+    return windows.keySet().stream()
+        .filter(key -> key.currency().equals(currency))
+        .map(Key::window)
+        .findFirst()
+        .orElse(netted.getOrDefault(currency, 0) + 1);
   }
 }

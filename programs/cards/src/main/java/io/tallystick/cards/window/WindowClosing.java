@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -47,11 +45,6 @@ public final class WindowClosing {
 
   /** The latest window known to be netted, like all before it. */
   private int netted;
-
-  /** The last netted window, with the positions at its mark, where the next one starts. */
-  private int latest;
-
-  private Map<String, Map<String, Balances>> latestPositions = Map.of();
 
   public WindowClosing(Ledger ledger) {
     this.ledger = ledger;
@@ -75,7 +68,7 @@ public final class WindowClosing {
     }
     if (window == 1) {
       // Without members there are no accounts, and a refusal would use up the mark's id.
-      catalogue.membersAsOf(Long.MAX_VALUE);
+      catalogue.members();
     }
 
     unfinished = window;
@@ -100,7 +93,7 @@ public final class WindowClosing {
     Query since =
         Query.of(Code.SCHEDULED_CLOSE)
             .between(Instant.EPOCH.until(moment, ChronoUnit.NANOS), Long.MAX_VALUE);
-    catalogue.membersAsOf(Long.MAX_VALUE);
+    catalogue.members();
     while (true) {
       // Before the search, so that a close which it misses has taken this window's mark.
       netEarlier();
@@ -148,7 +141,7 @@ public final class WindowClosing {
   }
 
   /** Computes and records the nets of a closed window in every currency. */
-  public SortedMap<String, Netting> net(int window) {
+  public void net(int window) {
     long closedNs = reads.mark(window).orElseThrow().timestampNs();
     long beforeNs = reads.beganNs(window);
     Collection<Member> members = catalogue.membersAsOf(closedNs);
@@ -156,44 +149,21 @@ public final class WindowClosing {
         reads.changes(beforeNs, closedNs).stream()
             .filter(change -> change.state().isLast())
             .toList();
-    Map<String, Map<String, Balances>> before = opening(window, members, beforeNs);
+    Map<String, Map<String, Balances>> before = reads.positions(members, beforeNs);
     Map<String, Map<String, Balances>> now = reads.positions(members, closedNs);
-    SortedMap<String, Netting> all = new TreeMap<>();
-    for (String currency : currencies(members)) {
-      List<Ended> windows =
-          ended.stream()
-              .filter(change -> change.currency().equals(currency))
-              .map(
-                  change ->
-                      new Ended(
-                          reads.nets(change.window(), currency),
-                          change.state() == WindowState.SETTLED))
-              .toList();
-      all.put(
-          currency,
-          Netting.of(before.getOrDefault(currency, Map.of()), now.get(currency), windows));
-    }
-    record(window, all);
-    latest = window;
-    latestPositions = now;
-    return all;
-  }
-
-  private Map<String, Map<String, Balances>> opening(
-      int window, Collection<Member> members, long beforeNs) {
-    return window == latest + 1 ? latestPositions : reads.positions(members, beforeNs);
-  }
-
-  /** One chain for each currency. */
-  private void record(int window, SortedMap<String, Netting> all) {
     List<List<Posting>> chains = new ArrayList<>();
-    all.forEach(
-        (currency, netting) -> {
-          // A crashed program may have netted some currencies, with another release's wording.
-          if (!reads.isNetted(window, currency)) {
-            chains.add(chain(window, currency, netting));
-          }
-        });
+    for (String currency : now.keySet()) {
+      // A crashed program may have netted some currencies, with another release's wording.
+      if (!reads.isNetted(window, currency)) {
+        List<Ended> windows =
+            ended.stream()
+                .filter(change -> change.currency().equals(currency))
+                .map(change -> new Ended(reads.nets(change.window(), currency), change.state()))
+                .toList();
+        Netting netting = Netting.of(before.get(currency), now.get(currency), windows);
+        chains.add(chain(window, currency, netting));
+      }
+    }
     Body.of(chains).forEach(this::submit);
   }
 

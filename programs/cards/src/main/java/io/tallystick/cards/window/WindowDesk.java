@@ -58,33 +58,17 @@ public final class WindowDesk {
   }
 
   /**
-   * Advances a currency of a window as far as the schedule allows. If no member owes anything, it
-   * settles at once. If another program has done so already, nothing changes.
-   *
-   * @param latest its state, as read before
-   * @param fundingUntil funding deadline; null if the operator decides
+   * Begins a window's funding, or ends it. If no member owes anything, it settles at once. If
+   * another program has done so already, nothing changes.
    */
-  Step advance(StateChange latest, Instant fundingUntil, Instant now) {
-    int window = latest.window();
-    String currency = latest.currency();
-    Nets nets = reads.nets(window, currency);
-    if (nets.byMember().isEmpty()) {
-      return settle(window, currency, SCHEDULE);
+  Step advance(OpenWindows.Window window) {
+    StateChange latest = window.state();
+    if (latest.state() != WindowState.NETTED || window.nets().byMember().isEmpty()) {
+      return settle(latest.window(), latest.currency(), SCHEDULE);
     }
+    String until = window.deadline().map(Instant::toString).orElse("the operator settles");
     // Funds are ignored until funding begins.
-    List<Shortfall> shortfalls =
-        latest.state() == WindowState.NETTED
-            ? List.of()
-            : Shortfall.unpaid(latest, nets, reads.funds(nets, currency));
-    return switch (NextStep.of(latest, shortfalls, fundingUntil, now)) {
-      case FUND -> change(latest.next(WindowState.FUNDING, until(fundingUntil)), shortfalls);
-      case SETTLE, HOLD -> settle(window, currency, SCHEDULE);
-      case WAIT, NONE -> new Step(latest, Progress.AS_BEFORE, shortfalls);
-    };
-  }
-
-  private static String until(Instant fundingUntil) {
-    return fundingUntil == null ? "until the operator settles" : "until " + fundingUntil;
+    return change(latest.next(WindowState.FUNDING, "until " + until), List.of());
   }
 
   /** Settles a currency of a window, or holds it where a member is short. */
@@ -163,7 +147,7 @@ public final class WindowDesk {
             .filter(one -> one.member().equals(member) && one.draw() > 0)
             .findFirst()
             .orElseThrow(
-                () -> refused("nothing_to_draw", member + " is not short, or has no collateral"));
+                () -> Answers.refused("nothing_to_draw", member + " is not short, or has no collateral"));
     StateChange drawn =
         latest.next(
             WindowState.HELD,
@@ -192,7 +176,7 @@ public final class WindowDesk {
   public Step carry(int window, String currency, String who) {
     StateChange latest = latest(window, currency);
     if (latest.state().isLast()) {
-      throw refused("window_ended", "window " + window + " is " + latest.state());
+      throw Answers.refused("window_ended", "window " + window + " is " + latest.state());
     }
     StateChange carried = latest.next(WindowState.CARRIED, "carried by " + who);
     return submit(
@@ -210,7 +194,7 @@ public final class WindowDesk {
       return new Step(latest, Progress.WAITING, shortfalls(latest));
     }
     if (results.get(0).isTakenOtherwise()) {
-      throw refused(
+      throw Answers.refused(
           "window_changed_meanwhile", "the window has changed since it was read: run this again");
     }
     if (!results.get(0).isSettled()) {
@@ -245,7 +229,7 @@ public final class WindowDesk {
   private StateChange held(int window, String currency) {
     StateChange latest = latest(window, currency);
     if (latest.state() != WindowState.HELD) {
-      throw refused(
+      throw Answers.refused(
           "window_not_held", "window " + window + " is " + latest.state() + " in " + currency);
     }
     return latest;
@@ -269,7 +253,4 @@ public final class WindowDesk {
         + shortfalls.stream().map(one -> one.text(currency)).collect(Collectors.joining(", "));
   }
 
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
-  }
 }

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /** Reads windows from the ledger. Not thread-safe. */
 public final class WindowReads {
@@ -72,13 +71,6 @@ public final class WindowReads {
     return changes(Query.of(Code.WINDOW_STATE).between(fromNs, toNs));
   }
 
-  /** Passes on all states of windows up to a time, newest first. */
-  void forEachChange(long toNs, Consumer<StateChange> each) {
-    ledger.forEach(
-        Query.of(Code.WINDOW_STATE).between(0, toNs),
-        settled -> each.accept(StateChange.of(settled)));
-  }
-
   private List<StateChange> changes(Query query) {
     return ledger.find(query).stream()
         .map(StateChange::of)
@@ -117,14 +109,6 @@ public final class WindowReads {
     return numbered(window, currency).find(1).map(StateChange::of).orElseThrow();
   }
 
-  /** The state before one that is not the first. */
-  StateChange before(StateChange state) {
-    return numbered(state.window(), state.currency())
-        .find(state.number() - 1)
-        .map(StateChange::of)
-        .orElseThrow();
-  }
-
   /** Whether the nets of a currency are known. */
   boolean isNetted(int window, String currency) {
     return numbered(window, currency).find(1).isPresent();
@@ -160,11 +144,7 @@ public final class WindowReads {
 
   /** Positions of members at one time, by currency and member. */
   public SortedMap<String, Map<String, Balances>> positions(Collection<Member> members, long atNs) {
-    List<String> accounts = new ArrayList<>();
-    for (Member member : members) {
-      member.currencies().forEach(one -> accounts.add(Accounts.position(member.code(), one)));
-    }
-    Map<String, Balances> balances = ledger.balances(accounts, atNs);
+    Map<String, Balances> balances = ledger.balances(Member.accounts(members, Accounts::position), atNs);
     SortedMap<String, Map<String, Balances>> positions = new TreeMap<>();
     for (Member member : members) {
       for (String currency : member.currencies()) {

@@ -1,19 +1,19 @@
 package io.tallystick.cards.window;
 
+import io.tallystick.cards.file.MemberName;
+import java.util.function.Supplier;
+import java.util.TreeSet;
 import io.tallystick.cards.table.Catalogue;
-import io.tallystick.cards.table.SettlementDay;
-import io.tallystick.cards.table.Tables;
-import io.tallystick.cards.window.OpenWindows.Key;
+import io.tallystick.cards.window.OpenWindows.Window;
+import io.tallystick.cards.window.UnsettledWindows.Key;
 import io.tallystick.cards.window.WindowDesk.Step;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Settled;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -30,23 +30,14 @@ public final class WindowRound {
   private final WindowReads reads;
   private final WindowClosing closing;
   private final WindowDesk desk;
-  private final Catalogue catalogue;
-
-  /** The oldest windows are funded first. */
   private final OpenWindows open;
-
-  /** Funding deadline; empty if the operator decides. */
-  private final Map<Key, Optional<Instant>> fundingUntil = new HashMap<>();
-
   private final Map<Key, Refusal> refusals = new HashMap<>();
 
-  private final HeldWindows held;
+  /** Of the last round. */
+  private final List<StateChange> held = new ArrayList<>();
+
   private final Set<Key> reportedHeld = new HashSet<>();
   private int seen;
-  private int tablesWindow;
-
-  /** In force when {@link #tablesWindow} was closed. */
-  private Tables tables;
 
   /**
    * Consecutive refusals although all members could pay.
@@ -57,11 +48,9 @@ public final class WindowRound {
 
   public WindowRound(Ledger ledger, WindowClosing closing) {
     this.reads = new WindowReads(ledger);
-    this.open = new OpenWindows(ledger, reads);
+    this.open = new OpenWindows(ledger, new Catalogue(ledger));
     this.closing = closing;
     this.desk = new WindowDesk(ledger);
-    this.held = new HeldWindows(reads);
-    this.catalogue = new Catalogue(ledger);
   }
 
   /** Advances every open window by one step, if time and funds allow. Returns the changes. */
@@ -82,75 +71,74 @@ public final class WindowRound {
       closing.netEarlier();
       seen = latest;
     }
-    open.update();
-    forgetEnded();
-    for (StateChange state : open.states()) {
-      Instant until = fundingUntil(state);
-      if (!NextStep.isWaitingForTime(state, until, now)
-          && !held.isShort(state)
-          && !isRefusedAgain(state)) {
-        Step step = desk.advance(state, until, now);
-        open.keep(step.state());
-        countRefusals(step);
+    // The oldest windows are funded first.
+    List<Window> windows = open.read();
+    Set<Key> keys = windows.stream().map(one -> Key.of(one.state())).collect(Collectors.toSet());
+    refusals.keySet().retainAll(keys);
+    reportedHeld.retainAll(keys);
+    held.clear();
+    // By currency, so that the balances are read once however many windows are held.
+    Map<String, Map<String, Funds>> funds = new HashMap<>();
+    for (Window window : windows) {
+      StateChange state = window.state();
+      String currency = state.currency();
+      if (isDue(window, now, () -> funds.computeIfAbsent(currency, one -> funds(windows, one)))) {
+        Step step = desk.advance(window);
+        countRefusals(window, step);
         if (step.changed()) {
-          held.fundsMoved(state.currency());
+          funds.remove(currency);
           changed.accept(step);
         }
+        state = step.state();
+      }
+      if (state.state() == WindowState.HELD) {
+        held.add(state);
       }
     }
   }
 
+  private boolean isDue(Window window, Instant now, Supplier<Map<String, Funds>> funds) {
+    return switch (window.state().state()) {
+      case NETTED -> true;
+      case FUNDING -> window.isPastDeadline(now);
+      case HELD ->
+          Shortfall.unpaid(window.state(), window.nets(), funds.get()).isEmpty()
+              && !isRefusedAgain(window);
+      case SETTLED, CARRIED -> false;
+    };
+  }
+
   /** The held windows of the last round that no earlier call has returned, whoever held them. */
   public List<StateChange> newlyHeld() {
-    return open.states().stream()
-        .filter(state -> state.state() == WindowState.HELD && reportedHeld.add(Key.of(state)))
-        .toList();
+    return held.stream().filter(state -> reportedHeld.add(Key.of(state))).toList();
   }
 
   /** Each refusal uses up ids, so the number of attempts is limited. */
-  private boolean isRefusedAgain(StateChange state) {
-    Refusal refusal = refusals.get(Key.of(state));
+  private boolean isRefusedAgain(Window window) {
+    Refusal refusal = refusals.get(Key.of(window.state()));
     return refusal != null
         && refusal.count() >= REFUSALS_MAX
-        && refusal.funds().equals(funds(state));
+        && refusal.funds().equals(reads.funds(window.nets(), window.state().currency()));
   }
 
-  private void countRefusals(Step step) {
+  private void countRefusals(Window window, Step step) {
     Key key = Key.of(step.state());
     if (step.state().state() != WindowState.HELD || !step.shortfalls().isEmpty()) {
       refusals.remove(key);
       return;
     }
-    Map<String, Funds> funds = funds(step.state());
+    Map<String, Funds> funds = reads.funds(window.nets(), key.currency());
     Refusal before = refusals.get(key);
     boolean isSame = before != null && before.funds().equals(funds);
     refusals.put(key, new Refusal(isSame ? before.count() + 1 : 1, funds));
   }
 
-  private Map<String, Funds> funds(StateChange state) {
-    return reads.funds(reads.nets(state.window(), state.currency()), state.currency());
-  }
-
-  private void forgetEnded() {
-    Set<Key> keys = open.states().stream().map(Key::of).collect(Collectors.toSet());
-    fundingUntil.keySet().retainAll(keys);
-    refusals.keySet().retainAll(keys);
-    reportedHeld.retainAll(keys);
-    held.beginRound(keys);
-  }
-
-  private Instant fundingUntil(StateChange state) {
-    return fundingUntil
-        .computeIfAbsent(Key.of(state), key -> settlementDay(key).map(SettlementDay::fundingUntil))
-        .orElse(null);
-  }
-
-  private Optional<SettlementDay> settlementDay(Key key) {
-    Settled mark = reads.mark(key.window()).orElseThrow();
-    if (tablesWindow != key.window()) {
-      tables = catalogue.asOf(mark.timestampNs());
-      tablesWindow = key.window();
-    }
-    return tables.settlementDay(key.currency(), mark.time());
+  /** Of the network, and of all members with a net in these windows. */
+  private Map<String, Funds> funds(List<Window> windows, String currency) {
+    Set<String> members = new TreeSet<>(Set.of(MemberName.NETWORK));
+    windows.stream()
+        .filter(window -> window.state().currency().equals(currency))
+        .forEach(window -> members.addAll(window.nets().byMember().keySet()));
+    return reads.funds(members, currency);
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.acceptor;
 
+import io.tallystick.nostro.table.Nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -17,7 +18,6 @@ import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.cards.token.CardTokens;
@@ -170,7 +170,7 @@ public final class Issuing implements AutoCloseable, Acceptor.Events {
           new CardPayments(ledger)
               .payIn(
                   new Payment(subject, "EUR", Long.parseLong(words.get(2)), "r" + ledger.size()),
-                  Purpose.SETTLEMENT,
+                  Nostro.Use.SETTLEMENT,
                   "test");
       case "close" -> new WindowClosing(ledger).close("test");
       case "settle" -> new WindowDesk(ledger).settle(Integer.parseInt(subject), "EUR", "test");

@@ -114,9 +114,9 @@ class ArnDigitsTest {
 
   @Test
   void theStoredTableHasTheColumnOnlyIfItIsUsed() {
-    assertThat(tables().texts().get(TableName.MEMBERS))
+    assertThat(tables().text(TableName.MEMBERS))
         .startsWith("member,name,bic,currencies,state\nA,,,EUR,\n");
     give("541333", "000007");
-    assertThat(tables().texts().get(TableName.MEMBERS)).contains("state,arn_digits\n", ",000007\n");
+    assertThat(tables().text(TableName.MEMBERS)).contains("state,arn_digits\n", ",000007\n");
   }
 }

@@ -67,13 +67,11 @@ public final class Clearer {
     Tables made = Tables.of(rows(tables));
     Ids ids = new Ids();
     ledger.open(MemberAccounts.of(made));
-    made.texts()
-        .forEach(
-            (table, text) -> {
-              Answers.allSettled(ledger.submit(TableStore.parts(text, ids)).join());
-              Posting change = TableStore.inForce(table, text, 1, "test", ids);
-              Answers.allSettled(ledger.submit(List.of(change)).join());
-            });
+    for (TableName table : TableName.values()) {
+      Answers.allSettled(ledger.submit(TableStore.parts(made.text(table), ids)).join());
+      Posting change = TableStore.inForce(table, made.text(table), 1, "test", ids);
+      Answers.allSettled(ledger.submit(List.of(change)).join());
+    }
   }
 
   private static Map<TableName, List<Row>> rows(Map<TableName, String> tables) {

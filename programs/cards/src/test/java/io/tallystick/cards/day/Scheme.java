@@ -1,5 +1,6 @@
 package io.tallystick.cards.day;
 
+import io.tallystick.nostro.table.Nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
@@ -136,7 +137,7 @@ final class Scheme implements WindowReports.Results, AutomaticPayOuts.Results {
   void payIn(String member, long amount, String reference) {
     new CardPayments(ledger)
         .payIn(
-            new Payment(member, "EUR", amount, reference), CardPayments.Purpose.SETTLEMENT, "anna");
+            new Payment(member, "EUR", amount, reference), Nostro.Use.SETTLEMENT, "anna");
     ledger.approveAll();
   }
 

@@ -1,5 +1,6 @@
 package io.tallystick.cards.refund;
 
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Disputes;
@@ -10,7 +11,6 @@ import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -57,7 +57,7 @@ final class Refunds {
 
   void payIn(long amount) {
     new CardPayments(ledger)
-        .payIn(new Payment("A", "EUR", amount, "r" + ledger.size()), Purpose.SETTLEMENT, "anna");
+        .payIn(new Payment("A", "EUR", amount, "r" + ledger.size()), Nostro.Use.SETTLEMENT, "anna");
     ledger.approveAll();
   }
 

@@ -1,5 +1,8 @@
 package io.tallystick.cards.statement;
 
+import io.tallystick.cards.table.Member;
+import java.util.Optional;
+import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,15 +40,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StatementTest {
   private static final StatementHead HEAD =
       new StatementHead(
-          "A",
-          "Bank A & Söhne",
-          "AAAAATWW",
+          new Member("A", "Bank A & Söhne", "AAAAATWW", new TreeSet<>(), false, Optional.empty()),
           "EUR",
-          2,
-          7,
-          Samples.TAKEN,
-          Samples.TAKEN.plusSeconds(3_600),
-          LocalDate.parse("2026-12-22"),
+          new StatementHead.Period(7, Samples.TAKEN, Samples.TAKEN.plusSeconds(3_600), Optional.of(LocalDate.parse("2026-12-22"))),
           -1_000,
           19_940);
 
@@ -128,7 +125,7 @@ class StatementTest {
   })
   void aDayIsThatOfTheCurrencysSettlementSystem(String currency, Instant time, LocalDate day) {
     StatementHead head =
-        new StatementHead("A", "", "", currency, 2, 7, time, time, LocalDate.EPOCH, 0, 0);
+        new StatementHead(HEAD.owner(), currency, HEAD.period(), 0, 0);
     assertThat(head.day(time)).isEqualTo(day);
   }
 
@@ -166,7 +163,7 @@ class StatementTest {
     StringWriter text = new StringWriter();
     RecordTable table = new RecordTable(TableWriter.plain(text), HEAD, Samples.BINS);
     for (Settled settled : transfers()) {
-      table.add(settled);
+      table.add(settled, new EntrySums(HEAD).add(settled));
     }
     assertThat(text.toString().lines()).hasSize(6);
     assertThat(text.toString().lines().toList().get(1))

@@ -1,5 +1,9 @@
 package io.tallystick.cards.window;
 
+import java.nio.file.Path;
+import io.tallystick.cards.table.TableName;
+import org.junit.jupiter.api.io.TempDir;
+import io.tallystick.nostro.table.Nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +13,6 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.payment.CardPayments.Purpose;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.AccountDraft;
@@ -74,13 +77,11 @@ class WindowsTest {
 
   @Test
   void netsAndWhatNettingSaved() {
-    Netting netting = closing.net(1).get("EUR");
-    assertThat(netting.nets().byMember())
-        .isEqualTo(Map.of("A", -75_000L, "B", 60_000L, "C", 15_000L));
-    assertThat(netting.gross()).isEqualTo(165_000);
-    assertThat(netting.nets().toSettle()).isEqualTo(75_000);
-    assertThat(netting.savedPercent()).isBetween(54.5, 54.6);
-    assertThat(reads.nets(1, "EUR")).isEqualTo(netting.nets());
+    Nets nets = reads.nets(1, "EUR");
+    assertThat(nets.byMember()).isEqualTo(Map.of("A", -75_000L, "B", 60_000L, "C", 15_000L));
+    assertThat(nets.toSettle()).isEqualTo(75_000);
+    assertThat(reads.netted(1, "EUR").reason())
+        .isEqualTo("gross 1,650.00, to settle 750.00, saved 54.5 %");
   }
 
   @Test
@@ -98,7 +99,7 @@ class WindowsTest {
         .satisfies(one -> assertThat(one.missing()).isEqualTo(5_000));
 
     move("ext:A:EUR", "set:A:EUR", 5_000);
-    WindowDesk.Step settled = desk.advance(state(), null, Instant.EPOCH);
+    WindowDesk.Step settled = new WindowRound(ledger, closing).advance(Instant.EPOCH).get(0);
     assertThat(settled.state().state()).isEqualTo(WindowState.SETTLED);
     assertBalances("set", 0, 60_000, 15_000);
     assertBalances("pos", 0, 0, 0);
@@ -204,11 +205,19 @@ class WindowsTest {
   @Test
   void aWindowWaitsUntilFundingIsOver() {
     Instant until = Instant.parse("2026-12-22T14:00:00Z");
-    assertThat(desk.advance(state(), until, until.minusSeconds(9)).state().state())
-        .isEqualTo(WindowState.FUNDING);
-    assertThat(desk.advance(state(), until, until.minusSeconds(1)).changed()).isFalse();
-    assertThat(desk.advance(state(), until, until).state().state()).isEqualTo(WindowState.HELD);
-    assertThat(reads.history(1).stream().filter(change -> change.currency().equals("EUR")))
+    desk.carry(1, "EUR", "anna");
+    ledger.approveAll();
+    Clearer.load(ledger, Map.of(TableName.DAYS, "EUR,2026-12-22," + until));
+    closing.close("anna");
+    WindowRound round = new WindowRound(ledger, closing);
+    assertThat(round.advance(until.minusSeconds(9)))
+        .extracting(step -> step.state().state())
+        .contains(WindowState.FUNDING);
+    assertThat(round.advance(until.minusSeconds(1))).isEmpty();
+    assertThat(round.advance(until))
+        .extracting(step -> step.state().state())
+        .containsExactly(WindowState.HELD);
+    assertThat(reads.history(2).stream().filter(change -> change.currency().equals("EUR")))
         .extracting(StateChange::state)
         .containsExactly(WindowState.NETTED, WindowState.FUNDING, WindowState.HELD);
   }
@@ -322,20 +331,20 @@ class WindowsTest {
   void aPayInThatWasRefusedOnceApprovedCanBeRequestedAgain() {
     CardPayments payments = new CardPayments(ledger);
     Payment payment = new Payment("D", "EUR", 100, "bank-1");
-    assertThatThrownBy(() -> payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
+    assertThatThrownBy(() -> payments.payIn(payment, Nostro.Use.SETTLEMENT, "anna"))
         .hasMessageContaining("a member has no accounts yet");
     ledger.open(
         List.of(
             SharedAccounts.outside("D", "EUR"),
             new AccountDraft("set:D:EUR", "EUR", 620, Set.of())));
-    payments.payIn(payment, Purpose.SETTLEMENT, "anna");
+    payments.payIn(payment, Nostro.Use.SETTLEMENT, "anna");
     ledger.close("set:D:EUR");
     assertThat(ledger.approveAll()).containsExactly("credit_account_already_closed");
     ledger.release("set:D:EUR");
-    assertThat(payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
+    assertThat(payments.payIn(payment, Nostro.Use.SETTLEMENT, "anna"))
         .isEqualTo(PaymentOutcome.WAITING);
     assertThat(ledger.approveAll()).containsExactly("created");
-    assertThat(payments.payIn(payment, Purpose.SETTLEMENT, "anna"))
+    assertThat(payments.payIn(payment, Nostro.Use.SETTLEMENT, "anna"))
         .isEqualTo(PaymentOutcome.DONE_BEFORE);
     assertThat(ledger.net("set:D:EUR")).isEqualTo(100);
   }
@@ -356,7 +365,8 @@ class WindowsTest {
   }
 
   @Test
-  void aRestartedProgramKnowsOpenWindowsOfAnyAge() {
+  void aRestartedProgramKnowsOpenWindowsOfAnyAge(@TempDir Path snapshots) {
+    ledger.keepSnapshotsIn(snapshots);
     desk.settle(1, "EUR", "anna");
     for (int window = 2; window < 1_100; window++) {
       closing.close("anna");
@@ -367,12 +377,14 @@ class WindowsTest {
         .extracting(step -> step.state().window() + " " + step.state().currency())
         .containsExactly("1 USD");
 
-    // The next program starts with the list that the first one stored.
-    Ledger withoutSearches =
+    // The next program starts with the snapshot of the first one.
+    long startedNs = reads.mark(1_099).orElseThrow().timestampNs();
+    Ledger withoutOldSearches =
         new ForwardingLedger(ledger) {
           @Override
           public void forEach(Query query, Consumer<Settled> each) {
-            throw new AssertionError("all of " + query + " is read");
+            assertThat(query.fromNs()).as("the start of " + query).isGreaterThan(startedNs);
+            super.forEach(query, each);
           }
 
           @Override
@@ -381,7 +393,7 @@ class WindowsTest {
             return super.latest(query, rowsMax);
           }
         };
-    WindowRound second = new WindowRound(withoutSearches, closing);
+    WindowRound second = new WindowRound(withoutOldSearches, closing);
     assertThat(second.advance(Instant.EPOCH)).isEmpty();
     move("ext:A:EUR", "set:A:EUR", 25_000);
     assertThat(second.advance(Instant.EPOCH))

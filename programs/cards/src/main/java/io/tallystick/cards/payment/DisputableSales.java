@@ -1,0 +1,80 @@
+package io.tallystick.cards.payment;
+
+import io.tallystick.cards.ledger.Accounts;
+import java.util.concurrent.atomic.AtomicLong;
+import io.tallystick.cards.dispute.CaseState;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.cards.presentment.FinishedFile;
+import io.tallystick.cards.ledger.Ids;
+import java.time.Instant;
+import java.util.Iterator;
+import io.tallystick.cards.file.Kind;
+import io.tallystick.program.ledger.Ledger;
+import java.util.List;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.NumberedTransfers;
+import java.util.Optional;
+import java.util.OptionalInt;
+import io.tallystick.cards.file.RecordNote;
+import java.util.Set;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.cards.table.TableName;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Adds up an acquirer's sales and cash within the longest deadline for a chargeback. It reads the
+ * totals of its files, and single records only of a file that has none.
+ */
+final class DisputableSales {
+  private final Ledger ledger;
+  private final Ids ids = new Ids();
+
+  DisputableSales(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /** In minor units. It may be too high, since a file's total includes reversals of refunds. */
+  long upTo(String member, String currency, Instant now) {
+    OptionalInt days =
+        new Catalogue(ledger).latest(Set.of(TableName.REASONS)).reasons().longestChargeback();
+    if (days.isEmpty()) {
+      return 0;
+    }
+    long fromNs = TimeUnit.DAYS.toNanos(CaseState.day(now).toEpochDay() - days.getAsInt());
+    NumberedTransfers files = new NumberedTransfers(ledger, number -> ids.file(member, number));
+    int first = Math.max(1, files.lastAt(fromNs).number());
+    List<Integer> sequences = IntStream.rangeClosed(first, files.last().number()).boxed().toList();
+    Iterator<Lookup> ends =
+        ledger.findAll(sequences.stream().map(one -> ids.fileFinished(member, one)).toList()).iterator();
+    long sum = 0;
+    for (int sequence : sequences) {
+      Optional<Settled> end = ends.next().transfer();
+      Optional<FinishedFile> file = end.flatMap(FinishedFile::of).filter(FinishedFile::hasAllTotals);
+      if (file.isEmpty()) {
+        long takenNs = files.find(sequence).orElseThrow().timestampNs();
+        long toNs = end.or(() -> files.find(sequence + 1)).map(Settled::timestampNs).orElseGet(ledger::newestNs);
+        sum += ofRecords(Accounts.position(member, currency), Math.max(fromNs, takenNs), toNs);
+      } else if (end.orElseThrow().timestampNs() >= fromNs) {
+        sum += file.get().debits(currency);
+      }
+    }
+    return sum;
+  }
+
+  private long ofRecords(String position, long fromNs, long toNs) {
+    AtomicLong sum = new AtomicLong();
+    ledger.transfersOf(
+        position,
+        Math.min(fromNs, toNs),
+        toNs,
+        row -> {
+          if (Kind.ofCode(row.code()).filter(Kind::isDebit).isPresent()
+              && row.movement().credit().equals(position)
+              && !RecordNote.isReversal(row.note())) {
+            sum.addAndGet(row.movement().amount());
+          }
+        });
+    return sum.get();
+  }
+}

@@ -1,0 +1,78 @@
+package io.tallystick.cards.payment;
+
+import io.tallystick.cards.ledger.Code;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.time.Duration;
+import io.tallystick.program.projection.Feed;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.SettledBytes;
+/** The pay-outs that are due and have not ended, as long as they are tried. */
+final class OpenPayOuts implements Projection.State {
+  /** As long as an approved pay-out is tried. */
+  private static final long TRIED_NS = Duration.ofDays(7).toNanos();
+
+  /** With the row that made each due, oldest first. */
+  private final Map<Payment, Settled> due = new LinkedHashMap<>();
+
+  static final class Definition implements Projection.Definition<OpenPayOuts> {
+    @Override
+    public String name() {
+      return "open-pay-outs-1/cards";
+    }
+
+    @Override
+    public Feed feed() {
+      return (ledger, fromNs, toNs, each) ->
+          Feed.ofCodes(Code.PAY_OUT_DUE, Code.PAY_OUT_ENDED)
+              .read(ledger, Math.max(fromNs, ledger.newestNs() - TRIED_NS), toNs, each);
+    }
+
+    @Override
+    public OpenPayOuts empty() {
+      return new OpenPayOuts();
+    }
+
+    @Override
+    public OpenPayOuts read(DataInput in) throws IOException {
+      OpenPayOuts payOuts = empty();
+      SettledBytes.readAll(in).forEach(payOuts::apply);
+      return payOuts;
+    }
+  }
+
+  @Override
+  public void apply(Settled row) {
+    String[] words = row.note().split(" ", 4);
+    Payment payment = new Payment(words[0], words[1], Long.parseLong(words[2]), words[3]);
+    if (row.code() == Code.PAY_OUT_DUE) {
+      due.put(payment, row);
+    } else {
+      due.remove(payment);
+    }
+  }
+
+  @Override
+  public void shorten(long cursorNs) {
+    due.values().removeIf(row -> row.timestampNs() < cursorNs - TRIED_NS);
+  }
+
+  @Override
+  public void write(DataOutput out) throws IOException {
+    SettledBytes.writeAll(out, List.copyOf(due.values()));
+  }
+
+  List<Payment> all() {
+    return List.copyOf(due.keySet());
+  }
+
+  long fixedNs(Payment payment) {
+    return due.get(payment).timestampNs();
+  }
+}
