@@ -106,15 +106,18 @@ public final class CardBank implements BankProgram {
   public List<Posting> repayment(Ledger ledger, Payment payment, Use use) {
     return new Debts(money(ledger))
         .repaymentOfTyped(
-            payment.member(), payment.currency(), payment.account(use), payment.amount(), payment.reference());
+            payment.member(),
+            payment.currency(),
+            payment.account(use),
+            payment.amount(),
+            payment.reference());
   }
 
   /** The network also gets back what members have repaid of its cover. */
   @Override
   public void collectDebts(Ledger ledger) {
     BankProgram.super.collectDebts(ledger);
-    new MemberDebts(ledger)
-        .releaseClaims(new Catalogue(ledger, parsed).members());
+    new MemberDebts(ledger).releaseClaims(new Catalogue(ledger, parsed).members());
   }
 
   @Override

@@ -110,10 +110,15 @@ public final class PayOutPlan {
     cash -= promised.values().stream().mapToLong(Long::longValue).sum();
     Map<String, Long> refunds = nostro.map(this::refunds).orElse(Map.of());
     Map<String, Long> free = new HashMap<>();
-    refunds.forEach((member, amount) -> free.put(member, standings.get(member).in(currency).funds().net()));
+    refunds.forEach(
+        (member, amount) -> free.put(member, standings.get(member).in(currency).funds().net()));
     List<Line> lines = new ArrayList<>();
     for (WithheldNets.Account account : accounts) {
-      lines.add(line(account, standings.get(account.member()), promised.getOrDefault(account.member(), 0L)));
+      lines.add(
+          line(
+              account,
+              standings.get(account.member()),
+              promised.getOrDefault(account.member(), 0L)));
       free.computeIfPresent(account.member(), (member, funds) -> funds - account.amount());
     }
     for (Map.Entry<String, Long> refund : refunds.entrySet()) {
@@ -178,9 +183,7 @@ public final class PayOutPlan {
   /** Without a nostro account: the recorded pay-ins less the pay-outs. */
   private long recorded(String currency) {
     List<String> accounts = new ArrayList<>(bank.money(ledger).accounts(Nostro.unlisted(currency)));
-    catalogue
-        .members()
-        .forEach(member -> accounts.add(Accounts.debt(member.code(), currency)));
+    catalogue.members().forEach(member -> accounts.add(Accounts.debt(member.code(), currency)));
     return ledger.balances(accounts, Ledger.NOW).values().stream().mapToLong(Balances::net).sum();
   }
 

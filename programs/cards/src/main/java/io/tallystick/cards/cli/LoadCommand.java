@@ -1,16 +1,13 @@
 package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
 import io.tallystick.cards.table.TableName;
+import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.RequestOptions;
@@ -78,7 +75,8 @@ final class LoadCommand extends LedgerCommand {
     }
     boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
     Optional<List<TableName>> changed = new CardBank().load(ledger, files, who());
-    files.getOrDefault(TableName.NOSTROS, List.of()).stream().flatMap(row -> BankTableRows.warnings(row::text).stream())
+    files.getOrDefault(TableName.NOSTROS, List.of()).stream()
+        .flatMap(row -> BankTableRows.warnings(row::text).stream())
         .forEach(context.err()::println);
     if (changed.isPresent()) {
       new Catalogue(ledger)

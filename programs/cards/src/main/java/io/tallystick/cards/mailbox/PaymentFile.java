@@ -1,10 +1,10 @@
 package io.tallystick.cards.mailbox;
 
-import io.tallystick.program.cli.Money;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.table.Tables;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.file.Pacs009.Order;
 import io.tallystick.program.file.Pacs009.Party;

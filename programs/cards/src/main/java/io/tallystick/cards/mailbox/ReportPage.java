@@ -133,7 +133,8 @@ public final class ReportPage {
     }
     List<Series> series = new ArrayList<>();
     for (Written one : statements) {
-      List<Double> values = moments.stream().map(at -> at.get(one.head().account()).net() / scale(one)).toList();
+      List<Double> values =
+          moments.stream().map(at -> at.get(one.head().account()).net() / scale(one)).toList();
       series.add(new Series(one.head().member(), values));
     }
     return new CategoryChart("Positions over time, " + title, Form.LINES, labels, series);

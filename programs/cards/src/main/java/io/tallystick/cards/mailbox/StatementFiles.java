@@ -1,6 +1,5 @@
 package io.tallystick.cards.mailbox;
 
-import java.util.Optional;
 import io.tallystick.base.WholeFile;
 import io.tallystick.cards.file.CardRanges;
 import io.tallystick.cards.statement.Camt053;
@@ -15,6 +14,7 @@ import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The two files of one statement, written while its transfers are read. A failure shows only at the

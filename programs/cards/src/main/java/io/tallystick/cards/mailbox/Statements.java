@@ -1,10 +1,5 @@
 package io.tallystick.cards.mailbox;
 
-import java.util.Collection;
-import io.tallystick.program.inbox.MemberFolders;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.KeptCards;
@@ -16,6 +11,7 @@ import io.tallystick.cards.table.SettlementDay;
 import io.tallystick.cards.table.Tables;
 import io.tallystick.cards.window.WindowReads;
 import io.tallystick.client.Balances;
+import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
@@ -23,9 +19,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Writes members' statements of a window: camt.053 and a CSV with every record. */
 public final class Statements {
@@ -99,7 +99,8 @@ public final class Statements {
       for (StatementHead head : heads(tables, window, beganNs, mark).filter(isWanted).toList()) {
         try {
           Path folder = MemberFolders.of(out, head.member());
-          byAccount.put(head.account(), new StatementFiles(folder, head, tables.bins(), spreadsheet));
+          byAccount.put(
+              head.account(), new StatementFiles(folder, head, tables.bins(), spreadsheet));
         } catch (IOException e) {
           failures.add(e);
         }
@@ -144,12 +145,14 @@ public final class Statements {
     Stream.Builder<StatementHead> heads = Stream.builder();
     for (Member member : members) {
       for (String currency : member.currencies()) {
-        Optional<LocalDate> day = tables.settlementDay(currency, mark.time()).map(SettlementDay::day);
+        Optional<LocalDate> day =
+            tables.settlementDay(currency, mark.time()).map(SettlementDay::day);
         heads.add(
             new StatementHead(
                 member,
                 currency,
-                new StatementHead.Period(window, Instant.ofEpochSecond(0, beganNs), mark.time(), day),
+                new StatementHead.Period(
+                    window, Instant.ofEpochSecond(0, beganNs), mark.time(), day),
                 opening.get(currency).get(member.code()).net(),
                 closing.get(currency).get(member.code()).net()));
       }

@@ -153,7 +153,8 @@ public final class WindowReports {
     }
   }
 
-  private void send(int window, String member, String name, WholeFile.Content content) throws IOException {
+  private void send(int window, String member, String name, WholeFile.Content content)
+      throws IOException {
     if (window > checkedTo || isMissing(member, name)) {
       outboxes.deliverOrKeep(member, name, content);
     }

@@ -1,6 +1,5 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.program.ledger.Evidence;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
@@ -16,6 +15,7 @@ import io.tallystick.cards.window.FourEyes;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.NumberedTransfers;
@@ -100,8 +100,7 @@ public final class CardPayments {
    *
    * @param repayment the rows that repay the member's debt from it
    */
-  public PaymentOutcome payIn(
-      Payment payment, Use purpose, String who, List<Posting> repayment) {
+  public PaymentOutcome payIn(Payment payment, Use purpose, String who, List<Posting> repayment) {
     IntFunction<Posting> row =
         attempt ->
             ReferenceNote.on(
@@ -109,7 +108,8 @@ public final class CardPayments {
                 "pay-in",
                 payment.reference(),
                 who);
-    return treasury.manualPayIn(booking(row), repayment, (first, rows) -> FourEyes.typed(first, rows, ids));
+    return treasury.manualPayIn(
+        booking(row), repayment, (first, rows) -> FourEyes.typed(first, rows, ids));
   }
 
   private Id payInId(Payment payment, int attempt) {
@@ -145,9 +145,7 @@ public final class CardPayments {
 
   /** The account from which a pay-out is made. */
   public Use purpose(Payment payOut) {
-    return new CollateralReturns(ledger).isApproved(payOut)
-        ? Use.COLLATERAL
-        : Use.SETTLEMENT;
+    return new CollateralReturns(ledger).isApproved(payOut) ? Use.COLLATERAL : Use.SETTLEMENT;
   }
 
   /** Whether a server makes this pay-out by itself. */
@@ -201,7 +199,9 @@ public final class CardPayments {
       String hold =
           funds.debitsPending() == 0
               ? ""
-              : "; another " + Money.format(funds.debitsPending(), payment.currency()) + " is on hold";
+              : "; another "
+                  + Money.format(funds.debitsPending(), payment.currency())
+                  + " is on hold";
       throw Answers.refused(
           Treasury.FUNDS_MISSING,
           payment.member() + " has " + payment.text(funds.available()) + " to pay out" + hold);

@@ -1,10 +1,10 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments.Payment;
@@ -80,12 +80,7 @@ public final class CollateralReturns {
     // Each window counts by itself: the credit of one is paid out before the next is funded.
     long open = balances.get(position).net() - dues.windows().net();
     long windows = dues.windows().debits() + Math.max(0, -open);
-    return new Needs(
-        balances.get(collateral).available(),
-        dues.debt(),
-        windows,
-        holds,
-        disputes);
+    return new Needs(balances.get(collateral).available(), dues.debt(), windows, holds, disputes);
   }
 
   private static boolean isParty(String member, String currency, DisputeStep step) {

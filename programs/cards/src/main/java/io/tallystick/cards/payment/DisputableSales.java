@@ -1,25 +1,25 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.cards.ledger.Accounts;
-import java.util.concurrent.atomic.AtomicLong;
 import io.tallystick.cards.dispute.CaseState;
-import io.tallystick.cards.table.Catalogue;
-import io.tallystick.cards.presentment.FinishedFile;
-import io.tallystick.cards.ledger.Ids;
-import java.time.Instant;
-import java.util.Iterator;
 import io.tallystick.cards.file.Kind;
+import io.tallystick.cards.file.RecordNote;
+import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.presentment.FinishedFile;
+import io.tallystick.cards.table.Catalogue;
+import io.tallystick.cards.table.TableName;
 import io.tallystick.program.ledger.Ledger;
-import java.util.List;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.NumberedTransfers;
+import io.tallystick.program.ledger.Settled;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import io.tallystick.cards.file.RecordNote;
 import java.util.Set;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.cards.table.TableName;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
@@ -46,14 +46,20 @@ final class DisputableSales {
     int first = Math.max(1, files.lastAt(fromNs).number());
     List<Integer> sequences = IntStream.rangeClosed(first, files.last().number()).boxed().toList();
     Iterator<Lookup> ends =
-        ledger.findAll(sequences.stream().map(one -> ids.fileFinished(member, one)).toList()).iterator();
+        ledger
+            .findAll(sequences.stream().map(one -> ids.fileFinished(member, one)).toList())
+            .iterator();
     long sum = 0;
     for (int sequence : sequences) {
       Optional<Settled> end = ends.next().transfer();
-      Optional<FinishedFile> file = end.flatMap(FinishedFile::of).filter(FinishedFile::hasAllTotals);
+      Optional<FinishedFile> file =
+          end.flatMap(FinishedFile::of).filter(FinishedFile::hasAllTotals);
       if (file.isEmpty()) {
         long takenNs = files.find(sequence).orElseThrow().timestampNs();
-        long toNs = end.or(() -> files.find(sequence + 1)).map(Settled::timestampNs).orElseGet(ledger::newestNs);
+        long toNs =
+            end.or(() -> files.find(sequence + 1))
+                .map(Settled::timestampNs)
+                .orElseGet(ledger::newestNs);
         sum += ofRecords(Accounts.position(member, currency), Math.max(fromNs, takenNs), toNs);
       } else if (end.orElseThrow().timestampNs() >= fromNs) {
         sum += file.get().debits(currency);

@@ -1,7 +1,5 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.projection.Projection;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Code;
@@ -14,6 +12,7 @@ import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Ledger;
@@ -21,6 +20,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Collections;

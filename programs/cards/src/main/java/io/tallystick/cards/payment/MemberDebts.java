@@ -1,8 +1,8 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments.Payment;
@@ -56,7 +56,8 @@ public final class MemberDebts {
     Evidence debt = requireOwed(drawn);
     long collateral = balance(movement.debit()).available();
     if (collateral < drawn.amount()) {
-      throw Answers.refused("nothing_to_draw", member + " has collateral of " + Payment.text(collateral, currency));
+      throw Answers.refused(
+          "nothing_to_draw", member + " has collateral of " + Payment.text(collateral, currency));
     }
     Evidence evidence = debt.and("Its collateral is " + Payment.text(collateral, currency) + '.');
     // Exact, so that the approval fails if the member has repaid the debt meanwhile.
@@ -131,7 +132,8 @@ public final class MemberDebts {
    * goes to the member's other debts first, since those are missing at the bank.
    */
   public void releaseClaims(Collection<Member> members) {
-    Map<String, Balances> balances = ledger.balances(Member.accounts(members, Accounts::covered, Accounts::debt), Ledger.NOW);
+    Map<String, Balances> balances =
+        ledger.balances(Member.accounts(members, Accounts::covered, Accounts::debt), Ledger.NOW);
     for (Member member : members) {
       for (String currency : member.currencies()) {
         String account = Accounts.covered(member.code(), currency);
@@ -169,5 +171,4 @@ public final class MemberDebts {
   private Balances balance(String account) {
     return ledger.balances(List.of(account), Ledger.NOW).get(account);
   }
-
 }

@@ -1,18 +1,19 @@
 package io.tallystick.cards.payment;
 
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.projection.SettledBytes;
 import java.io.DataInput;
 import java.io.DataOutput;
-import java.time.Duration;
-import io.tallystick.program.projection.Feed;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.program.projection.Projection;
-import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.projection.SettledBytes;
+
 /** The pay-outs that are due and have not ended, as long as they are tried. */
 final class OpenPayOuts implements Projection.State {
   /** As long as an approved pay-out is tried. */

@@ -1,14 +1,12 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.cards.ledger.Answers;
-import io.tallystick.cards.window.OpenWindows;
-import io.tallystick.cards.payment.CardPayments.Payment;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Member;
+import io.tallystick.cards.window.OpenWindows;
 import io.tallystick.cards.window.Suspensions;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.Ledger;
@@ -18,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Decides whether a member may be paid. Nothing is paid, in any currency, to a member that is

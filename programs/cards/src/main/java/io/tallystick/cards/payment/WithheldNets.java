@@ -51,7 +51,8 @@ public final class WithheldNets {
   /** The accounts of these members from which something is withheld. */
   public List<Account> of(Collection<Member> members) {
     long atNs = ledger.newestNs();
-    Map<String, Balances> balances = ledger.balances(Member.accounts(members, Accounts::withheld), atNs);
+    Map<String, Balances> balances =
+        ledger.balances(Member.accounts(members, Accounts::withheld), atNs);
     List<Account> accounts = new ArrayList<>();
     for (Member member : members) {
       for (String currency : member.currencies()) {
@@ -86,7 +87,9 @@ public final class WithheldNets {
   /** The row that withholds an amount of a window's net. Its reference makes the id. */
   Posting credit(Payment net, int window, String cause) {
     return Posting.of(
-            ids.of(net.key(cause)), Code.NET_WITHHELD, in(net.member(), net.currency(), net.amount()))
+            ids.of(net.key(cause)),
+            Code.NET_WITHHELD,
+            in(net.member(), net.currency(), net.amount()))
         .with(new UserData(Id.ZERO, window, 0));
   }
 

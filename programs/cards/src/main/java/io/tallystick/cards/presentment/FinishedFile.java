@@ -55,7 +55,10 @@ public record FinishedFile(long accepted, long rejected, List<CurrencyTotal> cle
 
   /** Minor units that were debited to cardholders in a currency. */
   public long debits(String currency) {
-    return cleared.stream().filter(one -> one.currency().equals(currency)).mapToLong(CurrencyTotal::debits).sum();
+    return cleared.stream()
+        .filter(one -> one.currency().equals(currency))
+        .mapToLong(CurrencyTotal::debits)
+        .sum();
   }
 
   /** Marks a file whose remainder is lost, so that the next one does not wait. */

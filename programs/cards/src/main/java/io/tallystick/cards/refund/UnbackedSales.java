@@ -145,7 +145,8 @@ public final class UnbackedSales {
     @Override
     public Feed feed() {
       return (any, fromNs, toNs, each) -> {
-        long sinceNs = Math.max(fromNs, new WindowReads(ledger).beganNs(windows.state().oldest(currency)));
+        long sinceNs =
+            Math.max(fromNs, new WindowReads(ledger).beganNs(windows.state().oldest(currency)));
         Deque<Settled> principal = new ArrayDeque<>();
         List<Original> part = new ArrayList<>();
         ledger.transfersOf(

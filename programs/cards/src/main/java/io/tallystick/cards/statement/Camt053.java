@@ -43,14 +43,14 @@ public final class Camt053 {
         () -> {
           xml.text("CreDtTm", created);
           xml.element("FrToDt", this::period);
-          camt.account(
-              head.account(),
-              () -> xml.element("Ownr", this::owner));
+          camt.account(head.account(), () -> xml.element("Ownr", this::owner));
           camt.balance("OPBD", head.opening(), head.day(head.period().to()));
           camt.balance("CLBD", head.closing(), head.day(head.period().to()));
           xml.element("TxsSummry/TtlNtries", () -> totals(entries));
           for (Entry entry : entries) {
-            Booked booked = new Booked(entry.amount(), entry.reversal(), Optional.of(entry.booked()), entry.value());
+            Booked booked =
+                new Booked(
+                    entry.amount(), entry.reversal(), Optional.of(entry.booked()), entry.value());
             camt.entry(booked, () -> details(entry));
           }
         });

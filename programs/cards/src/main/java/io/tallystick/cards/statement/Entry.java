@@ -1,11 +1,12 @@
 package io.tallystick.cards.statement;
 
+import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
-import java.time.LocalDate;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.cards.file.RecordNote;
 import io.tallystick.program.ledger.Settled;
+import java.time.LocalDate;
+
 /**
  * Total of all transfers of one kind, counterparty, direction and dates. The days are those of the
  * currency's settlement system.
@@ -19,7 +20,13 @@ import io.tallystick.program.ledger.Settled;
  * @param amount minor units: positive for credits
  */
 public record Entry(
-    String kind, String counterparty, boolean reversal, LocalDate booked, LocalDate value, long count, long amount) {
+    String kind,
+    String counterparty,
+    boolean reversal,
+    LocalDate booked,
+    LocalDate value,
+    long count,
+    long amount) {
   /** One transfer that debited or credited the position of a statement. */
   static Entry of(Settled settled, StatementHead head, boolean isCredit) {
     Movement movement = settled.movement();
@@ -40,6 +47,7 @@ public record Entry(
   }
 
   Entry plus(Entry other) {
-    return new Entry(kind, counterparty, reversal, booked, value, count + other.count, amount + other.amount);
+    return new Entry(
+        kind, counterparty, reversal, booked, value, count + other.count, amount + other.amount);
   }
 }

@@ -1,20 +1,22 @@
 package io.tallystick.cards.statement;
 
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Member;
+import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.SettlementZones;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import io.tallystick.cards.table.Member;
-import io.tallystick.program.cli.Money;
 import java.util.Optional;
-import io.tallystick.program.currency.SettlementZones;
+
 /**
  * Header of a statement.
  *
  * @param opening position at the window's beginning, in minor units
  * @param closing position at its close, in minor units
  */
-public record StatementHead(Member owner, String currency, Period period, long opening, long closing) {
+public record StatementHead(
+    Member owner, String currency, Period period, long opening, long closing) {
   /**
    * A window, from its beginning to its close.
    *

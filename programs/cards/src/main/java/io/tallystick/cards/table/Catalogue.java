@@ -117,7 +117,8 @@ public final class Catalogue {
   }
 
   private static TallystickException unknown(String text) {
-    return TallystickException.of(ErrorKind.NOT_FOUND, "member_unknown", text + ": see members.csv");
+    return TallystickException.of(
+        ErrorKind.NOT_FOUND, "member_unknown", text + ": see members.csv");
   }
 
   /** The rows in force at a time, by table. */

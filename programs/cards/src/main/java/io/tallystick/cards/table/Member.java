@@ -1,22 +1,22 @@
 package io.tallystick.cards.table;
 
-import java.util.stream.Collectors;
 import io.tallystick.base.ErrorKind;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.Stream;
 import io.tallystick.base.TallystickException;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A member of the network.
@@ -69,8 +69,7 @@ public record Member(
 
   /** The names of some kinds of accounts, of these members in all their currencies. */
   @SafeVarargs
-  public static List<String> accounts(
-      Collection<Member> members, BinaryOperator<String>... kinds) {
+  public static List<String> accounts(Collection<Member> members, BinaryOperator<String>... kinds) {
     List<String> names = new ArrayList<>();
     for (Member member : members) {
       for (BinaryOperator<String> kind : kinds) {

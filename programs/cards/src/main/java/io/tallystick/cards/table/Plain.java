@@ -37,6 +37,7 @@ final class Plain {
 
   /** A text's version. */
   static String sha256(String text) {
-    return HexFormat.of().formatHex(KeyedIds.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of()
+        .formatHex(KeyedIds.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.cards.table;
 
-import java.util.Set;
 import io.tallystick.cards.file.Stage;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The table {@code reasons}. A row with a reason takes precedence, then one with a currency. */
@@ -67,7 +67,8 @@ public final class Reasons {
     for (ReasonRow row : all().filter(one -> one.fee() > 0).toList()) {
       for (String currency : row.currency().isEmpty() ? disputable : Set.of(row.currency())) {
         if (!network.currencies().contains(currency)) {
-          throw Member.notOfNetwork("reasons has a fee for a " + row.stage().wireName() + " in", currency);
+          throw Member.notOfNetwork(
+              "reasons has a fee for a " + row.stage().wireName() + " in", currency);
         }
       }
     }

@@ -1,10 +1,10 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.nostro.table.BankRow;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.file.WireNames;
+import io.tallystick.nostro.table.BankRow;
 import io.tallystick.program.calendar.TimeText;
 import java.time.DateTimeException;
 import java.time.LocalDate;

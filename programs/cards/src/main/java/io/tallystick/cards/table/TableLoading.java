@@ -54,7 +54,8 @@ public final class TableLoading {
     Map<TableName, Posting> changes = new EnumMap<>(TableName.class);
     for (TableName table : files.keySet()) {
       texts.put(table, tables.text(table));
-      change(catalogue, table, texts.get(table), who).ifPresent(change -> changes.put(table, change));
+      change(catalogue, table, texts.get(table), who)
+          .ifPresent(change -> changes.put(table, change));
     }
     if (changes.containsKey(TableName.MEMBERS) || changes.containsKey(TableName.SCHEME_FEES)) {
       // Existing tables of earlier releases may violate this rule.
@@ -80,7 +81,8 @@ public final class TableLoading {
     Optional<Settled> current = catalogue.inForce(table, Long.MAX_VALUE);
     int number = current.map(settled -> settled.data().data32()).orElse(0) + 1;
     Posting change = TableStore.inForce(table, text, number, who, ids);
-    boolean isInForce = current.filter(one -> one.data().data128().equals(change.data().data128())).isPresent();
+    boolean isInForce =
+        current.filter(one -> one.data().data128().equals(change.data().data128())).isPresent();
     return isInForce ? Optional.empty() : Optional.of(change);
   }
 

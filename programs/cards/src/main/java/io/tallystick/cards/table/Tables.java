@@ -1,9 +1,9 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.file.MemberName;
+import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Money;
@@ -86,7 +86,10 @@ public final class Tables {
     known(rows, TableName.LINKS).forEach(this::addLink);
     holds = new HoldRules(rows(rows, TableName.HOLDS));
     BankTableRows banks = new BankTableRows(Set.of(Nostro.Use.SETTLEMENT, Nostro.Use.COLLATERAL));
-    nostros = rows(rows, TableName.NOSTROS).stream().map(row -> banks.nostro(row, Money.scale(row.requiredCurrency()))).toList();
+    nostros =
+        rows(rows, TableName.NOSTROS).stream()
+            .map(row -> banks.nostro(row, Money.scale(row.requiredCurrency())))
+            .toList();
     List<Row> payees = known(rows, TableName.SETTLEMENT_INSTRUCTIONS);
     payees.forEach(Row::requiredCurrency);
     instructions = payees.stream().map(banks::instruction).toList();
@@ -186,7 +189,8 @@ public final class Tables {
    * position there, files could not be finished.
    */
   public void refuseUnpayableFees() {
-    SortedSet<String> cleared = Member.sharedCurrencies(members.values().stream().filter(member -> !member.left()));
+    SortedSet<String> cleared =
+        Member.sharedCurrencies(members.values().stream().filter(member -> !member.left()));
     cleared.removeAll(members.get(MemberName.NETWORK).currencies());
     for (String currency : cleared) {
       for (SchemeFeeRow row : schemeFeeRows().filter(one -> one.ppm() > 0).toList()) {
@@ -285,7 +289,10 @@ public final class Tables {
     warnings.addAll(reasons.warnings());
     for (FundingRow row : funding.values()) {
       if (row.calendar().isEmpty()) {
-        warnings.add("there is no calendar of " + row.currency() + ", so its windows settle on every weekday");
+        warnings.add(
+            "there is no calendar of "
+                + row.currency()
+                + ", so its windows settle on every weekday");
       }
     }
     return warnings;
@@ -322,8 +329,11 @@ public final class Tables {
           case SCHEME_FEES -> schemeFeeRows().map(SchemeFeeRow::texts);
           case CAPS -> caps.values().stream().map(Cap::texts);
           case DAYS -> days.all().map(SettlementDay::texts);
-          case SETTLEMENT_INSTRUCTIONS -> instructions.stream().map(one -> one.texts().toArray(String[]::new));
-          case NOSTROS -> nostros.stream().map(one -> one.texts(Money.scale(one.currency())).toArray(String[]::new));
+          case SETTLEMENT_INSTRUCTIONS ->
+              instructions.stream().map(one -> one.texts().toArray(String[]::new));
+          case NOSTROS ->
+              nostros.stream()
+                  .map(one -> one.texts(Money.scale(one.currency())).toArray(String[]::new));
           case REASONS -> reasons.all().map(ReasonRow::texts);
           case CLOSES -> closes.stream().map(CloseRow::texts);
           case FUNDING -> funding.values().stream().map(FundingRow::texts);
@@ -332,7 +342,8 @@ public final class Tables {
         };
     // Without the last column, arn_digits, while it is unused: such tables keep their version.
     boolean isShorter =
-        table == TableName.MEMBERS && members.values().stream().allMatch(one -> one.arnDigits().isEmpty());
+        table == TableName.MEMBERS
+            && members.values().stream().allMatch(one -> one.arnDigits().isEmpty());
     return Plain.table(table, table.columns().size() - (isShorter ? 1 : 0), rows);
   }
 }

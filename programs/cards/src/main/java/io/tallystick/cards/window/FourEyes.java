@@ -1,21 +1,21 @@
 package io.tallystick.cards.window;
 
-import io.tallystick.program.ledger.Treasury.Booking;
-import io.tallystick.program.ledger.Evidence;
-import java.util.function.Function;
-import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.Treasury;
 import io.tallystick.base.Checks;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Treasury;
+import io.tallystick.program.ledger.Treasury.Booking;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Chains that wait for approval by a second person: each debits the guarded account {@code control}
@@ -55,7 +55,8 @@ public final class FourEyes {
             shortfall.draw(),
             currency);
     Posting draw =
-        held.row(ids.of("draw/" + held.key() + '/' + member, attempt), Code.COLLATERAL_DRAWN, drawn);
+        held.row(
+            ids.of("draw/" + held.key() + '/' + member, attempt), Code.COLLATERAL_DRAWN, drawn);
     return Ops.chain(List.of(held.posting(ids), control(held, step, ids, attempt), draw));
   }
 
@@ -74,9 +75,15 @@ public final class FourEyes {
    * @param following the rows that follow from the transfer
    */
   public static PaymentOutcome request(
-      Ledger ledger, Booking booking, Evidence evidence, Function<Posting, List<Posting>> following) {
+      Ledger ledger,
+      Booking booking,
+      Evidence evidence,
+      Function<Posting, List<Posting>> following) {
     return new Treasury(ledger)
-        .payIn(booking, List.of(), (row, none) -> evidence.on(typed(row, following.apply(row), new Ids())));
+        .payIn(
+            booking,
+            List.of(),
+            (row, none) -> evidence.on(typed(row, following.apply(row), new Ids())));
   }
 
   private static Posting control(StateChange change, String step, Ids ids, int attempt) {

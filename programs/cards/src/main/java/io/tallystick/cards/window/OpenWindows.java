@@ -2,20 +2,20 @@ package io.tallystick.cards.window;
 
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Catalogue;
-import java.util.HashMap;
-import java.time.Instant;
-import io.tallystick.program.ledger.Ledger;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import io.tallystick.program.projection.Projection;
-import java.util.Set;
-import io.tallystick.program.ledger.Settled;
 import io.tallystick.cards.table.SettlementDay;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.window.UnsettledWindows.Key;
 import io.tallystick.cards.window.UnsettledWindows.Latest;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Projection;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads the closed windows in which members still owe. Their nets and deadlines never change, and

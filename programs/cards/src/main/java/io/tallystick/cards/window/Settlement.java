@@ -92,6 +92,9 @@ public final class Settlement {
   /** From the funds of a payer to the position of a debtor. */
   private static Movement payment(String payer, String debtor, long amount, String currency) {
     return new Movement(
-        Accounts.settlement(payer, currency), Accounts.position(debtor, currency), amount, currency);
+        Accounts.settlement(payer, currency),
+        Accounts.position(debtor, currency),
+        amount,
+        currency);
   }
 }

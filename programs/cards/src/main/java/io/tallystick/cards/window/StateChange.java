@@ -1,15 +1,15 @@
 package io.tallystick.cards.window;
 
-import io.tallystick.protocol.Id;
-import io.tallystick.program.ledger.Movement;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.Id;
 
 /**
  * A new state of one currency of a window. In the ledger it is a transfer of 0; its note begins

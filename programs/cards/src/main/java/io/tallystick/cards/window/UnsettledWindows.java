@@ -1,20 +1,21 @@
 package io.tallystick.cards.window;
 
-import java.util.ArrayDeque;
 import io.tallystick.cards.ledger.Code;
-import java.util.Comparator;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
 import java.io.DataInput;
 import java.io.DataOutput;
-import java.util.Deque;
-import io.tallystick.program.projection.Feed;
 import java.io.IOException;
-import io.tallystick.program.ledger.Ledger;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import io.tallystick.program.projection.Projection;
-import io.tallystick.program.ledger.Settled;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
 /**
  * The netted windows whose nets have yet to settle, by currency. A carried window stays among them
  * until the window into which it was carried has settled.
@@ -81,8 +82,7 @@ public final class UnsettledWindows implements Projection.State {
         read.netted.put(in.readUTF(), in.readInt());
       }
       for (int left = in.readInt(); left > 0; left--) {
-        StateChange state =
-            StateChange.of(in.readInt(), in.readInt(), in.readUTF());
+        StateChange state = StateChange.of(in.readInt(), in.readInt(), in.readUTF());
         read.windows.put(Key.of(state), new Latest(state, in.readInt(), in.readBoolean()));
       }
       return read;

@@ -1,16 +1,16 @@
 package io.tallystick.cards.window;
 
-import java.util.NavigableMap;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Settled;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Finds the window of a transfer. Caches the windows that it has found, so most lookups require no request.
- * Not thread-safe.
+ * Finds the window of a transfer. Caches the windows that it has found, so most lookups require no
+ * request. Not thread-safe.
  */
 public final class WindowClock {
   private final NumberedTransfers closes;

@@ -147,7 +147,9 @@ public final class WindowDesk {
             .filter(one -> one.member().equals(member) && one.draw() > 0)
             .findFirst()
             .orElseThrow(
-                () -> Answers.refused("nothing_to_draw", member + " is not short, or has no collateral"));
+                () ->
+                    Answers.refused(
+                        "nothing_to_draw", member + " is not short, or has no collateral"));
     StateChange drawn =
         latest.next(
             WindowState.HELD,
@@ -252,5 +254,4 @@ public final class WindowDesk {
         + ": "
         + shortfalls.stream().map(one -> one.text(currency)).collect(Collectors.joining(", "));
   }
-
 }

@@ -144,7 +144,8 @@ public final class WindowReads {
 
   /** Positions of members at one time, by currency and member. */
   public SortedMap<String, Map<String, Balances>> positions(Collection<Member> members, long atNs) {
-    Map<String, Balances> balances = ledger.balances(Member.accounts(members, Accounts::position), atNs);
+    Map<String, Balances> balances =
+        ledger.balances(Member.accounts(members, Accounts::position), atNs);
     SortedMap<String, Map<String, Balances>> positions = new TreeMap<>();
     for (Member member : members) {
       for (String currency : member.currencies()) {

@@ -1,8 +1,6 @@
 package io.tallystick.cards.window;
 
 import io.tallystick.cards.file.MemberName;
-import java.util.function.Supplier;
-import java.util.TreeSet;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.window.OpenWindows.Window;
 import io.tallystick.cards.window.UnsettledWindows.Key;
@@ -15,7 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**

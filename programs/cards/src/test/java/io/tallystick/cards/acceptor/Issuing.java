@@ -1,6 +1,5 @@
 package io.tallystick.cards.acceptor;
 
-import io.tallystick.nostro.table.Nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -25,6 +24,7 @@ import io.tallystick.cards.window.Suspensions;
 import io.tallystick.cards.window.WindowClosing;
 import io.tallystick.cards.window.WindowDesk;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tallystick.base.tls.PemFiles;
+import io.tallystick.cards.drive.DriveFigures;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.RowResult;
 import io.tallystick.config.NodeSettings;
@@ -54,8 +55,7 @@ class LinkTest {
       new ForwardingLedger(issuing.ledger) {
         @Override
         public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
-          ledgerAnswers.join();
-          return super.submit(rows);
+          return ledgerAnswers.thenCompose(any -> super.submit(rows));
         }
       };
 
@@ -220,6 +220,62 @@ class LinkTest {
                         == 2
                     && issuing.card().equals("9000 307 0"));
     issuing.play("b 0101 1000 11=10 37=RRN10 -> 12");
+  }
+
+  @Test
+  void aCardsMessagesKeepTheirOrderWhileAnotherCardOvertakesThem() throws IOException {
+    String other = "4111111111111129";
+    CompletableFuture<Void> isReversing = new CompletableFuture<>();
+    issuing.fund(other, "EUR", 5);
+    issuing.play("a 0100 9000 -> 00");
+    Ledger lateForTheCard =
+        new ForwardingLedger(issuing.ledger) {
+          @Override
+          public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+            boolean isReversal = rows.get(0).code() == Code.MESSAGE;
+            if (!isReversal) {
+              return super.submit(rows);
+            }
+            isReversing.complete(null);
+            return ledgerAnswers.thenCompose(any -> super.submit(rows));
+          }
+        };
+    Switch link = signOn(start(lateForTheCard, Duration.ofHours(1), Duration.ofMinutes(1)));
+    Map<Integer, String> reversal = Switch.purchase(2, 9_000);
+    reversal.putAll(Map.of(63, issuing.networkId("a"), 90, "0100" + "0".repeat(38)));
+    Map<Integer, String> ofOther = Switch.purchase(4, 5);
+    ofOther.put(2, other);
+
+    link.write(link.frame("0400", reversal));
+    isReversing.join();
+    link.write(link.frame("0100", Switch.purchase(3, 8_000)));
+    assertThat(link.send("0100", ofOther)).containsEntry(11, "000004").containsEntry(39, "00");
+    ledgerAnswers.complete(null);
+
+    assertThat(link.read()).containsEntry(11, "000002").containsEntry(39, "00");
+    assertThat(link.read()).containsEntry(11, "000003").containsEntry(39, "00");
+    assertThat(issuing.card()).isEqualTo("9000 8000 0");
+  }
+
+  @Test
+  void aHoldBehindManyLaterOnesIsFound() throws IOException {
+    issuing.play("a 0100 1000 -> 00");
+    for (int later = 1; later <= 8; later++) {
+      issuing.play("s" + later + " 0100 1 -> 00; i" + later + " 0100 10 raises=a -> 00");
+    }
+    issuing.play("card 9000 1088 0; r 0400 1080 of=a -> 00; card 9000 8 0");
+  }
+
+  @Test
+  void aWarmUpGetsApprovalsAndWritesNothing() {
+    int transfers = issuing.ledger.size();
+    DriveFigures figures = new SampleLoad(issuing.ledger, issuing.clock).round();
+    // A slow machine may leave requests unanswered.
+    assertThat(figures.json().path("response_codes").fieldNames())
+        .toIterable()
+        .contains("00")
+        .isSubsetOf("00", "91", "96");
+    assertThat(issuing.ledger.size()).isEqualTo(transfers);
   }
 
   @Test

@@ -6,19 +6,28 @@ import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.Disputes;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.payment.CollateralReturns;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.WaitingRow;
+import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +108,44 @@ class CollateralReturnTest {
         .map(WaitingRow::note)
         .anyMatch(
             note -> note.endsWith("Sales of up to " + sales + " EUR can still be charged back."));
+  }
+
+  @Test
+  void theSalesOfFinishedFilesAreNotRead() {
+    day.scheme.sell("A", "B", 1_00);
+    day.ledger.pass(Duration.ofDays(400));
+    day.scheme.sell("A", "B", 20_00);
+    day.scheme.sell("B", "A", 300_00);
+    day.scheme.sell("A", "B", 4_00);
+    Ledger withoutRecords =
+        new ForwardingLedger(day.ledger) {
+          @Override
+          public void transfersOf(String account, long fromNs, long toNs, Consumer<Settled> each) {
+            throw new AssertionError("the records of " + account + " are read");
+          }
+        };
+    Ledger withoutTotals =
+        new ForwardingLedger(day.ledger) {
+          @Override
+          public List<Lookup> findAll(List<Id> ids) {
+            return super.findAll(ids).stream()
+                .map(
+                    found ->
+                        found.transfer().filter(row -> row.code() == Code.FILE_FINISHED).isPresent()
+                            ? Lookup.UNUSED
+                            : found)
+                .toList();
+          }
+        };
+    Instant now = Instant.ofEpochSecond(0, day.ledger.newestNs());
+
+    new CollateralReturns(withoutRecords).request(new Payment("A", "EUR", 1, "one"), now, "anna");
+    new CollateralReturns(withoutTotals).request(new Payment("A", "EUR", 2, "two"), now, "anna");
+
+    assertThat(day.ledger.awaitingApproval())
+        .map(WaitingRow::note)
+        .filteredOn(note -> note.endsWith("Sales of up to 24.00 EUR can still be charged back."))
+        .hasSize(2);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.tallystick.cards.day;
 
-import io.tallystick.nostro.table.Nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
@@ -26,6 +25,7 @@ import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowRound;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.iso8583.Luhn;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -136,8 +136,7 @@ final class Scheme implements WindowReports.Results, AutomaticPayOuts.Results {
 
   void payIn(String member, long amount, String reference) {
     new CardPayments(ledger)
-        .payIn(
-            new Payment(member, "EUR", amount, reference), Nostro.Use.SETTLEMENT, "anna");
+        .payIn(new Payment(member, "EUR", amount, reference), Nostro.Use.SETTLEMENT, "anna");
     ledger.approveAll();
   }
 

@@ -1,6 +1,5 @@
 package io.tallystick.cards.refund;
 
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Disputes;
@@ -13,6 +12,7 @@ import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.table.TableSamples;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.time.Instant;
 import java.time.LocalDate;

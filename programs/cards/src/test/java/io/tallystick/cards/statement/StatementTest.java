@@ -1,8 +1,5 @@
 package io.tallystick.cards.statement;
 
-import io.tallystick.cards.table.Member;
-import java.util.Optional;
-import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +13,7 @@ import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.Samples;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.table.Member;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PublicId;
@@ -31,6 +29,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +42,11 @@ class StatementTest {
       new StatementHead(
           new Member("A", "Bank A & Söhne", "AAAAATWW", new TreeSet<>(), false, Optional.empty()),
           "EUR",
-          new StatementHead.Period(7, Samples.TAKEN, Samples.TAKEN.plusSeconds(3_600), Optional.of(LocalDate.parse("2026-12-22"))),
+          new StatementHead.Period(
+              7,
+              Samples.TAKEN,
+              Samples.TAKEN.plusSeconds(3_600),
+              Optional.of(LocalDate.parse("2026-12-22"))),
           -1_000,
           19_940);
 
@@ -124,8 +128,7 @@ class StatementTest {
     "USD, 2026-12-22T04:00:00Z, 2026-12-21",
   })
   void aDayIsThatOfTheCurrencysSettlementSystem(String currency, Instant time, LocalDate day) {
-    StatementHead head =
-        new StatementHead(HEAD.owner(), currency, HEAD.period(), 0, 0);
+    StatementHead head = new StatementHead(HEAD.owner(), currency, HEAD.period(), 0, 0);
     assertThat(head.day(time)).isEqualTo(day);
   }
 

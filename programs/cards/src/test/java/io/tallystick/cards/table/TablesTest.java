@@ -109,7 +109,8 @@ class TablesTest {
   void aVersionIsThatOfTheContent() {
     Tables one = TableSamples.tables("sale,EUR,,742,,,,2000,5,,\nrefund,EUR,,,,,,1,,,", "");
     Tables other = TableSamples.tables("Refund,eur,,,,,,1,0,0,\n sale,EUR,,0742,,,,2000,5,,", "");
-    assertThat(TableName.values()).allSatisfy(table -> assertThat(other.text(table)).isEqualTo(one.text(table)));
+    assertThat(TableName.values())
+        .allSatisfy(table -> assertThat(other.text(table)).isEqualTo(one.text(table)));
     assertThat(one.text(TableName.INTERCHANGE))
         .isEqualTo(
             """

@@ -1,9 +1,5 @@
 package io.tallystick.cards.window;
 
-import java.nio.file.Path;
-import io.tallystick.cards.table.TableName;
-import org.junit.jupiter.api.io.TempDir;
-import io.tallystick.nostro.table.Nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +9,10 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.cards.table.TableName;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -28,6 +26,7 @@ import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.program.memory.InMemoryLedger;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The specification's examples: A owes 750.00, and has 500.00 plus 200.00 of collateral. */
 class WindowsTest {

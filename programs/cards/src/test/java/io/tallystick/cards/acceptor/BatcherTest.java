@@ -1,0 +1,61 @@
+package io.tallystick.cards.acceptor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+
+class BatcherTest {
+  private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
+
+  private record Request(List<Integer> calls, CompletableFuture<List<Integer>> results) {}
+
+  private Batcher<Integer, Integer> batcher(Duration pace) {
+    return new Batcher<>(
+        pace,
+        calls -> {
+          Request request = new Request(calls, new CompletableFuture<>());
+          requests.add(request);
+          return request.results();
+        },
+        Runnable::run);
+  }
+
+  @Test
+  void callsBeyondTheRequestsInFlightShareTheNextOne() throws InterruptedException {
+    try (Batcher<Integer, Integer> batcher = batcher(Duration.ZERO)) {
+      List<CompletableFuture<Integer>> results = new ArrayList<>();
+      List<Request> inFlight = new ArrayList<>();
+      for (int call = 0; call < Batcher.IN_FLIGHT_MAX; call++) {
+        results.add(batcher.add(call));
+        inFlight.add(requests.take());
+      }
+      List<CompletableFuture<Integer>> waiting = List.of(batcher.add(10), batcher.add(11));
+
+      inFlight.get(1).results().completeExceptionally(new IllegalStateException("lost"));
+      Request shared = requests.take();
+      shared.results().complete(List.of(20, 21));
+
+      assertThat(shared.calls()).containsExactly(10, 11);
+      assertThat(waiting).map(CompletableFuture::join).containsExactly(20, 21);
+      assertThat(results.get(0)).isNotDone();
+      assertThat(results.get(1)).failsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
+  void aLoneCallDoesNotWaitForThePace() throws InterruptedException {
+    try (Batcher<Integer, Integer> batcher = batcher(Duration.ofDays(1))) {
+      for (int call = 0; call < 3; call++) {
+        CompletableFuture<Integer> result = batcher.add(call);
+        requests.take().results().complete(List.of(call));
+        assertThat(result.join()).isEqualTo(call);
+      }
+    }
+  }
+}
