@@ -3,6 +3,7 @@ package io.tallystick.cards.acceptor;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.CardState;
 import io.tallystick.cards.card.CardStatus;
+import io.tallystick.cards.card.KnownCards;
 import io.tallystick.cards.drive.DriveFigures;
 import io.tallystick.cards.drive.Driver;
 import io.tallystick.cards.drive.Schedule;

@@ -123,7 +123,8 @@ public final class Statements {
   }
 
   private void read(Map<String, StatementFiles> byAccount, Tables tables, long fromNs, long toNs) {
-    if (byAccount.isEmpty() || !KeptCards.issuerAccounts(ledger, tables.members().values()).isEmpty()) {
+    if (byAccount.isEmpty()
+        || !KeptCards.issuerAccounts(ledger, tables.members().values()).isEmpty()) {
       // Authorisations fill a window with small batches, each of which would cost a request.
       byAccount.forEach((account, files) -> ledger.transfersOf(account, fromNs, toNs, files::add));
       return;

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -132,7 +133,7 @@ class CollateralReturnTest {
                 .map(
                     found ->
                         found.transfer().filter(row -> row.code() == Code.FILE_FINISHED).isPresent()
-                            ? Lookup.UNUSED
+                            ? new Lookup(Optional.empty(), false)
                             : found)
                 .toList();
           }
