@@ -1,5 +1,7 @@
 package io.tallystick.cards.console;
 
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.projection.Feed;
 import io.tallystick.cards.card.MessageKey;
 import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.card.MessageRows;
@@ -7,7 +9,6 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.RateChart;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.NewTransfers;
 import io.tallystick.program.ledger.RefusedTransfers;
 import io.tallystick.program.ledger.Settled;
 import java.time.Duration;
@@ -35,7 +36,7 @@ final class AuthorisationCounts {
   private static final Duration OVERLAP = Duration.ofSeconds(1);
 
   private final Ledger ledger;
-  private final List<NewTransfers> sources;
+  private final Projection<?> messages;
   private final NavigableMap<Instant, Integer> approved = new TreeMap<>();
   private final NavigableMap<Instant, Integer> declined = new TreeMap<>();
 
@@ -43,20 +44,21 @@ final class AuthorisationCounts {
   private final NavigableSet<Instant> refused = new TreeSet<>();
 
   private final Set<Instant> unknown = new HashSet<>();
+  private Instant first = Instant.EPOCH;
   private Instant refusalsReadTo = Instant.EPOCH;
 
   AuthorisationCounts(Ledger ledger) {
     this.ledger = ledger;
-    this.sources =
-        List.of(new NewTransfers(ledger, Code.HOLD), new NewTransfers(ledger, Code.MESSAGE));
+    Feed recent = Feed.ofCodes(Code.HOLD, Code.MESSAGE).notBefore(() -> nanos(first));
+    this.messages = Projection.following(ledger, recent, this::count);
   }
 
   /** The chart up to the last complete second. */
   RateChart chart(PageClock clock, long newestNs) {
-    Instant first = second(clock.now()).minusSeconds(SECONDS);
+    first = second(clock.now()).minusSeconds(SECONDS);
     List<Instant> seconds = IntStream.range(0, SECONDS).mapToObj(first::plusSeconds).toList();
-    sources.forEach(source -> source.between(nanos(first), newestNs).forEach(this::count));
-    readRefusals(first, clock.now());
+    messages.catchUp(newestNs);
+    readRefusals(clock.now());
     approved.headMap(first).clear();
     declined.headMap(first).clear();
     refused.headSet(first).clear();
@@ -86,7 +88,7 @@ final class AuthorisationCounts {
         .ifPresent(counts -> counts.merge(second(row.time()), 1, Integer::sum));
   }
 
-  private void readRefusals(Instant first, Instant now) {
+  private void readRefusals(Instant now) {
     Instant from = refusalsReadTo.isAfter(first) ? refusalsReadTo : first;
     RefusedTransfers read = ledger.refusedSince(Code.HOLD, nanos(from));
     for (Settled hold : read.transfers()) {

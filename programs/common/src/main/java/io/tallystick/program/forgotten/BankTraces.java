@@ -13,12 +13,10 @@ import java.util.List;
 public final class BankTraces {
   private final ForgottenPayOuts payOuts;
   private final ForgottenRecords records;
-  private final ForgottenState state;
 
-  BankTraces(ForgottenPayOuts payOuts, ForgottenRecords records, ForgottenState state) {
+  BankTraces(ForgottenPayOuts payOuts, ForgottenRecords records) {
     this.payOuts = payOuts;
     this.records = records;
-    this.state = state;
   }
 
   /**
@@ -35,32 +33,32 @@ public final class BankTraces {
   /** The known pay-outs that an entry names, or else those that it resembles. */
   public List<PayOutTerms> payOutsOf(BankTrace entry) {
     synchronized (payOuts) {
-      return state.casesOf(entry).stream().map(Case::terms).toList();
+      return records.state().casesOf(entry).stream().map(Case::terms).toList();
     }
   }
 
   /** Whether a debit is the first of a pay-out's amount, and no person has withdrawn that. */
   public boolean awaits(PayOutTerms terms, BankTrace debit) {
     synchronized (payOuts) {
-      List<BankTrace> earlier = new ArrayList<>(state.debits(terms));
+      List<BankTrace> earlier = new ArrayList<>(records.state().debits(terms));
       earlier.removeIf(one -> one.entry().equals(debit.entry()) || one.amount() != debit.amount());
       return debit.amount() == -terms.amount()
           && earlier.isEmpty()
-          && state.find(terms).filter(one -> one.kind() != Kind.WITHDRAWN).isPresent();
+          && records.state().find(terms).filter(one -> one.kind() != Kind.WITHDRAWN).isPresent();
     }
   }
 
   /** Whether a credit may be the return of a debit that no order explains. */
   public boolean reverts(BankTrace credit) {
     synchronized (payOuts) {
-      return state.reverts(credit);
+      return records.state().reverts(credit);
     }
   }
 
   /** The debits of nostro accounts that no order explained when they were loaded. */
   public List<BankTrace> debitsIn(String currency) {
     synchronized (payOuts) {
-      return state.debitsIn(currency);
+      return records.state().debitsIn(currency);
     }
   }
 }

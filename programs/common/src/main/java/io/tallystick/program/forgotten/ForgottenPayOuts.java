@@ -22,7 +22,6 @@ public final class ForgottenPayOuts {
   public static final String UNDECIDED = "pay_out_undecided";
 
   private final ForgottenRecords records;
-  private final ForgottenState state;
   private final PayOutGuard guard;
 
   /**
@@ -41,9 +40,8 @@ public final class ForgottenPayOuts {
   }
 
   public ForgottenPayOuts(Ledger ledger, Program program) {
-    this.state = new ForgottenState();
-    this.records = new ForgottenRecords(ledger, program, state);
-    this.guard = new PayOutGuard(records, state, program.command());
+    this.records = new ForgottenRecords(ledger, program);
+    this.guard = new PayOutGuard(records, program.command());
   }
 
   /** Reads what is new. Returns the last recovery. */
@@ -101,7 +99,7 @@ public final class ForgottenPayOuts {
 
   /** Minor units of the member's balance that other, undecided pay-outs may have spent. */
   public synchronized long reservedBeside(PayOutTerms terms) {
-    return state.reservedBeside(terms);
+    return records.state().reservedBeside(terms);
   }
 
   /**
@@ -126,21 +124,21 @@ public final class ForgottenPayOuts {
 
   /** Whether the pay-out will never be booked under its reference. */
   public synchronized boolean isEnded(PayOutTerms terms) {
-    return state.isEnded(terms);
+    return records.state().isEnded(terms);
   }
 
   /** The pay-outs that wait for a person. */
   public synchronized List<Undecided> undecided() {
-    return state.undecided();
+    return records.state().undecided();
   }
 
   /** Finds undecided pay-outs by name, and builds the rows that end their wait. */
   public OperatorDecisions decisions() {
-    return new OperatorDecisions(this, records, state);
+    return new OperatorDecisions(this, records);
   }
 
   /** Relates the entries of bank statements to these pay-outs. */
   public BankTraces traces() {
-    return new BankTraces(this, records, state);
+    return new BankTraces(this, records);
   }
 }

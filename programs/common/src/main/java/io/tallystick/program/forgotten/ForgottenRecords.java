@@ -1,5 +1,10 @@
 package io.tallystick.program.forgotten;
 
+import java.io.IOException;
+import java.io.DataOutput;
+import java.util.ArrayList;
+import io.tallystick.program.projection.SettledBytes;
+import io.tallystick.program.projection.Projection;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
@@ -26,21 +31,46 @@ final class ForgottenRecords {
 
   private final Ledger ledger;
   private final Program program;
-  private final KeptTransfers records;
-  private final ForgottenState state;
+  private final Projection<Applied> projection;
+  private ForgottenState state = new ForgottenState();
   private Optional<Restore> restore = Optional.empty();
-  private long readToNs;
 
   /** The epoch whose list this process has stored. */
   private OptionalLong listedEpoch = OptionalLong.empty();
 
-  /** Applies every record that it reads to {@code state}. */
-  ForgottenRecords(Ledger ledger, Program program, ForgottenState state) {
-    this.state = state;
+  /** The snapshot has the records, from which the state follows. */
+  private record Applied(List<Settled> rows, ForgottenState state) implements Projection.State {
+    static Applied of(List<Settled> rows) {
+      Applied applied = new Applied(new ArrayList<>(), new ForgottenState());
+      rows.forEach(applied::apply);
+      return applied;
+    }
+
+    @Override
+    public void apply(Settled row) {
+      ForgottenNote.read(
+          row.note(),
+          mark -> state.apply(mark, row.timestampNs()),
+          (trace, epoch) -> state.apply(trace, epoch, row.timestampNs()));
+      rows.add(row);
+    }
+
+    @Override
+    public void write(DataOutput out) throws IOException {
+      SettledBytes.writeAll(out, rows);
+    }
+  }
+
+  ForgottenRecords(Ledger ledger, Program program) {
     this.ledger = ledger;
     this.program = program;
     Feed own = Feed.ofCodes(Codes.FORGOTTEN_PAY_OUT).where(this::isRecord);
-    this.records = new KeptTransfers(ledger, "forgotten-1/" + program.name(), own);
+    this.projection = new Projection<>(ledger, Projection.Definition.of("forgotten-1/" + program.name(), own, () -> Applied.of(List.of()), in -> Applied.of(SettledBytes.readAll(in))));
+  }
+
+  /** As of the last {@link #read}. */
+  ForgottenState state() {
+    return state;
   }
 
   private boolean isRecord(Settled row) {
@@ -51,13 +81,8 @@ final class ForgottenRecords {
   Optional<Restore> read() {
     restore = ledger.lastRestore();
     if (restore.isPresent()) {
-      for (Settled row : records.between(readToNs + 1, Long.MAX_VALUE)) {
-        readToNs = row.timestampNs();
-        ForgottenNote.read(
-            row.note(),
-            mark -> state.apply(mark, row.timestampNs()),
-            (trace, epoch) -> state.apply(trace, epoch, row.timestampNs()));
-      }
+      state = projection.catchUp().state();
+      projection.saveIfDue();
     }
     return restore;
   }

@@ -15,7 +15,6 @@ import java.util.Optional;
 public final class OperatorDecisions {
   private final ForgottenPayOuts payOuts;
   private final ForgottenRecords records;
-  private final ForgottenState state;
 
   /** How a person has ended a pay-out's wait. */
   public enum Ending {
@@ -24,10 +23,9 @@ public final class OperatorDecisions {
     PAID
   }
 
-  OperatorDecisions(ForgottenPayOuts payOuts, ForgottenRecords records, ForgottenState state) {
+  OperatorDecisions(ForgottenPayOuts payOuts, ForgottenRecords records) {
     this.payOuts = payOuts;
     this.records = records;
-    this.state = state;
   }
 
   /**
@@ -54,14 +52,14 @@ public final class OperatorDecisions {
   /** The key of a pay-out with this name and ending, so that a decision can be repeated. */
   public Optional<String> ended(String text, Ending ending) {
     synchronized (payOuts) {
-      return state.cases().stream()
+      return records.state().cases().stream()
           .filter(one -> one.terms().isCalled(text))
           .filter(
               one ->
                   switch (ending) {
                     case RELEASED -> one.kind() == Kind.RELEASED;
                     case WITHDRAWN -> one.kind() == Kind.WITHDRAWN;
-                    case PAID -> !state.debits(one.terms()).isEmpty();
+                    case PAID -> !records.state().debits(one.terms()).isEmpty();
                   })
           .map(one -> one.terms().key())
           .findFirst();

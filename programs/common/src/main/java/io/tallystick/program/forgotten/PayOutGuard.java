@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  *
  * @param command lists the program's undecided pay-outs
  */
-record PayOutGuard(ForgottenRecords records, ForgottenState state, String command) {
+record PayOutGuard(ForgottenRecords records, String command) {
   /** The numbers of a pay-out's set-offs. */
   static final int WITHHELD_PART = 0;
 
@@ -22,14 +22,14 @@ record PayOutGuard(ForgottenRecords records, ForgottenState state, String comman
 
   /** See {@link ForgottenPayOuts#isPaid}. Requires a recovery. */
   boolean isPaid(PayOutTerms terms, Due due, Predicate<BankTrace> isOfAnother) {
-    Verdict verdict = state.decide(terms, due, records.restore().orElseThrow(), isOfAnother);
+    Verdict verdict = records.state().decide(terms, due, records.restore().orElseThrow(), isOfAnother);
     if (verdict instanceof Verdict.Waits waits) {
       throw hold(terms, waits.reason(), due.equals(Due.NOW));
     }
     if (verdict instanceof Verdict.Withdrawn) {
       // An early one without evidence may have been withdrawn for a debit that names nothing.
       if (!due.equals(Due.NOW)
-          && (state.hasEvidence(terms) || !records.restore().orElseThrow().covers(due.dueNs()))) {
+          && (records.state().hasEvidence(terms) || !records.restore().orElseThrow().covers(due.dueNs()))) {
         setOff(terms, WITHDRAWN_PART);
       }
       throw TallystickException.of(
@@ -44,7 +44,7 @@ record PayOutGuard(ForgottenRecords records, ForgottenState state, String comman
   }
 
   void setOff(PayOutTerms terms, int number) {
-    long amount = Math.min(terms.amount(), state.advance(terms, debit -> false));
+    long amount = Math.min(terms.amount(), records.state().advance(terms, debit -> false));
     if (terms.paysNet() && amount > 0) {
       PayOutTerms part =
           new PayOutTerms(terms.member(), terms.currency(), terms.reference(), amount, List.of());
@@ -60,7 +60,7 @@ record PayOutGuard(ForgottenRecords records, ForgottenState state, String comman
           "%s was ordered before a recovery, and %s: a new payment needs a new reference"
               .formatted(terms.key(), reason.text()));
     }
-    if (state.find(terms).flatMap(state::reason).isEmpty()) {
+    if (records.state().find(terms).flatMap(records.state()::reason).isEmpty()) {
       records.submit(List.of(records.next(Kind.HELD, terms)));
     }
     return undecided("%s waits for a person (%s)".formatted(terms.key(), reason.text()));

@@ -188,7 +188,8 @@ public final class Quarantine {
     }
     List<Posting> chain = new ArrayList<>(List.of(approval(rows, scope, who)));
     chain.addAll(rows);
-    return outcome(ledger.submit(Ops.chain(chain)).join());
+    List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
+    return PaymentOutcome.of(results.get(0)).orElseThrow(() -> refusal(ChainResult.of(results)));
   }
 
   private Step step(ForeignActivity activity, int voided) {
@@ -282,20 +283,12 @@ public final class Quarantine {
     return new AccountDraft(name, ledger, ACCOUNT_CODE, Set.of("history"));
   }
 
-  private static PaymentOutcome outcome(List<RowResult> results) {
-    RowResult first = results.get(0);
-    if (first.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (first.isSettled()) {
-      return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
-    }
-    ChainResult cause = ChainResult.of(results);
+  private static TallystickException refusal(ChainResult cause) {
     if (cause.is(Ops.NO_POLICY)) {
-      throw TallystickException.of(
+      return TallystickException.of(
           ErrorKind.UNPROCESSABLE, "approvers_unknown", Ops.POLICY_MISSING);
     }
-    throw TallystickException.of(
+    return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         "transfer_refused",
         "the ledger refused the quarantine: "

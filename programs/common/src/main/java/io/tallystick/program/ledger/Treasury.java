@@ -178,15 +178,9 @@ public final class Treasury {
 
   private static PaymentOutcome outcome(Booking booking, List<RowResult> chain) {
     RowResult first = chain.get(0);
-    if (first.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
     if (first.isTakenOtherwise()) {
       throw booking.referenceUsed().get();
     }
-    if (!first.isSettled()) {
-      throw booking.refused().apply(chain);
-    }
-    return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+    return PaymentOutcome.of(first).orElseThrow(() -> booking.refused().apply(chain));
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.program.projection;
 
+import java.util.function.LongSupplier;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -47,6 +48,11 @@ public interface Feed {
       return new Progress(
           Math.max(all.completeNs(), newestNs.get()), all.skipped() + skipped.sum());
     };
+  }
+
+  /** Skips for good what is older than a time, in nanoseconds since 1970, which may advance. */
+  default Feed notBefore(LongSupplier firstNs) {
+    return (ledger, fromNs, toNs, each) -> read(ledger, Math.max(fromNs, firstNs.getAsLong()), toNs, each);
   }
 
   /** The program's transfers of one account. */

@@ -36,18 +36,6 @@ public final class KeptTransfers {
     }
   }
 
-  private record Definition(String name, Feed feed, UnaryOperator<List<Settled>> kept)
-      implements Projection.Definition<Rows> {
-    @Override
-    public Rows empty() {
-      return new Rows(new ArrayList<>(), kept);
-    }
-
-    @Override
-    public Rows read(DataInput in) throws IOException {
-      return new Rows(SettledBytes.readAll(in), kept);
-    }
-  }
 
   /**
    * Reads nothing yet.
@@ -64,7 +52,7 @@ public final class KeptTransfers {
    * @param kept selects those that stay, before each snapshot
    */
   public KeptTransfers(Ledger ledger, String name, Feed feed, UnaryOperator<List<Settled>> kept) {
-    this.projection = new Projection<>(ledger, new Definition(name, feed, kept));
+    this.projection = new Projection<>(ledger, Projection.Definition.of(name, feed, () -> new Rows(new ArrayList<>(), kept), in -> new Rows(SettledBytes.readAll(in), kept)));
   }
 
   /** The transfers of a period, oldest first. Times are inclusive, in nanoseconds since 1970. */

@@ -1,5 +1,7 @@
 package io.tallystick.program.projection;
 
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import io.tallystick.base.Checks;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
@@ -83,6 +85,52 @@ public final class Projection<S extends Projection.State> {
     default Optional<Restored<S>> restore(SnapshotFile file) {
       return file.read(this::read);
     }
+
+    /** A definition from its parts. */
+    static <S> Definition<S> of(String name, Feed feed, Supplier<S> empty, Parser<S> parser) {
+      return new Parts<>(name, feed, empty, parser);
+    }
+  }
+
+  /** See {@link Definition#read}. */
+  @FunctionalInterface
+  public interface Parser<S> {
+    S read(DataInput in) throws IOException;
+  }
+
+  private record Parts<S>(String name, Feed feed, Supplier<S> create, Parser<S> parser)
+      implements Definition<S> {
+    @Override
+    public S empty() {
+      return create.get();
+    }
+
+    @Override
+    public S read(DataInput in) throws IOException {
+      return parser.read(in);
+    }
+  }
+
+  private record Listener(Consumer<Settled> each) implements State {
+    @Override
+    public void apply(Settled transfer) {
+      each.accept(transfer);
+    }
+
+    @Override
+    public void write(DataOutput out) {}
+  }
+
+  /**
+   * A projection without a snapshot, whose state the caller keeps: {@link #catchUp} passes on each
+   * transfer of the feed once, oldest first.
+   */
+  public static Projection<?> following(Ledger ledger, Feed feed, Consumer<Settled> each) {
+    Listener state = new Listener(each);
+    return new Projection<>(
+        ledger,
+        Definition.of("", feed, () -> state, in -> state),
+        new SnapshotFile(ledger, "", Optional.empty()));
   }
 
   /** Reads nothing yet. */

@@ -49,11 +49,6 @@ public final class SnapshotFile {
   /** A state, and the time up to which it is complete, in nanoseconds since 1970. */
   public record Restored<S>(long cursorNs, S state) {}
 
-  /** Reads a state to its end, and leaves the stream open. */
-  @FunctionalInterface
-  public interface Parser<S> {
-    S read(DataInputStream in) throws IOException;
-  }
 
   @FunctionalInterface
   interface Content {
@@ -78,7 +73,7 @@ public final class SnapshotFile {
   }
 
   /** Empty unless the ledger vouches for the file. Call it before the first read of the feed. */
-  public <S> Optional<Restored<S>> read(Parser<S> parser) {
+  public <S> Optional<Restored<S>> read(Projection.Parser<S> parser) {
     if (file.isEmpty()) {
       return Optional.empty();
     }
@@ -102,7 +97,7 @@ public final class SnapshotFile {
     return KeyedIds.ofDigest(sha.digest());
   }
 
-  private <S> Optional<Restored<S>> parse(Path path, Id digest, Parser<S> parser)
+  private <S> Optional<Restored<S>> parse(Path path, Id digest, Projection.Parser<S> parser)
       throws IOException {
     MessageDigest sha = KeyedIds.sha256();
     try (DataInputStream in =

@@ -1,5 +1,9 @@
 package io.tallystick.program.remote;
 
+import io.tallystick.program.ledger.Settled;
+import java.util.function.Consumer;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.projection.Feed;
 import io.tallystick.client.BalanceSheet;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
@@ -49,6 +53,7 @@ final class ForeignMoney {
   private final Authorship authorship;
   private final SuspectTransfers ofOperator;
   private final SuspectTransfers ofAnybody;
+  private final Projection<?> quarantines;
   private final ForeignBook book = new ForeignBook();
 
   private Map<String, Listed> accounts = Map.of();
@@ -61,7 +66,6 @@ final class ForeignMoney {
 
   private long listedNs;
   private int takenOfOperator;
-  private long quarantinesToNs;
 
   ForeignMoney(Ledger ledger, LedgerClient client, OwnAccounts own, Authorship authorship) {
     this.client = client;
@@ -73,6 +77,7 @@ final class ForeignMoney {
     this.ofOperator =
         new SuspectTransfers(ledger, client, "operator-transfers-1", () -> byOperator);
     this.ofAnybody = new SuspectTransfers(ledger, client, "foreign-transfers-1", this::allLedgers);
+    this.quarantines = Projection.following(ledger, this::readQuarantines, book::addQuarantine);
   }
 
   /** See {@link Ledger#balances}. */
@@ -105,7 +110,7 @@ final class ForeignMoney {
     long atNs = sheet.timestampNs();
     readOperator(atNs);
     if (!book.isEmpty() || !isBalanced(currencies, sheet)) {
-      readQuarantines(atNs);
+      quarantines.catchUp(atNs);
     }
     for (String currency : currencies) {
       scanUntil(currency, atNs, () -> isBalanced(Set.of(currency), sheet));
@@ -128,7 +133,7 @@ final class ForeignMoney {
     boolean hasPositions = read.stream().anyMatch(AccountKind.POSITION::includes);
     for (String currency : currencies) {
       long nowNs = checkedNs.get(currency);
-      readQuarantines(nowNs);
+      quarantines.catchUp(nowNs);
       scanUntil(
           currency,
           nowNs,
@@ -202,13 +207,14 @@ final class ForeignMoney {
             .anyMatch(account -> AccountKind.of(account).isPresent());
   }
 
-  private void readQuarantines(long toNs) {
-    if (toNs > quarantinesToNs) {
-      between(TransferQuery.ALL.code(Codes.QUARANTINE), quarantinesToNs, toNs)
-          .filter(authorship::isOwn)
-          .forEach(quarantine -> book.addQuarantine(Translation.settled(quarantine)));
-      quarantinesToNs = toNs;
-    }
+  /** No {@link Feed#ofCodes}, which has only the calling program's transfers. */
+  private Feed.Progress readQuarantines(Ledger any, long fromNs, long toNs, Consumer<Settled> each) {
+    between(TransferQuery.ALL.code(Codes.QUARANTINE), fromNs - 1, toNs)
+        .filter(authorship::isOwn)
+        .map(Translation::settled)
+        .sorted(Comparator.comparingLong(Settled::timestampNs))
+        .forEach(each);
+    return new Feed.Progress(toNs, 0);
   }
 
   private void scanUntil(String currency, long toNs, BooleanSupplier isExplained) {
@@ -272,7 +278,7 @@ final class ForeignMoney {
     long atNs = sheet.timestampNs();
     Map<String, List<ForeignTransfer>> holds = new HashMap<>();
     if (search == Ledger.Search.COMPLETE) {
-      readQuarantines(atNs);
+      quarantines.catchUp(atNs);
       holds.putAll(scanAll(atNs));
     }
     return new TreeSet<>(accounts.keySet())

@@ -53,16 +53,12 @@ final class SuspectTransfers {
         out.writeLong(id.number().low());
       }
     }
-  }
 
-  private record Definition(String name, Feed feed) implements Projection.Definition<Found> {
-    @Override
-    public Found empty() {
+    static Found empty() {
       return new Found(new ArrayList<>());
     }
 
-    @Override
-    public Found read(DataInput in) throws IOException {
+    static Found read(DataInput in) throws IOException {
       Found found = empty();
       for (int left = in.readInt(); left > 0; left--) {
         found.ids().add(new PublicId(new Id(in.readLong(), in.readLong())));
@@ -78,7 +74,7 @@ final class SuspectTransfers {
   SuspectTransfers(Ledger ledger, LedgerClient client, String name, Supplier<Search> search) {
     this.client = client;
     Feed feed = (any, fromNs, toNs, each) -> search(search.get(), fromNs, toNs, each);
-    this.projection = new Projection<>(ledger, new Definition(name, feed));
+    this.projection = new Projection<>(ledger, Projection.Definition.of(name, feed, Found::empty, Found::read));
   }
 
   private Feed.Progress search(Search search, long fromNs, long toNs, Consumer<Settled> each) {
