@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.protocol.Id;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Client of a ledger. Thread-safe; one instance is enough for a program.
@@ -61,7 +57,6 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
 
   /** Error code while a node of the group cannot store restricted accounts; no row entered. */
   public static final String UPGRADE_UNFINISHED = "upgrade_unfinished";
-
 
   private final ClientOptions options;
   private final NodeList nodes;

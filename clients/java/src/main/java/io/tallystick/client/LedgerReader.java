@@ -1,24 +1,12 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The part of {@link LedgerClient} that reads transfers, accounts and batches. Thread-safe. */
@@ -124,8 +112,9 @@ public abstract sealed class LedgerReader permits LedgerClient {
    * Reads the balances of many accounts at one point in time.
    *
    * @param accounts their names, any number
-   * @param timestampNs nanoseconds since 1970, or {@link LedgerClient#NOW}. Earlier times, and more than 1,000
-   *     accounts, require accounts with the flag {@code HISTORY}, unless the time is recent
+   * @param timestampNs nanoseconds since 1970, or {@link LedgerClient#NOW}. Earlier times, and more
+   *     than 1,000 accounts, require accounts with the flag {@code HISTORY}, unless the time is
+   *     recent
    */
   public BalanceSheet balances(Collection<String> accounts, long timestampNs) {
     return balances.at(List.copyOf(accounts), timestampNs);
@@ -199,5 +188,4 @@ public abstract sealed class LedgerReader permits LedgerClient {
   private SettledTransfer settled(JsonNode json) {
     return SettledTransfer.of(json, scope);
   }
-
 }

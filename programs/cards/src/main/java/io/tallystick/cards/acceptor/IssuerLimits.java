@@ -5,7 +5,7 @@ import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Cap;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.CardholderAccounts;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerBalances;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * this acceptor's own holds in between. Thread-safe.
  */
 final class IssuerLimits {
-  private final Ledger ledger;
+  private final LedgerBalances ledger;
 
   /** By issuer's account: the sum of this acceptor's changes of holds. */
   private final Map<String, AtomicLong> changes = new ConcurrentHashMap<>();
@@ -27,7 +27,7 @@ final class IssuerLimits {
   /** By issuer's account: the value of that sum at which the limit is reached. */
   private volatile Map<String, Long> thresholds = Map.of();
 
-  IssuerLimits(Ledger ledger) {
+  IssuerLimits(LedgerBalances ledger) {
     this.ledger = ledger;
   }
 
@@ -44,7 +44,7 @@ final class IssuerLimits {
     }
     // In this order a hold that clears in between counts twice, rather than not at all.
     Map<String, Balances> holds = ledger.cardholderBalances(next.keySet());
-    Map<String, Balances> balances = ledger.balances(funds, Ledger.NOW);
+    Map<String, Balances> balances = ledger.balances(funds, LedgerBalances.NOW);
     for (Cap cap : limited) {
       String issuer = CardholderAccounts.issuer(cap.member(), cap.currency());
       long exposure =

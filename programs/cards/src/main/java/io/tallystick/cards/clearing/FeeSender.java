@@ -14,7 +14,7 @@ import io.tallystick.cards.table.Member;
 import io.tallystick.client.Attempts;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerWrites;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Turnover;
@@ -26,11 +26,11 @@ import java.util.Set;
 
 /** Charges the scheme fees of a file, each once. */
 final class FeeSender {
-  private final Ledger ledger;
+  private final LedgerWrites ledger;
   private final Catalogue catalogue;
   private final Ids ids = new Ids();
 
-  FeeSender(Ledger ledger, Catalogue catalogue) {
+  FeeSender(LedgerWrites ledger, Catalogue catalogue) {
     this.ledger = ledger;
     this.catalogue = catalogue;
   }

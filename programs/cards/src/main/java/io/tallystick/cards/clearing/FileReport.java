@@ -11,7 +11,7 @@ import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.presentment.FinishedFile;
 import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.cards.window.WindowClock;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerLookups;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class FileReport {
   /** Each report reads whether a window was closed, so results are passed on in thousands. */
   private static final int TOGETHER = 4_096;
 
-  private final Ledger ledger;
+  private final LedgerLookups ledger;
   private final WindowClock windows;
   private final SchemeFees fees;
   private final ClearedRecords out;
@@ -44,7 +44,7 @@ final class FileReport {
   /**
    * @param fees receives each presentment that has cleared
    */
-  FileReport(Ledger ledger, WindowClock windows, SchemeFees fees, ClearedRecords out) {
+  FileReport(LedgerLookups ledger, WindowClock windows, SchemeFees fees, ClearedRecords out) {
     this.ledger = ledger;
     this.windows = windows;
     this.fees = fees;

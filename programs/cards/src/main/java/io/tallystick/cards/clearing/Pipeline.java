@@ -4,7 +4,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.cards.file.Judged;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerWrites;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * ones, follow in further rounds once their group is the oldest.
  */
 final class Pipeline {
-  private final Ledger ledger;
+  private final LedgerWrites ledger;
   private final int inFlightMax;
   private final Deque<Round> inFlight = new ArrayDeque<>();
 
@@ -67,7 +67,7 @@ final class Pipeline {
     }
   }
 
-  Pipeline(Ledger ledger, int inFlightMax) {
+  Pipeline(LedgerWrites ledger, int inFlightMax) {
     this.ledger = ledger;
     this.inFlightMax = inFlightMax;
   }

@@ -1,7 +1,5 @@
 package io.tallystick.cards.console;
 
-import io.tallystick.program.projection.Projection;
-import io.tallystick.program.projection.Feed;
 import io.tallystick.cards.card.MessageKey;
 import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.card.MessageRows;
@@ -11,6 +9,8 @@ import io.tallystick.program.console.RateChart;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.RefusedTransfers;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -13,7 +13,6 @@ import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Term;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.WaitingRow;
 import java.util.ArrayList;
@@ -71,8 +70,7 @@ final class ClearingActions {
     }
     for (WaitingRow row : requested()) {
       if (row.code() == Code.WRITE_OFF
-          && row.amount()
-              > -day.ledger().balances(List.of(row.credit()), Ledger.NOW).get(row.credit()).net()) {
+          && row.amount() > -day.ledger().balance(row.credit()).net()) {
         remarks.add(
             new RequestRemark(
                 row,

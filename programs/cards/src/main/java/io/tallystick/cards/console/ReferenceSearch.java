@@ -5,7 +5,7 @@ import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Code;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerSearches;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class ReferenceSearch {
           .distinct()
           .toList();
 
-  private final Ledger ledger;
+  private final LedgerSearches ledger;
   private final int stepRows;
 
   /** The least recently read comes first. */
@@ -76,7 +76,7 @@ final class ReferenceSearch {
     }
   }
 
-  ReferenceSearch(Ledger ledger, int stepRows) {
+  ReferenceSearch(LedgerSearches ledger, int stepRows) {
     this.ledger = ledger;
     this.stepRows = stepRows;
   }

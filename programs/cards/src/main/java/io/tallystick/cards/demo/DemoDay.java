@@ -168,7 +168,7 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   long saleThatNeedsFunding(String member) {
     long funds = reads.funds(List.of(member), CURRENCY).get(member).available();
     String account = Accounts.position(member, CURRENCY);
-    long open = ledger.balances(List.of(account), Ledger.NOW).get(account).net();
+    long open = ledger.balance(account).net();
     for (int window : windows) {
       long net = reads.nets(window, CURRENCY).of(member);
       funds = Math.max(0, funds + net);

@@ -4,6 +4,7 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.client.Attempts;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerLookups;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
@@ -20,9 +21,9 @@ public final class Originals {
   /** Number of records looked up together; each has two ids. */
   public static final int TOGETHER_MAX = Ledger.ROWS_MAX / RecordTransfers.LEGS;
 
-  private final Ledger ledger;
+  private final LedgerLookups ledger;
 
-  public Originals(Ledger ledger) {
+  public Originals(LedgerLookups ledger) {
     this.ledger = ledger;
   }
 

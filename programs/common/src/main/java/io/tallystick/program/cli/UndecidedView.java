@@ -2,7 +2,7 @@ package io.tallystick.program.cli;
 
 import io.tallystick.program.forgotten.PayOutTerms;
 import io.tallystick.program.forgotten.Undecided;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerWrites;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class UndecidedView {
   /** A decision on a pay-out, as JSON. */
   public record Decided(String payOut, String outcome) {}
 
-  public static Listing<Line> of(Ledger ledger, List<Line> lines) {
+  public static Listing<Line> of(LedgerWrites ledger, List<Line> lines) {
     Map<String, Integer> scales =
         ledger.scales(
             lines.stream().map(one -> one.terms().currency()).collect(Collectors.toSet()));

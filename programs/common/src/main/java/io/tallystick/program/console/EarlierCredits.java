@@ -3,6 +3,7 @@ package io.tallystick.program.console;
 import io.tallystick.program.console.action.Precedent;
 import io.tallystick.program.ledger.EqualPayIns;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerSearches;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.WaitingRow;
@@ -39,7 +40,8 @@ public final class EarlierCredits {
    * @param waiting from {@link Ledger#awaitingApproval}. Read first, so that a request that is
    *     approved meanwhile is not missed
    */
-  public EarlierCredits(Ledger ledger, List<WaitingRow> waiting, int code, PageClock clock) {
+  public EarlierCredits(
+      LedgerSearches ledger, List<WaitingRow> waiting, int code, PageClock clock) {
     this.waiting = waiting.stream().filter(row -> row.code() == code).toList();
     long fromNs = Math.max(0, ledger.newestNs() - EqualPayIns.RECENT.toNanos());
     this.booked = ledger.latest(Query.of(code).between(fromNs, Long.MAX_VALUE), ROWS_MAX);

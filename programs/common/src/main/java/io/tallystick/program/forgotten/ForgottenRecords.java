@@ -1,10 +1,5 @@
 package io.tallystick.program.forgotten;
 
-import java.io.IOException;
-import java.io.DataOutput;
-import java.util.ArrayList;
-import io.tallystick.program.projection.SettledBytes;
-import io.tallystick.program.projection.Projection;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
@@ -18,7 +13,11 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
-import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.program.projection.Projection;
+import io.tallystick.program.projection.SettledBytes;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -65,7 +64,14 @@ final class ForgottenRecords {
     this.ledger = ledger;
     this.program = program;
     Feed own = Feed.ofCodes(Codes.FORGOTTEN_PAY_OUT).where(this::isRecord);
-    this.projection = new Projection<>(ledger, Projection.Definition.of("forgotten-1/" + program.name(), own, () -> Applied.of(List.of()), in -> Applied.of(SettledBytes.readAll(in))));
+    this.projection =
+        new Projection<>(
+            ledger,
+            Projection.Definition.of(
+                "forgotten-1/" + program.name(),
+                own,
+                () -> Applied.of(List.of()),
+                in -> Applied.of(SettledBytes.readAll(in))));
   }
 
   /** As of the last {@link #read}. */

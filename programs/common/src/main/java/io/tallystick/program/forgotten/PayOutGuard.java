@@ -22,14 +22,16 @@ record PayOutGuard(ForgottenRecords records, String command) {
 
   /** See {@link ForgottenPayOuts#isPaid}. Requires a recovery. */
   boolean isPaid(PayOutTerms terms, Due due, Predicate<BankTrace> isOfAnother) {
-    Verdict verdict = records.state().decide(terms, due, records.restore().orElseThrow(), isOfAnother);
+    Verdict verdict =
+        records.state().decide(terms, due, records.restore().orElseThrow(), isOfAnother);
     if (verdict instanceof Verdict.Waits waits) {
       throw hold(terms, waits.reason(), due.equals(Due.NOW));
     }
     if (verdict instanceof Verdict.Withdrawn) {
       // An early one without evidence may have been withdrawn for a debit that names nothing.
       if (!due.equals(Due.NOW)
-          && (records.state().hasEvidence(terms) || !records.restore().orElseThrow().covers(due.dueNs()))) {
+          && (records.state().hasEvidence(terms)
+              || !records.restore().orElseThrow().covers(due.dueNs()))) {
         setOff(terms, WITHDRAWN_PART);
       }
       throw TallystickException.of(

@@ -29,6 +29,11 @@ public interface LedgerBalances {
    */
   Map<String, Balances> balances(Collection<String> accounts, long atNs);
 
+  /** The current {@link #balances} of one account. */
+  default Balances balance(String account) {
+    return balances(List.of(account), NOW).get(account);
+  }
+
   /** The current balances of those {@link CardholderAccounts} that exist, by name. */
   Map<String, Balances> cardholderBalances(Collection<String> accounts);
 

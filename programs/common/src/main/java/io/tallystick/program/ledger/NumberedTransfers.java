@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 public final class NumberedTransfers {
   private static final int REMEMBERED_MAX = 64;
 
-  private final Ledger ledger;
+  private final LedgerLookups ledger;
   private final IntFunction<Id> ids;
 
   /** Cache by number; settled transfers never change. */
@@ -35,7 +35,7 @@ public final class NumberedTransfers {
    *
    * @param ids returns the id for a number; called on the caller's thread
    */
-  public NumberedTransfers(Ledger ledger, IntFunction<Id> ids) {
+  public NumberedTransfers(LedgerLookups ledger, IntFunction<Id> ids) {
     this.ledger = ledger;
     this.ids = ids;
   }

@@ -139,8 +139,7 @@ public final class Quarantine {
     long debit = Math.max(0, -step.moved());
     for (int number = 1; ; number++) {
       String name = PREFIX + step.ledger() + (number == 1 ? "" : ":" + number);
-      Balances before =
-          planned.computeIfAbsent(name, one -> ledger.balances(List.of(one), Ledger.NOW).get(one));
+      Balances before = planned.computeIfAbsent(name, one -> ledger.balance(one));
       if (credit <= Turnover.creditRoom(before) && debit <= Turnover.debitRoom(before)) {
         planned.put(
             name,
@@ -215,7 +214,7 @@ public final class Quarantine {
       return 0;
     }
     String line = "line" + account.substring(account.indexOf(':'));
-    return -ledger.balances(List.of(line), Ledger.NOW).get(line).net();
+    return -ledger.balance(line).net();
   }
 
   private static Optional<AccountDraft> debtAccount(ForeignActivity activity) {

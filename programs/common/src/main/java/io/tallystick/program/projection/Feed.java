@@ -1,11 +1,11 @@
 package io.tallystick.program.projection;
 
-import java.util.function.LongSupplier;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** The transfers of a {@link Projection}. */
@@ -52,7 +52,8 @@ public interface Feed {
 
   /** Skips for good what is older than a time, in nanoseconds since 1970, which may advance. */
   default Feed notBefore(LongSupplier firstNs) {
-    return (ledger, fromNs, toNs, each) -> read(ledger, Math.max(fromNs, firstNs.getAsLong()), toNs, each);
+    return (ledger, fromNs, toNs, each) ->
+        read(ledger, Math.max(fromNs, firstNs.getAsLong()), toNs, each);
   }
 
   /** The program's transfers of one account. */

@@ -2,7 +2,6 @@ package io.tallystick.program.projection;
 
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
-import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +35,6 @@ public final class KeptTransfers {
     }
   }
 
-
   /**
    * Reads nothing yet.
    *
@@ -52,7 +50,14 @@ public final class KeptTransfers {
    * @param kept selects those that stay, before each snapshot
    */
   public KeptTransfers(Ledger ledger, String name, Feed feed, UnaryOperator<List<Settled>> kept) {
-    this.projection = new Projection<>(ledger, Projection.Definition.of(name, feed, () -> new Rows(new ArrayList<>(), kept), in -> new Rows(SettledBytes.readAll(in), kept)));
+    this.projection =
+        new Projection<>(
+            ledger,
+            Projection.Definition.of(
+                name,
+                feed,
+                () -> new Rows(new ArrayList<>(), kept),
+                in -> new Rows(SettledBytes.readAll(in), kept)));
   }
 
   /** The transfers of a period, oldest first. Times are inclusive, in nanoseconds since 1970. */

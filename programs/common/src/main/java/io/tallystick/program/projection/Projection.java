@@ -1,7 +1,5 @@
 package io.tallystick.program.projection;
 
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import io.tallystick.base.Checks;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
@@ -12,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * State derived from settled transfers. The ledger stays the only book. Not thread-safe; a process
@@ -92,7 +92,7 @@ public final class Projection<S extends Projection.State> {
     }
   }
 
-  /** See {@link Definition#read}. */
+  /** Reads a state to its end, and leaves the stream open. */
   @FunctionalInterface
   public interface Parser<S> {
     S read(DataInput in) throws IOException;

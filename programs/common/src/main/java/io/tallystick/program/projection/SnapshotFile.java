@@ -49,7 +49,6 @@ public final class SnapshotFile {
   /** A state, and the time up to which it is complete, in nanoseconds since 1970. */
   public record Restored<S>(long cursorNs, S state) {}
 
-
   @FunctionalInterface
   interface Content {
     void write(DataOutputStream out) throws IOException;

@@ -1,9 +1,5 @@
 package io.tallystick.program.remote;
 
-import io.tallystick.program.ledger.Settled;
-import java.util.function.Consumer;
-import io.tallystick.program.projection.Projection;
-import io.tallystick.program.projection.Feed;
 import io.tallystick.client.BalanceSheet;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
@@ -18,6 +14,9 @@ import io.tallystick.program.ledger.ForeignBook;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
 import io.tallystick.program.remote.OwnAccounts.Listed;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -208,7 +208,8 @@ final class ForeignMoney {
   }
 
   /** No {@link Feed#ofCodes}, which has only the calling program's transfers. */
-  private Feed.Progress readQuarantines(Ledger any, long fromNs, long toNs, Consumer<Settled> each) {
+  private Feed.Progress readQuarantines(
+      Ledger any, long fromNs, long toNs, Consumer<Settled> each) {
     between(TransferQuery.ALL.code(Codes.QUARANTINE), fromNs - 1, toNs)
         .filter(authorship::isOwn)
         .map(Translation::settled)

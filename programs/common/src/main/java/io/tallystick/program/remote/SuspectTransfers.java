@@ -74,7 +74,8 @@ final class SuspectTransfers {
   SuspectTransfers(Ledger ledger, LedgerClient client, String name, Supplier<Search> search) {
     this.client = client;
     Feed feed = (any, fromNs, toNs, each) -> search(search.get(), fromNs, toNs, each);
-    this.projection = new Projection<>(ledger, Projection.Definition.of(name, feed, Found::empty, Found::read));
+    this.projection =
+        new Projection<>(ledger, Projection.Definition.of(name, feed, Found::empty, Found::read));
   }
 
   private Feed.Progress search(Search search, long fromNs, long toNs, Consumer<Settled> each) {

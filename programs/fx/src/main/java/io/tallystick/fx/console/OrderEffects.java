@@ -8,7 +8,6 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.console.EarlierCredits;
 import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.RequestRemark.Kind;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.WaitingRow;
 import java.math.BigDecimal;
@@ -62,7 +61,7 @@ record OrderEffects(DeskDay day) {
 
   /** A reversed pay-in may have left a debt already. */
   private String newDebt(Movement debt) {
-    long owed = -day.ledger().balances(List.of(debt.debit()), Ledger.NOW).get(debt.debit()).net();
+    long owed = -day.ledger().balance(debt.debit()).net();
     String text = day.money(debt.amount(), debt.ledger()).phrase() + " becomes a debt";
     return owed > 0 ? text + ", on top of " + day.money(owed, debt.ledger()).phrase() : text;
   }

@@ -107,6 +107,6 @@ public final class RecordedFunds {
   }
 
   private Balances balance(String account) {
-    return ledger.balances(List.of(account), Ledger.NOW).get(account);
+    return ledger.balance(account);
   }
 }

@@ -5,7 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerWrites;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -30,13 +30,13 @@ final class Settler {
   private static final int ATTEMPTS_MAX = 1_000;
   private static final RowResult USED_UP = RowResult.ofTransfer(TransferResult.ID_ALREADY_FAILED);
 
-  private final Ledger ledger;
+  private final LedgerWrites ledger;
   private final QueueIds ids = new QueueIds();
 
   /** Latest step number burnt by a refusal, by payment. */
   private final Map<Id, Integer> usedUp = new HashMap<>();
 
-  Settler(Ledger ledger) {
+  Settler(LedgerWrites ledger) {
     this.ledger = ledger;
   }
 
