@@ -11,6 +11,7 @@ import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.file.CapturedFile.Counts;
 import io.tallystick.fx.fix.FixGateway;
 import io.tallystick.fx.fix.FixSettings;
+import io.tallystick.fx.fix.FixWarmUp;
 import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.history.HistorySource;
@@ -26,6 +27,7 @@ import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.cli.WarmUp;
 import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.console.ProgramConsole;
@@ -148,6 +150,11 @@ final class ServeCommand extends LedgerCommand {
         ConsoleServer browsers = console.start(pages, connection, log);
         FixGateway sessions = gateway;
         Scheduler tasks = context.schedulers().create(TASKS, log::failure)) {
+      if (fixSettings.isPresent()) {
+        try (FixWarmUp copy = new FixWarmUp(fixSettings.get(), ledger, context.clock())) {
+          WarmUp.run(context, log, copy::round);
+        }
+      }
       // A single task, because a desk is confined to one thread. A failing part does not stop the
       // others.
       Attempts files = Attempts.part(this::takeFiles, log);

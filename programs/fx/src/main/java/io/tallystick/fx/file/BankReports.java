@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,15 +41,24 @@ public final class BankReports {
    */
   private static final int PAUSE = 9;
 
+  /**
+   * A longer pause, up to a limit, while each round finds a change: every write has all trades of
+   * the book.
+   */
+  private static final int LONG_PAUSE = 99;
+
+  private static final Duration LONG_PAUSE_MAX = Duration.ofSeconds(10);
+
   private final Path out;
   private final Desk desk;
   private final DeskRules rules;
   private final InstantSource clock;
   private Instant pauseUntil = Instant.MIN;
-  private List<Due> writtenDues;
-  private Map<TradeState, Long> writtenStates;
-  private long writtenRevision;
-  private List<Object> writtenDefaults;
+
+  /** What the files follow from, as of the last write. */
+  private List<Object> written = List.of();
+
+  private int writesInARow;
 
   /**
    * The reports of a desk.
@@ -78,21 +88,25 @@ public final class BankReports {
     DefaultBook book = desk.defaults().book();
     List<Object> defaults =
         List.of(book.defaulters().stream().filter(book::isSuspended).toList(), book.sharesDue());
-    if (revision != writtenRevision
-        || !defaults.equals(writtenDefaults)
-        || !dues.equals(writtenDues)
-        || !states.equals(writtenStates)) {
-      try {
-        write(schedule);
-        writtenDues = dues;
-        writtenStates = states;
-        writtenRevision = revision;
-        writtenDefaults = defaults;
-      } finally {
-        Instant ended = clock.instant();
-        pauseUntil = ended.plus(Duration.between(began, ended).multipliedBy(PAUSE));
-      }
+    List<Object> content = List.of(revision, defaults, dues, states);
+    if (content.equals(written)) {
+      writesInARow = 0;
+      return;
     }
+    try {
+      write(schedule);
+      written = content;
+      writesInARow++;
+    } finally {
+      Instant ended = clock.instant();
+      pauseUntil = ended.plus(pause(Duration.between(began, ended)));
+    }
+  }
+
+  private Duration pause(Duration took) {
+    Duration longer = Collections.min(List.of(took.multipliedBy(LONG_PAUSE), LONG_PAUSE_MAX));
+    return Collections.max(
+        List.of(took.multipliedBy(PAUSE), writesInARow > 1 ? longer : Duration.ZERO));
   }
 
   private void write(Schedule schedule) throws IOException {

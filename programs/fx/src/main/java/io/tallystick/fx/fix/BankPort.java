@@ -2,19 +2,20 @@ package io.tallystick.fx.fix;
 
 import io.tallystick.fx.load.FixSession;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.TimeZone;
-import javax.net.ssl.KeyManager;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import quickfix.Acceptor;
 import quickfix.ConfigError;
 import quickfix.FileStoreFactory;
 import quickfix.FixVersions;
+import quickfix.MessageStoreFactory;
 import quickfix.RuntimeError;
 import quickfix.Session;
 import quickfix.SessionFactory;
@@ -42,39 +43,36 @@ final class BankPort implements AutoCloseable {
     this.acceptor = acceptor;
   }
 
-  /** Starts listening; fails if the port is in use. */
-  static BankPort open(
-      FixSession config,
+  /**
+   * What the ports of a gateway share.
+   *
+   * @param stores makes the factory of a session's store from its settings
+   */
+  record Shared(
       FixSettings own,
-      Path dictionary,
       DeskQueue desk,
       InstantSource clock,
-      FixEvents events)
-      throws IOException {
-    for (Path damaged : DamagedStore.setAside(own.folder(), id(config, own))) {
-      events.problem(
-          config,
-          "damaged file set aside as "
-              + damaged
-              + ": the bank should log on with 141=Y and send its unacknowledged reports again");
-    }
+      FixEvents events,
+      Function<SessionSettings, MessageStoreFactory> stores) {}
 
+  /** Starts listening; fails if the port is in use. */
+  static BankPort open(FixSession config, Shared shared, Path dictionary) throws IOException {
+    FixSettings own = shared.own;
     SessionSettings settings = settings(config, own, dictionary);
     try {
-      SSLContext tls = SSLContext.getInstance("TLS");
-      tls.init(
-          own.keys().toArray(KeyManager[]::new),
-          new TrustManager[] {new PinnedCertificate(config.certificate(), clock)},
-          null);
-      Connections connections = new Connections(config, own.compId(), tls, events);
+      SSLContext tls =
+          new PinnedCertificate(config.certificate(), shared.clock).context(own.keys());
+      Connections connections = new Connections(config, own.compId(), tls, shared.events);
       BankPort port =
           new BankPort(
               ThreadedSocketAcceptor.newBuilder()
-                  .withApplication(new BankApplication(config, desk, connections, clock, events))
+                  .withApplication(
+                      new BankApplication(
+                          config, shared.desk, connections, shared.clock, shared.events))
                   .withSettings(settings)
                   .withMessageStoreFactory(
-                      id -> new SessionStore(new FileStoreFactory(settings).create(id)))
-                  .withLogFactory(id -> new SessionLog(config, events))
+                      id -> new SessionStore(shared.stores.apply(settings).create(id)))
+                  .withLogFactory(id -> new SessionLog(config, shared.events))
                   .withMessageFactory(new quickfix.fix44.MessageFactory())
                   .withQueueWatermarks(QUEUE_LOW, QUEUE_HIGH)
                   .build());
@@ -97,6 +95,10 @@ final class BankPort implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  SocketAddress address() {
+    return acceptor.getEndpoints().iterator().next().getLocalAddress();
   }
 
   static SessionID id(FixSession config, FixSettings own) {

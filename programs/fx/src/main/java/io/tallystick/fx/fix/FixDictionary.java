@@ -14,7 +14,9 @@ public final class FixDictionary {
   /** RegulatoryTradeID, of FIX 5.0 SP2. */
   static final int UTI = 1903;
 
-  private static final String NAME = "FIX44.xml";
+  /** Also that of the standard dictionary, which QuickFIX/J finds among its resources. */
+  static final String NAME = "FIX44.xml";
+
   private static final String FIELDS = "<fields>";
   private static final String REPORT =
       "<message name=\"TradeCaptureReport\" msgtype=\"AE\" msgcat=\"app\">";

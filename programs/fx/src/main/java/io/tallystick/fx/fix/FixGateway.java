@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import quickfix.FileStoreFactory;
 
 /**
  * Serves the sessions of the table {@code fix-sessions}. The owner repeats {@link #listen} and
@@ -33,7 +34,7 @@ public final class FixGateway implements Closeable {
 
   private final FixSettings settings;
   private final DeskQueue desk;
-  private final InstantSource clock;
+  private final BankPort.Shared shared;
   private final FixEvents events;
   private final FolderLock lock;
   private final Retries<FixSession> retries;
@@ -61,7 +62,7 @@ public final class FixGateway implements Closeable {
       throws IOException {
     this.settings = settings;
     this.desk = new DeskQueue(rules, inForce -> deskOf(inForce, open));
-    this.clock = clock;
+    this.shared = new BankPort.Shared(settings, desk, clock, events, FileStoreFactory::new);
     this.events = events;
     this.lock = new FolderLock(Files.createDirectories(settings.folder()));
     this.retries = new Retries<>(clock);
@@ -106,7 +107,15 @@ public final class FixGateway implements Closeable {
 
   private void open(FixSession session) {
     try {
-      ports.put(session, BankPort.open(session, settings, dictionary, desk, clock, events));
+      for (Path damaged :
+          DamagedStore.setAside(settings.folder(), BankPort.id(session, settings))) {
+        events.problem(
+            session,
+            "damaged file set aside as "
+                + damaged
+                + ": the bank should log on with 141=Y and send its unacknowledged reports again");
+      }
+      ports.put(session, BankPort.open(session, shared, dictionary));
       retries.succeeded(session);
       events.session(session, "listening");
     } catch (IOException e) {

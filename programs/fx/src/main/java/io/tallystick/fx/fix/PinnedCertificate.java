@@ -1,14 +1,26 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.fx.load.FixSessionTable;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Date;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Trusts one client certificate while it is valid, whoever issued it. */
+/** Trusts one certificate while it is valid, whoever issued it. */
 record PinnedCertificate(String fingerprint, InstantSource clock) implements X509TrustManager {
+  /** For connections that present these keys and trust this certificate. */
+  SSLContext context(List<KeyManager> keys) throws GeneralSecurityException {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(keys.toArray(KeyManager[]::new), new TrustManager[] {this}, null);
+    return tls;
+  }
+
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
     String presented = FixSessionTable.fingerprint(chain[0]);
@@ -21,7 +33,7 @@ record PinnedCertificate(String fingerprint, InstantSource clock) implements X50
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the desk connects to no server");
+    checkClientTrusted(chain, type);
   }
 
   /** None, so that a client presents its certificate whatever the issuer. */

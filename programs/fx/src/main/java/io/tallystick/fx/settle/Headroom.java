@@ -24,7 +24,7 @@ import java.util.Optional;
  * tests at all rates.
  *
  * <p>A trade that settles ahead of its chain changes the balances after all chains before that one.
- * It is {@linkplain #admit admitted} only if the same funding still suffices for them.
+ * It may do so only if the same funding still suffices for them.
  */
 public final class Headroom {
   /** One bank's way through the chains. */
@@ -109,6 +109,11 @@ public final class Headroom {
         });
   }
 
+  /** Keeps nothing back. */
+  static Headroom none(Positions positions) {
+    return new Headroom(List.of(), positions);
+  }
+
   /** Whether this many unsettled trades of one value date can need headroom. */
   public static boolean exceedsOneChain(int trades, Positions positions) {
     return trades > SettlementRows.setMax(positions);
@@ -156,40 +161,45 @@ public final class Headroom {
             });
   }
 
-  /** Records a trade that settles ahead of its chain, or returns the side that cannot bear it. */
-  Optional<Trade> admit(MatchedTrade trade) {
-    int own = chainOf(trade);
+  /** The side whose bank could not bear that a trade settles ahead of its chain. */
+  Optional<Trade> obstacle(MatchedTrade trade) {
     // Backwards, since funding runs lowest towards the end.
-    for (int chain = own - 1; chain >= 0; chain--) {
+    for (int chain = chainOf(trade) - 1; chain >= 0; chain--) {
       for (Trade side : trade.sides()) {
         if (!courses.get(side.party()).bears(chain, side)) {
           return Optional.of(side);
         }
       }
     }
-    record(own, changes(List.of(trade)));
     return Optional.empty();
   }
 
-  /** The same for some trades of one chain. Returns whether they were recorded. */
-  boolean admit(List<MatchedTrade> set) {
-    int own = chainOf(set.get(0));
+  /** Whether all banks could bear that some trades of one chain settle ahead of it. */
+  boolean allows(List<MatchedTrade> set) {
     Map<String, Map<String, Long>> changes = changes(set);
-    for (int chain = own - 1; chain >= 0; chain--) {
+    for (int chain = chainOf(set.get(0)) - 1; chain >= 0; chain--) {
       for (Map.Entry<String, Map<String, Long>> bank : changes.entrySet()) {
         if (!courses.get(bank.getKey()).bears(chain, bank.getValue())) {
           return false;
         }
       }
     }
-    record(own, changes);
     return true;
   }
 
-  private void record(int own, Map<String, Map<String, Long>> changes) {
-    changes.forEach(
-        (bank, amounts) ->
-            courses.get(bank).after.subList(0, own).forEach(then -> amounts.forEach(then::add)));
+  /** Records that some trades of one chain settle ahead of it. */
+  void settleAhead(List<MatchedTrade> set) {
+    int own = chainOf(set.get(0));
+    if (own > 0) {
+      changes(set)
+          .forEach(
+              (bank, amounts) ->
+                  courses
+                      .get(bank)
+                      .after
+                      .subList(0, own)
+                      .forEach(then -> amounts.forEach(then::add)));
+    }
   }
 
   private static Map<String, Map<String, Long>> changes(List<MatchedTrade> set) {
@@ -212,6 +222,6 @@ public final class Headroom {
         }
       }
     }
-    return chainOf.get(trade.first().id());
+    return chains.isEmpty() ? 0 : chainOf.get(trade.first().id());
   }
 }

@@ -4,16 +4,12 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Valuation;
 import io.tallystick.fx.trade.MatchedTrade;
-import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.program.currency.MinorUnits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -77,7 +73,7 @@ final class Selection {
       }
       // The sums of a set exceed 63 bits, which must not hold up trades that can settle alone.
       selection = new Selection(trades, positions, setMax);
-      selection.takeSingles(SettlementQueue.ANY);
+      selection.takeSingles(Headroom.none(positions));
     }
     return new Result(selection.chains, selection.queue.waiting());
   }
@@ -86,8 +82,9 @@ final class Selection {
   private void takeFreely() {
     queue.forgetObstacles();
     do {
-      takeSingles(SettlementQueue.ANY);
-    } while (queue.size() <= setMax && takeSets(List.of(queue.remaining()), set -> true));
+      takeSingles(Headroom.none(positions));
+    } while (queue.size() <= setMax
+        && takeSets(List.of(queue.remaining()), Headroom.none(positions)));
   }
 
   private void takeByPlan(List<List<MatchedTrade>> plan, Effort effort) {
@@ -102,15 +99,15 @@ final class Selection {
       if (effort != Effort.QUICK && headroom.endsWell(positions) && takeAllFreely()) {
         return;
       }
-      takeSingles(headroom::admit);
-      if (effort != Effort.QUICK && takeSets(rest, headroom::admit)) {
-        takeSingles(headroom::admit);
+      takeSingles(headroom);
+      if (effort != Effort.QUICK && takeSets(rest, headroom)) {
+        takeSingles(headroom);
       }
     }
     if (effort == Effort.LAST || queue.size() <= setMax) {
       do {
         takeFreely();
-      } while (queue.size() > setMax && takeSets(rest, set -> true));
+      } while (queue.size() > setMax && takeSets(rest, Headroom.none(positions)));
     }
   }
 
@@ -140,8 +137,8 @@ final class Selection {
     return true;
   }
 
-  private void takeSingles(Function<MatchedTrade, Optional<Trade>> admission) {
-    List<MatchedTrade> singles = queue.takeSingles(admission);
+  private void takeSingles(Headroom headroom) {
+    List<MatchedTrade> singles = queue.takeSingles(headroom);
     singles.forEach(trade -> taken.add(trade.first().id()));
     for (int from = 0; from < singles.size(); from += SettlementRows.TRADES_MAX) {
       chains.add(singles.subList(from, Math.min(singles.size(), from + SettlementRows.TRADES_MAX)));
@@ -149,15 +146,15 @@ final class Selection {
   }
 
   /** Takes a set from each group of trades that has one; returns whether any had. */
-  private boolean takeSets(
-      List<List<MatchedTrade>> groups, Predicate<List<MatchedTrade>> isAdmitted) {
+  private boolean takeSets(List<List<MatchedTrade>> groups, Headroom headroom) {
     int before = chains.size();
     for (List<MatchedTrade> group : groups) {
       List<MatchedTrade> set =
           Offsetting.among(
               group.stream().filter(trade -> !taken.contains(trade.first().id())).toList(),
               positions);
-      if (!set.isEmpty() && isAdmitted.test(set)) {
+      if (!set.isEmpty() && headroom.allows(set)) {
+        headroom.settleAhead(set);
         take(set);
       }
     }

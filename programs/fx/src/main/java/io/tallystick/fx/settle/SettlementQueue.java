@@ -11,16 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Matched trades, oldest first. Selects those that can settle one by one, testing each on the
  * balances left by the previous ones. Pure.
  */
 final class SettlementQueue {
-  /** Admits every trade that passes the risk tests. */
-  static final Function<MatchedTrade, Optional<Trade>> ANY = trade -> Optional.empty();
-
   private static final class Entry {
     final MatchedTrade trade;
 
@@ -75,22 +71,24 @@ final class SettlementQueue {
 
   /** Whether any trade passes the risk tests alone. */
   boolean hasSingle() {
-    return entries.stream().anyMatch(entry -> passes(entry, ANY));
+    Headroom none = Headroom.none(positions);
+    return entries.stream().anyMatch(entry -> passes(entry, none));
   }
 
   /**
    * Removes and returns all trades that can settle one by one, in that order.
    *
-   * @param admission of a trade that passes the risk tests; returns the side that refuses it
+   * @param headroom which they have to leave intact
    */
-  List<MatchedTrade> takeSingles(Function<MatchedTrade, Optional<Trade>> admission) {
+  List<MatchedTrade> takeSingles(Headroom headroom) {
     List<MatchedTrade> chosen = new ArrayList<>();
     int before;
     do {
       before = chosen.size();
       List<Entry> left = new ArrayList<>(entries.size());
       for (Entry entry : entries) {
-        if (passes(entry, admission)) {
+        if (passes(entry, headroom)) {
+          headroom.settleAhead(List.of(entry.trade));
           positions.settle(entry.trade);
           moves++;
           chosen.add(entry.trade);
@@ -111,7 +109,7 @@ final class SettlementQueue {
     }
   }
 
-  /** Tests all trades again, for an admission that has become less strict. */
+  /** Tests all trades again, once no headroom is kept. */
   void forgetObstacles() {
     entries.forEach(entry -> entry.blocking = null);
   }
@@ -135,7 +133,7 @@ final class SettlementQueue {
         .toList();
   }
 
-  private boolean passes(Entry entry, Function<MatchedTrade, Optional<Trade>> admission) {
+  private boolean passes(Entry entry, Headroom headroom) {
     if (entry.isStillBlocked()) {
       return false;
     }
@@ -143,8 +141,8 @@ final class SettlementQueue {
     Optional<Waiting> obstacle = obstacle(trade);
     if (obstacle.isEmpty()) {
       obstacle =
-          admission
-              .apply(trade)
+          headroom
+              .obstacle(trade)
               .map(side -> waiting(trade, side, Waiting.HEADROOM_KEPT, side.paidCurrency(), 0));
     }
     if (obstacle.isEmpty()) {

@@ -1,0 +1,42 @@
+package io.tallystick.fx.fix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.Samples;
+import io.tallystick.fx.ledger.Code;
+import io.tallystick.program.memory.InMemoryLedger;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+class FixWarmUpTest {
+  @Test
+  void itsReportsAreAcknowledgedAndLeaveNothingOnTheLedgerOrInTheFolder(@TempDir Path folder)
+      throws Exception {
+    Path tls = FixBank.certificates(folder.resolve("tls"), 1).get(0);
+    List<KeyManager> keys =
+        List.of(KeyStores.presenting(tls.resolve("tls.crt"), tls.resolve("tls.key")));
+    InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
+    Desk desk =
+        Desk.open(
+            ledger,
+            Samples.rules("A: all 0", "B: all 0"),
+            folder.resolve("desk"),
+            () -> Samples.CAPTURE);
+    desk.openDay(desk.today());
+    long newestNs = ledger.newestNs();
+    FixSettings real = new FixSettings("DESK", "127.0.0.1", keys, folder.resolve("fix"));
+    try (FixWarmUp copy = new FixWarmUp(real, ledger, InstantSource.system())) {
+      copy.round();
+    }
+    assertThat(ledger.newestNs()).isEqualTo(newestNs);
+    assertThat(real.folder()).doesNotExist();
+  }
+}
