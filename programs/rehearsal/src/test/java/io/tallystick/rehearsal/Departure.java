@@ -49,7 +49,9 @@ record Departure(World world, Office office, SettlementBank bank, Clerk clerk, A
     }
   }
 
-  /** The reference stays the same until an order is made, so asking again is a repeat. */
+  /**
+   * The reference stays the same until an order is made or withdrawn, so asking again is a repeat.
+   */
   private void pay(String noun, String member, String currency, long amount, String option) {
     if (amount > 0) {
       long orders =
@@ -57,9 +59,14 @@ record Departure(World world, Office office, SettlementBank bank, Clerk clerk, A
               .filter(one -> one.payee.equals(member) && one.currency.equals(currency))
               .count();
       String reference = "own-%d-%d%s".formatted(amount, orders, option.isEmpty() ? "" : "c");
-      clerk.request(
-          "%s pay-out %s %s %s --reference %s%s",
-          noun, member, currency, Scheme.decimal(amount), reference, option);
+      String command =
+          "%s pay-out %s %s %s".formatted(noun, member, currency, Scheme.decimal(amount));
+      while (clerk
+          .request("%s --reference %s%s", command, reference, option)
+          .output()
+          .contains("order_withdrawn")) {
+        reference += "w";
+      }
     }
   }
 }
