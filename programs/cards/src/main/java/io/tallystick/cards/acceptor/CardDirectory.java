@@ -65,7 +65,7 @@ public final class CardDirectory {
     this.limits = new IssuerLimits(ledger);
     this.shares = new AcquirerShares(ledger, alarms);
     this.wrongExpiries = new WrongExpiries(clock, alarms);
-    this.states = new Projection<>(ledger, new KnownCards.Definition());
+    this.states = KnownCards.of(ledger);
   }
 
   /** Reads the tables and all cards. Fails with {@code tables_missing} before the first load. */

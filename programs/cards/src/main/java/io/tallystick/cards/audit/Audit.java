@@ -12,10 +12,7 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
-import java.io.DataInput;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,31 +26,16 @@ public final class Audit {
   private final Ledger ledger;
   private final Projection<UnbackedCredits> credits;
 
-  private static final class Definition implements Projection.Definition<UnbackedCredits> {
-    @Override
-    public String name() {
-      return "unbacked-credits-2";
-    }
-
-    @Override
-    public Feed feed() {
-      return new AuditFeed();
-    }
-
-    @Override
-    public UnbackedCredits empty() {
-      return new UnbackedCredits();
-    }
-
-    @Override
-    public UnbackedCredits read(DataInput in) throws IOException {
-      return UnbackedCredits.read(in);
-    }
-  }
-
   public Audit(Ledger ledger) {
     this.ledger = ledger;
-    this.credits = new Projection<>(ledger, new Definition());
+    this.credits =
+        new Projection<>(
+            ledger,
+            Projection.Definition.of(
+                "unbacked-credits-2",
+                new AuditFeed(),
+                UnbackedCredits::new,
+                UnbackedCredits::read));
   }
 
   /** Oldest first. Reads what has settled since the snapshot. */

@@ -2,11 +2,11 @@ package io.tallystick.cards.audit;
 
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.FinishedFile;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.window.WindowDesk.Progress;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
@@ -14,11 +14,8 @@ import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
@@ -116,27 +113,19 @@ final class AuditFeed implements Feed {
 
   /** Those of the files that were accepted. One that was abandoned can still be cleared. */
   private Map<Id, Span> spans(Ledger ledger, List<Id> files) {
-    Map<Id, Settled> taken = new LinkedHashMap<>();
-    Iterator<Lookup> found = ledger.findAll(files).iterator();
-    for (Id file : files) {
-      found
-          .next()
-          .transfer()
-          .filter(row -> row.code() == Code.FILE_TAKEN)
-          .ifPresent(row -> taken.put(file, row));
-    }
-    Iterator<Lookup> ends =
-        ledger
-            .findAll(taken.values().stream().map(row -> TakenFile.finishedId(row, ids)).toList())
-            .iterator();
+    Map<Id, Settled> taken = Lookups.settled(ledger, files, file -> file);
+    taken.values().removeIf(row -> row.code() != Code.FILE_TAKEN);
+    Map<Id, Settled> ends =
+        Lookups.settled(ledger, taken.keySet(), file -> TakenFile.finishedId(taken.get(file), ids));
+    ends.values().removeIf(end -> !FinishedFile.hasResult(end));
     Map<Id, Span> spans = new HashMap<>();
     taken.forEach(
-        (file, row) -> {
-          Optional<Settled> end = ends.next().transfer().filter(FinishedFile::hasResult);
-          spans.put(
-              file,
-              new Span(row.timestampNs(), end.map(Settled::timestampNs).orElse(Long.MAX_VALUE)));
-        });
+        (file, row) ->
+            spans.put(
+                file,
+                new Span(
+                    row.timestampNs(),
+                    ends.containsKey(file) ? ends.get(file).timestampNs() : Long.MAX_VALUE)));
     return spans;
   }
 }

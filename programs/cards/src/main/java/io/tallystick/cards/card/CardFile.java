@@ -165,18 +165,11 @@ public final class CardFile {
               + " characters, without tabs, line breaks or other control characters");
     }
     String number = GAPS.matcher(row.text("card")).replaceAll("");
-    if (reference.replaceAll("[^0-9]", "").contains(number) || hasNumberOf(number, reference)) {
+    String digits = reference.replaceAll("[^0-9]", "");
+    if (digits.contains(number) || CardTokenForm.mayOccurIn(number, digits)) {
       throw malformed(row, "reference", "it is stored, so it must not contain the card number");
     }
     return reference;
-  }
-
-  /** Whether a text contains what may be the number behind a token. */
-  private static boolean hasNumberOf(String token, String text) {
-    // tok:FIRST:HMAC:LAST
-    String[] parts = token.split(":", -1);
-    return parts.length == 4
-        && text.replaceAll("[^0-9]", "").matches(".*" + parts[1] + "[0-9]{2,9}" + parts[3] + ".*");
   }
 
   private static TallystickException malformed(Row row, String column, String rule) {

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
@@ -50,18 +51,13 @@ public final class CardStates {
   Map<String, CardState> of(Set<String> tokens) {
     Ids ids = new Ids();
     Map<String, CardState> states = new HashMap<>();
-    List<String> open = List.copyOf(tokens);
+    Set<String> open = tokens;
     for (int next = 1; !open.isEmpty(); next++) {
       int number = next;
-      List<CardState> found =
-          ledger
-              .findAll(open.stream().map(token -> CardState.id(token, number, ids)).toList())
-              .stream()
-              .flatMap(lookup -> lookup.transfer().stream())
-              .map(CardState::of)
-              .toList();
-      found.forEach(state -> states.put(state.token(), state));
-      open = found.stream().map(CardState::token).toList();
+      Map<String, Settled> found =
+          Lookups.settled(ledger, open, token -> CardState.id(token, number, ids));
+      found.forEach((token, change) -> states.put(token, CardState.of(change)));
+      open = found.keySet();
     }
     return states;
   }

@@ -50,8 +50,8 @@ public final class KeptCards {
   }
 
   private void forget() {
-    cards = new Projection<>(ledger, new KnownCards.Definition());
-    holds = new Projection<>(ledger, PostableHolds.Definition.withinHeap());
+    cards = KnownCards.of(ledger);
+    holds = PostableHolds.of(ledger, Runtime.getRuntime().maxMemory());
   }
 
   /** The accounts of those members that keep cards here, one for each currency. */
@@ -96,7 +96,7 @@ public final class KeptCards {
       return Optional.empty();
     }
     if (!areHoldsRead) {
-      holds.catchUp(ledger.newestNs());
+      holds.catchUp();
       areHoldsRead = true;
     }
     return holds.state().find(networkId, card, acquirer);

@@ -1,6 +1,7 @@
 package io.tallystick.cards.card;
 
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The latest state of every card, in about 130 bytes each. One thread applies changes; any may
+ * The latest state of every card, in about 150 bytes each. One thread applies changes; any may
  * read.
  */
 public final class KnownCards implements Projection.State {
@@ -32,42 +33,32 @@ public final class KnownCards implements Projection.State {
       Optional<YearMonth> oldExpiry,
       CardStatus status) {}
 
-  public static final class Definition implements Projection.Definition<KnownCards> {
-    @Override
-    public String name() {
-      return "card-states-2";
-    }
+  /** Reads nothing yet. */
+  public static Projection<KnownCards> of(Ledger ledger) {
+    Feed changes = Feed.ofCodes(Code.CARD_STATE);
+    return new Projection<>(
+        ledger,
+        Projection.Definition.of("card-states-2", changes, KnownCards::new, KnownCards::read));
+  }
 
-    @Override
-    public Feed feed() {
-      return Feed.ofCodes(Code.CARD_STATE);
+  private static KnownCards read(DataInput in) throws IOException {
+    KnownCards cards = new KnownCards();
+    for (int left = in.readInt(); left > 0; left--) {
+      cards.put(
+          in.readUTF(),
+          new Terms(
+              in.readUTF(),
+              in.readUTF(),
+              in.readInt(),
+              readMonth(in),
+              in.readBoolean() ? Optional.of(readMonth(in)) : Optional.empty(),
+              CardStatus.valueOf(in.readUTF())));
     }
+    return cards;
+  }
 
-    @Override
-    public KnownCards empty() {
-      return new KnownCards();
-    }
-
-    @Override
-    public KnownCards read(DataInput in) throws IOException {
-      KnownCards cards = empty();
-      for (int left = in.readInt(); left > 0; left--) {
-        cards.put(
-            in.readUTF(),
-            new Terms(
-                in.readUTF(),
-                in.readUTF(),
-                in.readInt(),
-                readMonth(in),
-                in.readBoolean() ? Optional.of(readMonth(in)) : Optional.empty(),
-                CardStatus.valueOf(in.readUTF())));
-      }
-      return cards;
-    }
-
-    private static YearMonth readMonth(DataInput in) throws IOException {
-      return YearMonth.of(in.readShort(), in.readByte());
-    }
+  private static YearMonth readMonth(DataInput in) throws IOException {
+    return YearMonth.of(in.readShort(), in.readByte());
   }
 
   @Override

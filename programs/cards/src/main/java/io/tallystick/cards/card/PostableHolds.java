@@ -2,6 +2,7 @@ package io.tallystick.cards.card;
 
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
@@ -11,7 +12,7 @@ import io.tallystick.protocol.Id;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -27,13 +28,16 @@ import java.util.concurrent.TimeUnit;
  * <ol>
  *   <li>Every change of an authorisation ends its hold. So if the ledger accepts the post, the
  *       authorisation was as it is stated here, however old this state is.
- *   <li>An absence proves nothing. The hold may be newer, may have replaced another, or may not
- *       have fitted, and only the card's history shows that there is none.
+ *   <li>An absence proves nothing. The hold may be too new or too old, may have replaced another,
+ *       or may not have fitted, and only the card's history shows that there is none.
  * </ol>
  */
 public final class PostableHolds implements Projection.State {
-  /** A hold takes about 100 bytes, so holds never fill more than a third of the heap. */
-  private static final int HEAP_BYTES_PER_HOLD = 300;
+  /** A hold takes about 110 bytes, so holds fill less than a third of the heap. */
+  private static final int HEAP_BYTES_PER_HOLD = 400;
+
+  /** How far back it catches up. Most sales are presented sooner, so older holds have ended. */
+  private static final Duration REACH = Duration.ofDays(4);
 
   private final long holdsMax;
   private final Map<Long, Hold> byNetworkId = new HashMap<>();
@@ -50,46 +54,32 @@ public final class PostableHolds implements Projection.State {
     }
   }
 
-  record Definition(long holdsMax) implements Projection.Definition<PostableHolds> {
-    static Definition withinHeap() {
-      return new Definition(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HOLD);
-    }
+  /** Reads nothing yet. */
+  static Projection<PostableHolds> of(Ledger ledger, long heapBytes) {
+    long holdsMax = heapBytes / HEAP_BYTES_PER_HOLD;
+    Feed recent = Feed.ofCodes(Code.HOLD).notBefore(() -> ledger.newestNs() - REACH.toNanos());
+    return new Projection<>(
+        ledger,
+        Projection.Definition.of(
+            "postable-holds-1",
+            recent,
+            () -> new PostableHolds(holdsMax),
+            in -> new PostableHolds(holdsMax).read(in)));
+  }
 
-    @Override
-    public String name() {
-      return "postable-holds-1";
+  private PostableHolds read(DataInput in) throws IOException {
+    for (int left = in.readInt(); left > 0; left--) {
+      add(
+          in.readLong(),
+          new Hold(
+              in.readLong(),
+              in.readLong(),
+              in.readLong(),
+              in.readLong(),
+              in.readInt(),
+              in.readLong()));
     }
-
-    /** Holds, posts and voids, as far back as a hold can be open. */
-    @Override
-    public Feed feed() {
-      return (ledger, fromNs, toNs, each) -> {
-        long reachNs = CardHistories.reachNs(Instant.ofEpochSecond(0, toNs));
-        return Feed.ofCodes(Code.HOLD).read(ledger, Math.max(fromNs, reachNs), toNs, each);
-      };
-    }
-
-    @Override
-    public PostableHolds empty() {
-      return new PostableHolds(holdsMax);
-    }
-
-    @Override
-    public PostableHolds read(DataInput in) throws IOException {
-      PostableHolds holds = empty();
-      for (int left = in.readInt(); left > 0; left--) {
-        holds.add(
-            in.readLong(),
-            new Hold(
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readInt(),
-                in.readLong()));
-      }
-      return holds;
-    }
+    return this;
   }
 
   private PostableHolds(long holdsMax) {

@@ -10,14 +10,14 @@ import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.ChainOutcome;
 import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -106,6 +106,11 @@ final class Booking implements Judged {
     rejection = Optional.of(reason);
   }
 
+  /** Takes the rejection that another run of the file has stored under the id of its line. */
+  void rejectAsStored(Settled line) {
+    reject(Rejection.ofNote(line(), record().arn(), line.note()));
+  }
+
   void rejectAsDuplicate() {
     String why =
         record().reversal()
@@ -137,29 +142,19 @@ final class Booking implements Judged {
         bookings.stream()
             .filter(one -> one.isOfKeptCard && one.cleared.filter(Cleared::isRepeat).isPresent())
             .toList();
-    List<Booking> withoutRows = readNotes(ledger, repeats, record -> RecordRows.id(record, ids));
-    readNotes(ledger, withoutRows, record -> RecordRows.unbookedId(record, ids))
-        .forEach(one -> one.setNote(PresentmentNote.unmatched(one.record())));
-    return bookings.stream().map(one -> one.rejection.map(Judged.class::cast).orElse(one)).toList();
-  }
-
-  /** Returns the records that have no note under the id. */
-  private static List<Booking> readNotes(
-      Ledger ledger, List<Booking> bookings, Function<Presentment, Id> id) {
-    Iterator<Lookup> stored =
-        ledger.findAll(bookings.stream().map(Booking::record).map(id).toList()).iterator();
-    List<Booking> missing = new ArrayList<>();
-    for (Booking one : bookings) {
-      stored
-          .next()
-          .transfer()
-          .flatMap(PresentmentNote::of)
-          .ifPresentOrElse(one::setNote, () -> missing.add(one));
+    Map<Booking, Settled> stored =
+        Lookups.settled(ledger, repeats, one -> RecordRows.id(one.record(), ids));
+    List<Booking> withoutRows = repeats.stream().filter(one -> !stored.containsKey(one)).toList();
+    stored.putAll(
+        Lookups.settled(ledger, withoutRows, one -> RecordRows.unbookedId(one.record(), ids)));
+    for (Booking one : repeats) {
+      Cleared run = one.cleared.orElseThrow();
+      PresentmentNote note =
+          Optional.ofNullable(stored.get(one))
+              .flatMap(PresentmentNote::of)
+              .orElseGet(() -> PresentmentNote.unmatched(one.record()));
+      one.clear(new Cleared(run.principal(), run.timestampNs(), note, true));
     }
-    return missing;
-  }
-
-  private void setNote(PresentmentNote note) {
-    cleared = cleared.map(old -> new Cleared(old.principal(), old.timestampNs(), note, true));
+    return bookings.stream().map(one -> one.rejection.map(Judged.class::cast).orElse(one)).toList();
   }
 }

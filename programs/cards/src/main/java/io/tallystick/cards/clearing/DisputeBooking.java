@@ -15,6 +15,7 @@ import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.ledger.Answers;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.ChainOutcome;
 import io.tallystick.cards.presentment.Original;
 import io.tallystick.cards.presentment.Originals;
@@ -25,13 +26,11 @@ import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +75,10 @@ final class DisputeBooking implements Pipeline.Group {
   /** By ARN, minor units of the refunds that name a sale. */
   private final Map<String, Long> refunded = new HashMap<>();
 
-  /** ARNs whose entry in {@link #sales} was overtaken, or only assumed. */
+  /** ARNs whose sales are only assumed to be untouched. */
+  private final Set<String> assumed = new HashSet<>();
+
+  /** ARNs whose steps have to be read before their next record is judged. */
   private final Set<String> stale = new HashSet<>();
 
   /** Whether an earlier or concurrent run of the file has decided one of these lines. */
@@ -104,15 +106,10 @@ final class DisputeBooking implements Pipeline.Group {
     this.rules = rules;
     this.kept = kept;
     this.open = new ArrayList<>(records);
-    Map<String, DisputeRecord> first = new HashMap<>();
-    records.forEach(record -> first.putIfAbsent(record.arn(), record));
+    Map<String, Stage> first = new HashMap<>();
+    records.forEach(record -> first.putIfAbsent(record.arn(), record.stage()));
     readOriginals(first.keySet());
-    sales.forEach(
-        (arn, assumed) -> {
-          if (rules.judge(first.get(arn), Optional.of(assumed), 0) instanceof Rejection) {
-            stale.add(arn);
-          }
-        });
+    sales.keySet().forEach(arn -> (first.get(arn) == Stage.CHARGEBACK ? assumed : stale).add(arn));
   }
 
   private void readOriginals(Set<String> arns) {
@@ -139,10 +136,10 @@ final class DisputeBooking implements Pipeline.Group {
   @Override
   public void plan(Pipeline.Round round, Predicate<String> isBusy) {
     readStale(isBusy);
-    Set<String> stepping = new HashSet<>();
+    Set<String> waiting = new HashSet<>();
     for (DisputeRecord record : open) {
       String arn = record.arn();
-      if (isBusy.test(arn) || stepping.contains(arn)) {
+      if (isBusy.test(arn) || waiting.contains(arn)) {
         continue;
       }
       Optional<Sale> sale = Optional.ofNullable(sales.get(arn));
@@ -154,11 +151,13 @@ final class DisputeBooking implements Pipeline.Group {
         continue;
       }
       Judged verdict = rules.judge(record, sale, refunded.getOrDefault(arn, 0L));
-      if (!add(round, verdict)) {
+      if (verdict instanceof Rejection && assumed.contains(arn)) {
+        stale.add(arn);
+      } else if (!add(round, verdict)) {
         return;
       }
-      if (verdict instanceof DisputeStep) {
-        stepping.add(arn);
+      if (assumed.remove(arn) || verdict instanceof DisputeStep) {
+        waiting.add(arn);
       }
     }
   }
@@ -170,6 +169,7 @@ final class DisputeBooking implements Pipeline.Group {
         .forEach(arn -> overtaken.put(arn, sales.get(arn).original()));
     sales.putAll(new Sales(ledger).read(overtaken));
     stale.removeAll(overtaken.keySet());
+    assumed.removeAll(overtaken.keySet());
   }
 
   private boolean add(Pipeline.Round round, Judged verdict) {
@@ -228,7 +228,10 @@ final class DisputeBooking implements Pipeline.Group {
   @Override
   public boolean conclude() {
     if (isRepeated) {
-      readDecisions(open.stream().filter(record -> !results.containsKey(record.line())).toList());
+      List<DisputeRecord> undecided =
+          open.stream().filter(record -> !results.containsKey(record.line())).toList();
+      Lookups.settled(ledger, undecided, record -> chains.lineId(file, record.line()))
+          .forEach(this::takeDecision);
       isRepeated = false;
     }
     boolean hasResult = open.removeIf(record -> results.containsKey(record.line()));
@@ -237,24 +240,16 @@ final class DisputeBooking implements Pipeline.Group {
     return open.isEmpty();
   }
 
-  /** Takes the results that another run of this file has stored. */
-  private void readDecisions(List<DisputeRecord> records) {
-    Iterator<Lookup> found =
-        ledger
-            .findAll(records.stream().map(record -> chains.lineId(file, record.line())).toList())
-            .iterator();
-    for (DisputeRecord record : records) {
-      Optional<Settled> line = found.next().transfer();
-      Optional<Rejection> rejection =
-          line.flatMap(stored -> DisputeChains.rejection(record, stored));
-      rejection.ifPresent(stored -> results.put(record.line(), stored));
-      if (line.isPresent() && rejection.isEmpty() && !has(record.arn())) {
-        // The sale was cleared after this run had searched for it.
-        readOriginals(Set.of(record.arn()));
-      }
-      if (line.isPresent() && has(record.arn())) {
-        stale.add(record.arn());
-      }
+  /** Takes the result that another run of this file has stored; a booked line has no note. */
+  private void takeDecision(DisputeRecord record, Settled line) {
+    if (!line.note().isEmpty()) {
+      results.put(record.line(), Rejection.ofNote(record.line(), record.arn(), line.note()));
+    } else if (!has(record.arn())) {
+      // The sale was cleared after this run had searched for it.
+      readOriginals(Set.of(record.arn()));
+    }
+    if (has(record.arn())) {
+      stale.add(record.arn());
     }
   }
 

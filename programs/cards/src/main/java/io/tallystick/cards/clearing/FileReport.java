@@ -105,11 +105,11 @@ final class FileReport {
     RecordTransfers transfers = booking.transfers;
     Presentment record = booking.record();
     Booking.Cleared result = booking.cleared().orElseThrow();
-    long debit = record.kind().isDebit() != record.reversal() ? record.amount() : 0;
+    boolean isDebit = record.kind().isDebit() != record.reversal();
     accepted++;
     cleared.merge(
         record.currency(),
-        new CurrencyTotal(record.currency(), 1, debit, record.amount() - debit),
+        CurrencyTotal.of(record.currency(), isDebit, record.amount()),
         CurrencyTotal::plus);
     transfers
         .transaction()

@@ -13,6 +13,7 @@ import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.ChainOutcome;
 import io.tallystick.cards.presentment.Clearing;
 import io.tallystick.cards.presentment.RecordTransfers;
@@ -21,7 +22,6 @@ import io.tallystick.cards.refund.RefundMarks;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
@@ -103,6 +103,14 @@ final class PresentmentBooking implements Pipeline.Group {
       if (hold.isPresent()) {
         booking.isOfKeptCard = true;
         booking.card = Optional.of(booking.namedCard());
+      }
+    }
+
+    void takeDecision(Settled line) {
+      if (line.note().isEmpty()) {
+        unlessApproved = Optional.empty();
+      } else {
+        booking.rejectAsStored(line);
       }
     }
 
@@ -266,18 +274,10 @@ final class PresentmentBooking implements Pipeline.Group {
 
   @Override
   public boolean conclude() {
-    Iterator<Lookup> found =
-        ledger
-            .findAll(decidedBefore.stream().map(item -> marks.lineId(item.booking.line())).toList())
-            .iterator();
-    for (Item item : decidedBefore) {
-      Settled line = found.next().transfer().orElseThrow();
-      if (line.note().isEmpty()) {
-        item.unlessApproved = Optional.empty();
-      } else {
-        item.booking.reject(RefundMarks.rejection(item.booking.record(), line));
-      }
-    }
+    Map<Item, Settled> lines =
+        Lookups.settled(ledger, decidedBefore, item -> marks.lineId(item.booking.line()));
+    Checks.equal(lines.size(), decidedBefore.size(), "decisions under the ids of lines");
+    lines.forEach(Item::takeDecision);
     decidedBefore.clear();
     open.removeIf(item -> !item.booking.isOpen());
     return open.isEmpty();

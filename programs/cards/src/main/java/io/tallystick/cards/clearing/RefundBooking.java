@@ -11,6 +11,7 @@ import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.ChainOutcome;
 import io.tallystick.cards.presentment.Original;
 import io.tallystick.cards.presentment.Originals;
@@ -23,7 +24,6 @@ import io.tallystick.cards.refund.RefundRules;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +91,8 @@ final class RefundBooking {
     for (int round = 0; !open(bookings).isEmpty(); round++) {
       Checks.that(round < ROUNDS_MAX, "only the program takes the ids of refunds");
       int turn = turns.last().number() + 1;
-      readRejections(open(bookings));
+      Lookups.settled(ledger, open(bookings), one -> marks.lineId(one.line()))
+          .forEach(Booking::rejectAsStored);
       readCleared(open(bookings));
       if (!open(bookings).isEmpty()) {
         submit(turn, open(bookings));
@@ -111,13 +111,11 @@ final class RefundBooking {
         bookings.stream()
             .filter(one -> one.record().reversal() && kept.hasIssuer(one.transfers.issuer()))
             .toList();
-    Iterator<Lookup> originals =
-        ledger
-            .findAll(
-                reversals.stream().map(one -> RecordRows.originalId(one.record(), ids)).toList())
-            .iterator();
+    Map<Booking, Settled> originals =
+        Lookups.settled(ledger, reversals, one -> RecordRows.originalId(one.record(), ids));
     for (Booking one : reversals) {
-      one.card = originals.next().transfer().map(row -> CardAccounts.of(row.movement()));
+      one.card =
+          Optional.ofNullable(originals.get(one)).map(row -> CardAccounts.of(row.movement()));
       one.isOfKeptCard |= one.card.isPresent();
     }
   }
@@ -128,17 +126,6 @@ final class RefundBooking {
         .filter(Booking::isOpen)
         .sorted(Comparator.comparing(one -> one.record().kind().isDebit()))
         .toList();
-  }
-
-  private void readRejections(List<Booking> bookings) {
-    Iterator<Lookup> found =
-        ledger.findAll(bookings.stream().map(one -> marks.lineId(one.line())).toList()).iterator();
-    for (Booking one : bookings) {
-      found
-          .next()
-          .transfer()
-          .ifPresent(stored -> one.reject(RefundMarks.rejection(one.record(), stored)));
-    }
   }
 
   /** A record that has cleared stays cleared, whatever the rules say of it now. */

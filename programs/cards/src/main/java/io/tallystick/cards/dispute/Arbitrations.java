@@ -66,17 +66,16 @@ public final class Arbitrations {
   }
 
   private static PaymentOutcome outcome(List<RowResult> results) {
-    RowResult first = results.get(0);
-    if (first.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (first.isSettled()) {
-      return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
-    }
-    if (results.stream().anyMatch(row -> row.isSettled() || row.isTakenOtherwise())) {
-      throw refused("case_changed_meanwhile", "the sale has just had another step: run this again");
-    }
-    throw Answers.refused(results);
+    boolean isOvertaken =
+        results.stream().anyMatch(row -> row.isSettled() || row.isTakenOtherwise());
+    return PaymentOutcome.of(results.get(0))
+        .orElseThrow(
+            () ->
+                isOvertaken
+                    ? refused(
+                        "case_changed_meanwhile",
+                        "the sale has just had another step: run this again")
+                    : Answers.refused(results));
   }
 
   private static TallystickException refused(String code, String text) {

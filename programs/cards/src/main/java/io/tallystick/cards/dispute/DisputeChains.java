@@ -2,7 +2,6 @@ package io.tallystick.cards.dispute;
 
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.RecordRows;
-import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.Stage;
@@ -15,7 +14,6 @@ import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,15 +154,6 @@ public final class DisputeChains {
 
   /** Stores a rejection, since the same record could be in order later. */
   public Posting ofRejection(Rejection rejection, TakenFile file) {
-    return mark(lineId(file, rejection.line()))
-        .with(String.join("|", rejection.field(), rejection.code(), rejection.text()));
-  }
-
-  /** The rejection that is stored for a record's line; empty if the line was booked. */
-  public static Optional<Rejection> rejection(DisputeRecord record, Settled line) {
-    String[] fields = line.note().split("\\|", 3);
-    return line.note().isEmpty()
-        ? Optional.empty()
-        : Optional.of(record.rejected(fields[0], fields[1], fields[2]));
+    return mark(lineId(file, rejection.line())).with(rejection.note());
   }
 }

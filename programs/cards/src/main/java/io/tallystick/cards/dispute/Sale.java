@@ -1,6 +1,7 @@
 package io.tallystick.cards.dispute;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.presentment.Original;
 import java.math.BigDecimal;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -112,10 +112,7 @@ public record Sale(
 
   /** Whether a text contains what may be the number of this sale's card. */
   boolean hasCardNumber(String text) {
-    // tok:FIRST:HMAC:LAST
-    String[] token = original.token().split(":");
-    String digits = text.replaceAll("[._-]", "");
-    return digits.contains(token[1])
-        && Pattern.compile(token[1] + "[0-9]{2,9}" + token[3]).matcher(digits).find();
+    return CardTokenForm.mayOccurIn(
+        original.token(), text.replace(".", "").replace("_", "").replace("-", ""));
   }
 }

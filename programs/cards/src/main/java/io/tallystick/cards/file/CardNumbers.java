@@ -78,7 +78,9 @@ public final class CardNumbers {
    * and end: before an expiry, or inside a longer number. The text keeps its length.
    */
   public static String maskAll(String text, CardRanges ranges) {
-    return withIssuedMasked(text, maskAll(text), ranges);
+    return text.length() < Tcf.CARD_DIGITS_MIN
+        ? text
+        : withIssuedMasked(text, maskAll(text), ranges);
   }
 
   /**
@@ -86,6 +88,9 @@ public final class CardNumbers {
    * masks, which also hit about half of all long references that merely contain a BIN.
    */
   public static boolean hasIssued(String text, CardRanges ranges) {
+    if (text.length() < Tcf.CARD_DIGITS_MIN) {
+      return false;
+    }
     for (String withoutLetters : text.split("\\p{L}+", -1)) {
       List<String> groups = List.of(withoutLetters.split("[^0-9]+", -1));
       for (int from = 0; from < groups.size(); from++) {

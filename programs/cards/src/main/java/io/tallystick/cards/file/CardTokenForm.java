@@ -1,7 +1,8 @@
 package io.tallystick.cards.file;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The form of a card's token, {@code tok:FIRST:HMAC:LAST}. */
 public final class CardTokenForm {
@@ -21,6 +22,8 @@ public final class CardTokenForm {
   public static final int LAST_DIGITS = 4;
 
   private static final String PREFIX = "tok:";
+  private static final Pattern FORM =
+      Pattern.compile(PREFIX + "([0-9]{6}|[0-9]{8}):[0-9a-f]{32}:[0-9]{4}");
 
   private CardTokenForm() {}
 
@@ -31,35 +34,17 @@ public final class CardTokenForm {
 
   /** Parses a token. */
   public static Optional<SealedCard> read(String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-    return Optional.ofNullable(read(bytes, 0, bytes.length));
+    Matcher parts = FORM.matcher(text);
+    return parts.matches()
+        ? Optional.of(new SealedCard(text, "", parts.group(1)))
+        : Optional.empty();
   }
 
-  /** Parses a field with a token; null if it is not a token. */
-  static SealedCard read(byte[] bytes, int from, int to) {
-    int firstDigits = to - from - PREFIX.length() - HMAC_DIGITS - LAST_DIGITS - 2;
-    if (firstDigits != FIRST_DIGITS && firstDigits != FIRST_DIGITS_OF_LONG) {
-      return null;
-    }
-    String token = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
-    int hmac = PREFIX.length() + firstDigits + 1;
-    int last = hmac + HMAC_DIGITS + 1;
-    boolean formed =
-        token.startsWith(PREFIX)
-            && token.charAt(hmac - 1) == ':'
-            && token.charAt(last - 1) == ':'
-            && isOf(token, PREFIX.length(), hmac - 1, "0123456789")
-            && isOf(token, hmac, last - 1, "0123456789abcdef")
-            && isOf(token, last, token.length(), "0123456789");
-    return formed ? new SealedCard(token, "", token.substring(PREFIX.length(), hmac - 1)) : null;
-  }
-
-  private static boolean isOf(String text, int from, int to, String characters) {
-    for (int at = from; at < to; at++) {
-      if (characters.indexOf(text.charAt(at)) < 0) {
-        return false;
-      }
-    }
-    return true;
+  /** Whether some digits contain what may be the number behind a token. */
+  public static boolean mayOccurIn(String token, String digits) {
+    String[] parts = token.split(":", -1);
+    return parts.length == 4
+        && digits.contains(parts[1])
+        && Pattern.compile(parts[1] + "[0-9]{2,9}" + parts[3]).matcher(digits).find();
   }
 }

@@ -9,6 +9,11 @@ package io.tallystick.cards.file;
  * @param credits minor units of refunds, and of reversed sales and cash
  */
 public record CurrencyTotal(String currency, long count, long debits, long credits) {
+  /** The total of one record. */
+  public static CurrencyTotal of(String currency, boolean isDebit, long amount) {
+    return new CurrencyTotal(currency, 1, isDebit ? amount : 0, isDebit ? 0 : amount);
+  }
+
   /** Parses the text of {@link #toString}. */
   public static CurrencyTotal parse(String text) {
     String[] parts = text.split(":");

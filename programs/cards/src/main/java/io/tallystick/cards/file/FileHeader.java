@@ -28,14 +28,10 @@ public record FileHeader(String member, int sequence, Instant created) {
     if (!MemberName.isValid(member)) {
       throw refused("file_header_malformed", "member: " + MemberName.RULE);
     }
-    if (!line.isDigits(3) || line.length(3) > SEQUENCE_DIGITS_MAX || number(line) == 0) {
+    if (!line.isDigits(3) || line.length(3) > SEQUENCE_DIGITS_MAX || line.number(3) == 0) {
       throw refused("file_header_malformed", "sequence: a number from 1 to 999999999");
     }
-    return new FileHeader(member, number(line), created(line.text(4)));
-  }
-
-  private static int number(Line line) {
-    return (int) line.number(line.start(3), line.end(3));
+    return new FileHeader(member, (int) line.number(3), created(line.text(4)));
   }
 
   private static Instant created(String text) {

@@ -17,15 +17,13 @@ import java.util.Locale;
  */
 record FileTrailer(long records, List<CurrencyTotal> currencies, long hash, String digest) {
   private static final int FIELDS = 5;
-  private static final int NUMBER_DIGITS_MAX = 18;
-  private static final int DIGEST_CHARACTERS = 64;
 
   static FileTrailer of(Line line) {
     if (line.fields() != FIELDS) {
       throw malformed("a trailer is T|records|totals|hash|digest");
     }
     String digest = line.text(4);
-    if (digest.length() != DIGEST_CHARACTERS || !isHex(digest)) {
+    if (!digest.matches("[0-9a-fA-F]{64}")) {
       throw malformed("digest: SHA-256 in 64 hex digits");
     }
     return new FileTrailer(
@@ -54,8 +52,7 @@ record FileTrailer(long records, List<CurrencyTotal> currencies, long hash, Stri
   }
 
   private static long number(String text, String name) {
-    boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
-    if (!digits || text.length() > NUMBER_DIGITS_MAX + 1) {
+    if (!text.matches("[0-9]{1,19}")) {
       throw malformed(name + ": digits only");
     }
     try {
@@ -63,10 +60,6 @@ record FileTrailer(long records, List<CurrencyTotal> currencies, long hash, Stri
     } catch (NumberFormatException e) {
       throw malformed(name + ": too large");
     }
-  }
-
-  private static boolean isHex(String text) {
-    return text.chars().allMatch(c -> Character.digit(c, 16) >= 0 && c < 128);
   }
 
   private static TallystickException malformed(String text) {

@@ -2,13 +2,14 @@ package io.tallystick.cards.file;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.ledger.KeyedIds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,7 +19,7 @@ public final class FirstPass {
   private final Supplier<CardRanges> ranges;
   private final Line line = new Line();
   private final Totals totals = new Totals();
-  private final Sha256 digest = new Sha256();
+  private final MessageDigest digest = KeyedIds.sha256();
 
   private FirstPass(LineSource lines, Supplier<CardRanges> ranges) {
     this.ranges = ranges;
@@ -51,7 +52,7 @@ public final class FirstPass {
       throw refused("file_empty", "the file is empty");
     }
     FileHeader header = FileHeader.of(line);
-    digest.addLine(line);
+    digestLine();
     while (true) {
       if (!lines.next(line)) {
         throw refused(
@@ -66,13 +67,18 @@ public final class FirstPass {
             "file_line_unknown", "line " + line.number() + " begins with none of P|, D| and T|");
       }
       totals.add(line);
-      digest.addLine(line);
+      digestLine();
     }
     FileTrailer trailer = FileTrailer.of(line);
     refuseMore();
-    String found = HexFormat.of().formatHex(digest.finish());
+    String found = HexFormat.of().formatHex(digest.digest());
     compare(trailer, found);
     return new FileSummary(header, totals.records(), totals.disputes(), totals.currencies(), found);
+  }
+
+  private void digestLine() {
+    digest.update(line.bytes(), line.from(), line.to() - line.from());
+    digest.update((byte) '\n');
   }
 
   private void refuseMore() throws IOException {
@@ -101,30 +107,19 @@ public final class FirstPass {
   }
 
   private void compareCurrencies(List<CurrencyTotal> said, List<CurrencyTotal> found) {
-    Iterator<CurrencyTotal> others = found.iterator();
-    for (CurrencyTotal total : said) {
-      CurrencyTotal other = others.hasNext() ? others.next() : null;
-      if (!total.equals(other)) {
-        throw currencyMismatch(total, other);
-      }
+    int at = Arrays.mismatch(said.toArray(), found.toArray());
+    if (at < 0) {
+      return;
     }
-    if (others.hasNext()) {
-      throw currencyMismatch(null, others.next());
-    }
-  }
-
-  private TallystickException currencyMismatch(CurrencyTotal said, CurrencyTotal found) {
-    boolean sameCurrency =
-        said != null && found != null && said.currency().equals(found.currency());
-    String code =
-        sameCurrency && said.count() != found.count()
-            ? "trailer_count_mismatch"
-            : "trailer_amount_mismatch";
-    return mismatch(
-        code,
+    boolean isOfCount =
+        at < Math.min(said.size(), found.size())
+            && said.get(at).currency().equals(found.get(at).currency())
+            && said.get(at).count() != found.get(at).count();
+    throw mismatch(
+        isOfCount ? "trailer_count_mismatch" : "trailer_amount_mismatch",
         "currency:count:debits:credits",
-        Objects.requireNonNullElse(said, "nothing more"),
-        Objects.requireNonNullElse(found, "nothing more"));
+        at < said.size() ? said.get(at) : "nothing more",
+        at < found.size() ? found.get(at) : "nothing more");
   }
 
   private TallystickException mismatch(String code, String what, Object said, Object found) {

@@ -75,16 +75,17 @@ final class Line {
   }
 
   boolean isDigits(int field) {
-    return isDigits(starts[field], ends[field]);
-  }
-
-  boolean isDigits(int start, int end) {
-    for (int at = start; at < end; at++) {
+    for (int at = starts[field]; at < ends[field]; at++) {
       if (bytes[at] < '0' || bytes[at] > '9') {
         return false;
       }
     }
-    return end > start;
+    return length(field) > 0;
+  }
+
+  /** Parses a field of up to 18 digits. */
+  long number(int field) {
+    return number(starts[field], ends[field]);
   }
 
   /** Parses up to 18 digits. */

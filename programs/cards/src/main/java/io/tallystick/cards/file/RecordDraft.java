@@ -4,10 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/**
- * A record to be written. Unset fields are empty; {@link #kind()} and the other fields used for
- * totals are required.
- */
+/** A record to be written. Unset fields are empty. */
 public final class RecordDraft {
   private final Map<Field, String> fields = new EnumMap<>(Field.class);
 
@@ -25,26 +22,6 @@ public final class RecordDraft {
   /** The field's text; empty if it is not set. */
   public String get(Field field) {
     return fields.getOrDefault(field, "");
-  }
-
-  String arn() {
-    return get(Field.ARN);
-  }
-
-  Kind kind() {
-    return Kind.NAMES.find(get(Field.KIND)).orElse(Kind.SALE);
-  }
-
-  boolean reversal() {
-    return !get(Field.REVERSAL).isEmpty();
-  }
-
-  String currency() {
-    return get(Field.CURRENCY);
-  }
-
-  long amount() {
-    return Long.parseLong(get(Field.AMOUNT));
   }
 
   String line() {

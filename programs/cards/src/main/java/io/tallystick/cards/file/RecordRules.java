@@ -1,18 +1,28 @@
 package io.tallystick.cards.file;
 
-import io.tallystick.iso8583.Luhn;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Validates a single record, field by field, and reports the first error. Does not check whether
  * members, fees and originals exist.
  */
 public final class RecordRules {
-  private static final byte[] FIRST_CYCLE = "first".getBytes(StandardCharsets.US_ASCII);
+  /** The earliest time zone: a date is in the future until it has begun there. */
+  private static final Duration EARLIEST_ZONE = Duration.ofHours(14);
+
+  private static final int DATE_LENGTH = 10;
+  private static final Set<String> COUNTRIES = Set.of(Locale.getISOCountries());
 
   private static final Field[] TEXTS = {
     Field.MERCHANT,
@@ -34,174 +44,162 @@ public final class RecordRules {
 
   private final CardSeal seal;
   private final CardRanges ranges;
-  private final Dates dates;
-  private final IsoCodes codes = new IsoCodes();
-  private Line line;
-  private Fault fault;
+  private final LocalDate firstDay;
+  private final LocalDate lastDay;
 
-  private record Fault(Field field, String code, String text) {}
+  /** The valid dates so far, by their text; parsing one costs as much as the rest of a record. */
+  private final Map<String, LocalDate> dates = new HashMap<>();
+
+  private Line line;
+  private FieldChecks checks;
 
   /**
-   * Creates the rules as of the time when the file was accepted. Card numbers are tokenised while
-   * parsing.
+   * Creates the rules as of the time when the file was accepted, so that the same bytes always have
+   * the same result. Card numbers are tokenised while parsing.
    */
   public RecordRules(CardSeal seal, CardRanges ranges, Instant taken) {
     this.ranges = ranges;
     this.seal = seal;
-    this.dates = new Dates(taken);
+    this.firstDay = LocalDate.ofInstant(taken, ZoneOffset.UTC).minusDays(Tcf.AGE_DAYS_MAX);
+    this.lastDay = LocalDate.ofInstant(taken.plus(EARLIEST_ZONE), ZoneOffset.UTC);
   }
 
   /** Validates a line that begins with {@code P|} or {@code D|}. */
   Judged judge(Line record) {
     if (record.isType('D')) {
-      return DisputeFields.judge(record, codes, ranges);
+      return DisputeFields.judge(record, ranges);
     }
     line = record;
-    fault = null;
+    checks = new FieldChecks(record);
     if (record.fields() != Field.COUNT + 1) {
-      return rejected(
-          new Fault(
-              Field.ARN, "field_count", "a record has P and " + Field.COUNT + " fields after it"));
+      check(
+          false,
+          Field.ARN,
+          "field_count",
+          "a record has P and " + Field.COUNT + " fields after it");
+      return checks.rejection().orElseThrow();
     }
-    Presentment presentment = read();
-    return fault == null ? presentment : rejected(fault);
+    return read();
   }
 
-  private Presentment read() {
-    checkArn();
+  private Judged read() {
+    String arn = arn();
     Optional<Kind> kind = Kind.NAMES.find(text(Field.KIND));
     check(kind.isPresent(), Field.KIND, "kind_unknown", Kind.NAMES.choices());
-    check(isFirstCycle(), Field.CYCLE, "cycle_unknown", "first");
-    checkMark(Field.REVERSAL, 'R');
-    checkMark(Field.MORE, 'M');
-    SealedCard card = card();
-    long amount = amount();
-    String currency = codes.currency(line.bytes(), start(Field.CURRENCY), end(Field.CURRENCY));
-    check(currency != null, Field.CURRENCY, "currency_unknown", "three letters of ISO 4217");
-    LocalDate date = date();
+    check(text(Field.CYCLE).equals("first"), Field.CYCLE, "cycle_unknown", "first");
+    check(isEmptyOr(Field.REVERSAL, "R"), Field.REVERSAL, "reversal_malformed", "empty or R");
+    check(isEmptyOr(Field.MORE, "M"), Field.MORE, "more_malformed", "empty or M");
+    Optional<SealedCard> card = card();
+    long amount = checks.amount(Field.AMOUNT.place());
+    String currency = checks.currency(Field.CURRENCY.place());
+    LocalDate date = dates.computeIfAbsent(text(Field.DATE), text -> date(text).orElse(null));
     check(length(Field.MCC) == 4 && isDigits(Field.MCC), Field.MCC, "mcc_malformed", "four digits");
-    String country = codes.country(line.bytes(), start(Field.COUNTRY), end(Field.COUNTRY));
-    check(country != null, Field.COUNTRY, "country_unknown", "two letters of ISO 3166");
+    String country = text(Field.COUNTRY);
+    check(COUNTRIES.contains(country), Field.COUNTRY, "country_unknown", "two letters of ISO 3166");
     Optional<Entry> entry = Entry.NAMES.find(text(Field.ENTRY));
     check(entry.isPresent(), Field.ENTRY, "entry_unknown", Entry.NAMES.choices());
-    checkOriginalArn();
+    int original = Field.ORIGINAL_ARN.place();
+    check(
+        line.length(original) == 0 || (checks.isArn(original) && checks.passesLuhn(original)),
+        Field.ORIGINAL_ARN,
+        "original_arn_malformed",
+        "empty, or 23 digits that pass Luhn");
     for (Field field : TEXTS) {
-      checkText(field);
+      checks.checkText(field.place(), field);
     }
-    if (fault != null) {
-      return null;
+    if (checks.rejection().isPresent()) {
+      return checks.rejection().get();
     }
     return new Presentment(
         line.number(),
-        text(Field.ARN),
+        arn,
         kind.orElseThrow(),
         length(Field.REVERSAL) > 0,
-        card,
+        card.orElseThrow(),
         amount,
         currency,
         date,
-        (int) line.number(start(Field.MCC), end(Field.MCC)),
+        (int) line.number(Field.MCC.place()),
         country,
         entry.orElseThrow(),
         text(Field.PRODUCT),
         text(Field.ORIGINAL_ARN),
-        note(card.token()));
+        note(card.orElseThrow().token()));
   }
 
-  private void checkArn() {
-    int start = start(Field.ARN);
-    boolean whole = length(Field.ARN) == Tcf.ARN_DIGITS && isDigits(Field.ARN);
-    check(whole, Field.ARN, "arn_malformed", "23 digits");
-    if (whole) {
-      check(
-          Arn.isDayOfYear(line.number(start + Arn.DAY_FROM, start + Arn.DAY_TO)),
-          Field.ARN,
-          "arn_day_malformed",
-          "digits 8 to 11 are the year's last digit and the day of the year, 001 to 366");
-      check(
-          Luhn.holds(line.bytes(), start, end(Field.ARN)),
-          Field.ARN,
-          "arn_check_digit",
-          "the last digit is the Luhn digit of those before");
-    }
-  }
-
-  private void checkOriginalArn() {
-    int length = length(Field.ORIGINAL_ARN);
+  private String arn() {
+    String arn = checks.arn();
     check(
-        length == 0
-            || (length == Tcf.ARN_DIGITS
-                && isDigits(Field.ORIGINAL_ARN)
-                && Luhn.holds(line.bytes(), start(Field.ORIGINAL_ARN), end(Field.ORIGINAL_ARN))),
-        Field.ORIGINAL_ARN,
-        "original_arn_malformed",
-        "empty, or 23 digits that pass Luhn");
+        !arn.isEmpty() && Arn.isDayOfYear(Long.parseLong(arn, Arn.DAY_FROM, Arn.DAY_TO, 10)),
+        Field.ARN,
+        "arn_day_malformed",
+        "digits 8 to 11 are the year's last digit and the day of the year, 001 to 366");
+    checks.checkArnDigit();
+    return arn;
   }
 
-  private boolean isFirstCycle() {
-    int start = start(Field.CYCLE);
-    return Arrays.equals(line.bytes(), start, end(Field.CYCLE), FIRST_CYCLE, 0, FIRST_CYCLE.length);
+  private boolean isEmptyOr(Field field, String mark) {
+    return length(field) == 0 || text(field).equals(mark);
   }
 
-  private void checkMark(Field field, char mark) {
-    int length = length(field);
-    check(
-        length == 0 || (length == 1 && line.bytes()[start(field)] == mark),
-        field,
-        field.wireName() + "_malformed",
-        "empty or " + mark);
-  }
-
-  private SealedCard card() {
+  private Optional<SealedCard> card() {
     int start = start(Field.CARD);
     int end = end(Field.CARD);
-    SealedCard token = CardTokenForm.read(line.bytes(), start, end);
-    if (token != null) {
-      return token;
-    }
+    // No string is made of a card number, since it could not be wiped.
+    Optional<SealedCard> token =
+        end > start && line.bytes()[start] == 't'
+            ? CardTokenForm.read(text(Field.CARD))
+            : Optional.empty();
     boolean digits =
         end - start >= Tcf.CARD_DIGITS_MIN
             && end - start <= Tcf.CARD_DIGITS_MAX
             && isDigits(Field.CARD);
-    check(digits, Field.CARD, "card_malformed", "12 to 19 digits, or a token");
-    boolean holds = digits && Luhn.holds(line.bytes(), start, end);
-    check(holds, Field.CARD, "card_check_digit", "the last digit is the Luhn digit");
+    if (token.isPresent()
+        || !check(digits, Field.CARD, "card_malformed", "12 to 19 digits, or a token")) {
+      return token;
+    }
+    boolean holds =
+        check(
+            checks.passesLuhn(Field.CARD.place()),
+            Field.CARD,
+            "card_check_digit",
+            "the last digit is the Luhn digit");
     for (Field field : NUMBERS_OF_OTHERS) {
       check(
-          !digits || !CardNumbers.isRepeated(line.bytes(), start, end, start(field), end(field)),
+          !CardNumbers.isRepeated(line.bytes(), start, end, start(field), end(field)),
           field,
           "card_number_repeated",
           "only the field card may contain the card number");
     }
-    return holds ? seal.seal(line.bytes(), start, end) : null;
+    return holds ? Optional.of(seal.seal(line.bytes(), start, end)) : Optional.empty();
   }
 
-  private long amount() {
-    boolean digits = isDigits(Field.AMOUNT);
-    check(digits, Field.AMOUNT, "amount_malformed", "a whole number of minor units");
-    boolean fits = digits && length(Field.AMOUNT) <= Field.AMOUNT.charactersMax();
-    long amount = fits ? line.number(start(Field.AMOUNT), end(Field.AMOUNT)) : 0;
-    check(amount > 0, Field.AMOUNT, "amount_out_of_range", "1 to " + Tcf.AMOUNT_MAX);
-    return amount;
+  private Optional<LocalDate> date(String text) {
+    Optional<LocalDate> parsed = text.length() == DATE_LENGTH ? parse(text) : Optional.empty();
+    check(parsed.isPresent(), Field.DATE, "date_malformed", "a day as YYYY-MM-DD");
+    return parsed
+        .filter(
+            day ->
+                check(
+                    !day.isAfter(lastDay),
+                    Field.DATE,
+                    "date_in_future",
+                    "not after the file was taken"))
+        .filter(
+            day ->
+                check(
+                    !day.isBefore(firstDay),
+                    Field.DATE,
+                    "date_too_old",
+                    "at most " + Tcf.AGE_DAYS_MAX + " days before the file was taken"));
   }
 
-  private LocalDate date() {
-    LocalDate date = dates.date(line, Field.DATE.place());
-    check(date != null, Field.DATE, "date_malformed", "a day as YYYY-MM-DD");
-    if (date != null) {
-      check(!dates.isInFuture(date), Field.DATE, "date_in_future", "not after the file was taken");
-      check(
-          !dates.isTooOld(date),
-          Field.DATE,
-          "date_too_old",
-          "at most " + Tcf.AGE_DAYS_MAX + " days before the file was taken");
+  private static Optional<LocalDate> parse(String date) {
+    try {
+      return Optional.of(LocalDate.parse(date));
+    } catch (DateTimeException malformed) {
+      return Optional.empty();
     }
-    return date;
-  }
-
-  private void checkText(Field field) {
-    Texts.Fault found = Texts.fault(line.bytes(), start(field), end(field), field.charactersMax());
-    check(found == Texts.Fault.NONE, field, found.code(), found.rule(field.charactersMax()));
   }
 
   /**
@@ -227,7 +225,7 @@ public final class RecordRules {
     String masked = note;
     for (Field field : FREE_TEXTS) {
       if (IssuedNumbers.mayOccur(line.bytes(), start(field), end(field))) {
-        String sent = new String(line.bytes(), start(field), length(field), StandardCharsets.UTF_8);
+        String sent = text(field);
         masked =
             RecordNote.with(
                 masked, field, shown -> CardNumbers.withIssuedMasked(sent, shown, ranges));
@@ -236,20 +234,8 @@ public final class RecordRules {
     return masked;
   }
 
-  private void check(boolean holds, Field field, String code, String text) {
-    if (!holds && fault == null) {
-      fault = new Fault(field, code, text);
-    }
-  }
-
-  private Rejection rejected(Fault broken) {
-    boolean hasArn = line.fields() > 1 && line.length(1) == Tcf.ARN_DIGITS && line.isDigits(1);
-    return new Rejection(
-        line.number(),
-        hasArn ? line.text(1) : "",
-        broken.field().wireName(),
-        broken.code(),
-        broken.text());
+  private boolean check(boolean holds, Field field, String code, String rule) {
+    return checks.check(holds, field.wireName(), code, rule);
   }
 
   private boolean isDigits(Field field) {

@@ -2,9 +2,9 @@ package io.tallystick.cards.file;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Running totals of a file: records, the sum of ARNs, debits and credits of each currency. */
 final class Totals {
@@ -17,27 +17,10 @@ final class Totals {
   private static final int HASHED_FROM = 7;
   private static final int HASHED_TO = 22;
 
-  private final List<Sum> sums = new ArrayList<>();
-  private final Sum unreadable = new Sum("");
-  private Sum latest = unreadable;
+  private final SortedMap<String, CurrencyTotal> currencies = new TreeMap<>();
   private int records;
   private int disputes;
   private long hash;
-
-  private static final class Sum {
-    private final String currency;
-    private long count;
-    private long debits;
-    private long credits;
-
-    private Sum(String currency) {
-      this.currency = currency;
-    }
-
-    private CurrencyTotal total() {
-      return new CurrencyTotal(currency, count, debits, credits);
-    }
-  }
 
   /**
    * Adds a record. Unreadable values count as 0, so that an invalid record that its sender did not
@@ -59,18 +42,6 @@ final class Totals {
     }
   }
 
-  /** Adds a record that is being written. */
-  void add(String arn, Kind kind, boolean reversal, String currency, long amount) {
-    add(arn);
-    add(sum(currency), kind.isDebit() != reversal, amount);
-  }
-
-  /** Counts a record that is being written, without an amount. */
-  void add(String arn) {
-    records++;
-    hash = (hash + Long.parseLong(arn, HASHED_FROM, HASHED_TO, 10)) % Tcf.HASH_MODULUS;
-  }
-
   private void addHash(Line line) {
     int field = Field.ARN.place();
     if (line.length(field) == Tcf.ARN_DIGITS && line.isDigits(field)) {
@@ -81,53 +52,18 @@ final class Totals {
   }
 
   private void addAmount(Line line) {
-    int amount = Field.AMOUNT.place();
-    boolean readable = line.isDigits(amount) && line.length(amount) <= Field.AMOUNT.charactersMax();
+    int field = Field.AMOUNT.place();
+    boolean readable = line.isDigits(field) && line.length(field) <= Field.AMOUNT.charactersMax();
+    long amount = readable ? line.number(field) : 0;
     int kind = Field.KIND.place();
-    boolean debit = Kind.nearest(line.bytes(), line.start(kind), line.end(kind)).isDebit();
-    boolean reversal = line.length(Field.REVERSAL.place()) > 0;
-    add(
-        sum(line),
-        debit != reversal,
-        readable ? line.number(line.start(amount), line.end(amount)) : 0);
-  }
-
-  private static void add(Sum sum, boolean debit, long amount) {
-    sum.count++;
-    if (debit) {
-      sum.debits += amount;
-    } else {
-      sum.credits += amount;
+    boolean isDebit = Kind.nearest(line.bytes(), line.start(kind), line.end(kind)).isDebit();
+    boolean isReversal = line.length(Field.REVERSAL.place()) > 0;
+    String currency = line.text(Field.CURRENCY.place());
+    if (line.length(Field.CURRENCY.place()) == 3
+        && (currencies.size() < CURRENCIES_MAX || currencies.containsKey(currency))) {
+      currencies.merge(
+          currency, CurrencyTotal.of(currency, isDebit != isReversal, amount), CurrencyTotal::plus);
     }
-  }
-
-  private Sum sum(Line line) {
-    int field = Field.CURRENCY.place();
-    String known = latest.currency;
-    int start = line.start(field);
-    if (line.length(field) == 3
-        && known.length() == 3
-        && line.bytes()[start] == known.charAt(0)
-        && line.bytes()[start + 1] == known.charAt(1)
-        && line.bytes()[start + 2] == known.charAt(2)) {
-      return latest;
-    }
-    return line.length(field) == 3 ? sum(line.text(field)) : unreadable;
-  }
-
-  private Sum sum(String currency) {
-    for (Sum sum : sums) {
-      if (sum.currency.equals(currency)) {
-        latest = sum;
-        return sum;
-      }
-    }
-    if (sums.size() == CURRENCIES_MAX) {
-      return unreadable;
-    }
-    latest = new Sum(currency);
-    sums.add(latest);
-    return latest;
   }
 
   int records() {
@@ -146,9 +82,6 @@ final class Totals {
 
   /** Totals by currency, in the order of their codes. */
   List<CurrencyTotal> currencies() {
-    return sums.stream()
-        .map(Sum::total)
-        .sorted(Comparator.comparing(CurrencyTotal::currency))
-        .toList();
+    return List.copyOf(currencies.values());
   }
 }

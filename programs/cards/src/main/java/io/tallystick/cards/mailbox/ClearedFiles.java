@@ -12,14 +12,18 @@ import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.file.ResultWriter;
 import io.tallystick.cards.file.SealedCard;
 import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.PublicId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -36,14 +40,32 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   private final WholeFile resultFile;
   private final OutputStream resultStream;
   private final ResultWriter result;
-  private final Map<String, RecordSpool> issuers = new TreeMap<>();
-  private final Map<String, RecordSpool> parties = new TreeMap<>();
-  private final Map<String, RecordSpool> matches = new TreeMap<>();
-  private final Map<String, RecordSpool> refunded = new TreeMap<>();
+  private final SortedMap<Key, RecordSpool> spools =
+      new TreeMap<>(Comparator.comparing(Key::type).thenComparing(Key::member));
+  private final Map<Key, FileWriter> writers = new HashMap<>();
   private final SortedMap<String, Long> rejects = new TreeMap<>();
   private final boolean repeated;
   private long accepted;
   private boolean finished;
+
+  /** The files for other members, in the order of their delivery. */
+  private enum Type {
+    MATCHES("matches.csv", "arn,kind,reversal,amount,currency,match,network_id,authorised\n"),
+    /** The sales that are both refunded and charged back. */
+    REFUNDED("refunded.csv", "arn,case,chargeback,refunded,currency\n"),
+    PRESENTMENTS("tcf", ""),
+    DISPUTES("disputes", "");
+
+    final String ending;
+    final String columns;
+
+    Type(String ending, String columns) {
+      this.ending = ending;
+      this.columns = columns;
+    }
+  }
+
+  private record Key(Type type, String member) {}
 
   /**
    * Starts the files.
@@ -72,16 +94,22 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
     result.accepted(chain.presentment().arn(), transfer.toReference(), window, chain.feeOfSender());
 
     SealedCard card = chain.presentment().card();
-    writer(issuers, chain.issuer())
+    writer(new Key(Type.PRESENTMENTS, chain.issuer()))
         .add(chain.presentment(), card.issuerToken().isEmpty() ? card.token() : card.issuerToken());
   }
 
   @Override
   public void matched(RecordTransfers chain, PresentmentNote note) throws IOException {
-    if (!matches.containsKey(chain.issuer())) {
-      matches.put(chain.issuer(), RecordSpool.ofMatches(out));
-    }
-    matches.get(chain.issuer()).add(chain.presentment(), note);
+    Presentment record = chain.presentment();
+    addRow(
+        new Key(Type.MATCHES, chain.issuer()),
+        record.arn(),
+        WireNames.of(record.kind()),
+        record.reversal() ? "R" : "",
+        Long.toString(record.amount()),
+        record.currency(),
+        WireNames.of(note.match()),
+        note.networkId() == 0 ? "," : note.networkId() + "," + note.authorised());
   }
 
   @Override
@@ -89,7 +117,7 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
       throws IOException {
     accepted++;
     result.accepted(step.record().arn(), transfer.toReference(), window, fees);
-    writer(parties, step.otherParty()).add(step.record());
+    writer(new Key(Type.DISPUTES, step.otherParty())).add(step.record());
     if (step.stage() == Stage.CHARGEBACK && step.refunded() > 0) {
       markRefunded(step, step.refunded());
     }
@@ -102,20 +130,32 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
 
   private void markRefunded(DisputeStep step, long amount) throws IOException {
     for (String party : List.of(step.issuer(), step.acquirer())) {
-      if (!refunded.containsKey(party)) {
-        refunded.put(party, RecordSpool.ofRefunded(out));
-      }
-      refunded.get(party).add(step, amount);
+      addRow(
+          new Key(Type.REFUNDED, party),
+          step.record().arn(),
+          step.record().reference(),
+          step.chargeback() + "," + amount,
+          step.record().currency());
     }
   }
 
-  private FileWriter writer(Map<String, RecordSpool> spools, String member) throws IOException {
-    RecordSpool spool = spools.get(member);
-    if (spool == null) {
-      spool = RecordSpool.ofRecords(out, header);
-      spools.put(member, spool);
+  private void addRow(Key key, String... cells) throws IOException {
+    stream(key).write((String.join(",", cells) + '\n').getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private FileWriter writer(Key key) throws IOException {
+    if (!writers.containsKey(key)) {
+      writers.put(key, new FileWriter(stream(key), header));
     }
-    return spool.writer();
+    return writers.get(key);
+  }
+
+  private OutputStream stream(Key key) throws IOException {
+    if (!spools.containsKey(key)) {
+      spools.put(key, new RecordSpool(out));
+      spools.get(key).out().write(key.type().columns.getBytes(StandardCharsets.US_ASCII));
+    }
+    return spools.get(key).out();
   }
 
   @Override
@@ -126,10 +166,12 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
 
   /** Publishes all files under their names, the result last. */
   ClearedFile finish(Outboxes.Delivery delivery) throws IOException {
-    deliver(matches, name("matches.csv"), delivery);
-    deliver(refunded, name("refunded.csv"), delivery);
-    deliver(issuers, name("tcf"), delivery);
-    deliver(parties, name("disputes"), delivery);
+    for (FileWriter writer : writers.values()) {
+      writer.close();
+    }
+    for (Key key : spools.keySet()) {
+      delivery.deliver(key.member(), name(key.type().ending), spools.get(key)::copyTo);
+    }
     result.finish();
     resultStream.close();
     resultFile.finish();
@@ -137,20 +179,9 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
     return new ClearedFile(header.member(), header.sequence(), accepted, rejects, "", repeated);
   }
 
-  private static void deliver(
-      Map<String, RecordSpool> spools, String name, Outboxes.Delivery delivery) throws IOException {
-    for (Map.Entry<String, RecordSpool> spool : spools.entrySet()) {
-      spool.getValue().finish();
-      delivery.deliver(spool.getKey(), name, spool.getValue()::copyTo);
-    }
-  }
-
   @Override
   public void close() {
-    parties.values().forEach(ClearedFiles::discard);
-    refunded.values().forEach(ClearedFiles::discard);
-    matches.values().forEach(ClearedFiles::discard);
-    issuers.values().forEach(ClearedFiles::discard);
+    spools.values().forEach(ClearedFiles::discard);
     if (!finished) {
       discard(resultStream);
       discard(resultFile::drop);

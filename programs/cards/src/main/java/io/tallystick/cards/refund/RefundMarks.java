@@ -1,13 +1,11 @@
 package io.tallystick.cards.refund;
 
-import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 
 /**
@@ -39,14 +37,7 @@ public final class RefundMarks {
 
   /** Stores a rejection, since the same record could be in order later. */
   public Posting of(Rejection rejection) {
-    return mark(lineId(rejection.line()))
-        .with(String.join("|", rejection.field(), rejection.code(), rejection.text()));
-  }
-
-  /** Parses a stored rejection. */
-  public static Rejection rejection(Presentment record, Settled stored) {
-    String[] fields = stored.note().split("\\|", 3);
-    return new Rejection(record.line(), record.arn(), fields[0], fields[1], fields[2]);
+    return mark(lineId(rejection.line())).with(rejection.note());
   }
 
   /** A transfer of 0 with the code of these marks. */

@@ -5,16 +5,14 @@ import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.dispute.Sales;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.Original;
 import io.tallystick.cards.presentment.Originals;
 import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
-import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,50 +63,59 @@ public final class RefundReads {
     Map<String, RefundRoom> rooms = new HashMap<>();
     Map<Integer, Long> toKeptCards = new HashMap<>();
     // In this order, a sale that clears in between makes no room.
-    unfunded(records)
-        .forEach(
-            (currency, unfunded) -> {
-              List<RecordTransfers> credits =
-                  onKeptCards.stream()
-                      .filter(one -> one.presentment().currency().equals(currency))
-                      .filter(
-                          one -> one.presentment().kind().isDebit() == one.presentment().reversal())
-                      .toList();
-              if (credits.isEmpty()) {
-                rooms.put(currency, new RefundRoom(unfunded, 0));
-              } else {
-                UnbackedSales.Unsettled unsettled = unbacked.read(file.member(), currency);
-                rooms.put(currency, new RefundRoom(unfunded, unsettled.unbacked()));
-                toKeptCards.putAll(reversedParts(credits, unsettled));
-              }
-            });
+    for (Map.Entry<String, Long> unfunded : unfunded(records).entrySet()) {
+      String currency = unfunded.getKey();
+      List<RecordTransfers> credits =
+          onKeptCards.stream().filter(one -> credits(one.presentment(), currency)).toList();
+      long unbackedCredits = 0;
+      if (!credits.isEmpty() && !fitAnyway(refunds, currency, unfunded.getValue())) {
+        UnbackedSales.Unsettled unsettled = unbacked.read(file.member(), currency);
+        unbackedCredits = unsettled.unbacked();
+        credits.forEach(one -> toKeptCards.put(one.line(), 0L));
+        toKeptCards.putAll(reversedParts(credits, unsettled));
+      }
+      rooms.put(currency, new RefundRoom(unfunded.getValue(), unbackedCredits));
+    }
     return new RefundBook(rules, named, totals.read(sales), rooms, toKeptCards);
   }
 
-  /** By line, the unbacked part of the unsettled sale that a record reverses; otherwise 0. */
+  private static boolean credits(Presentment record, String currency) {
+    return record.currency().equals(currency) && record.kind().isDebit() == record.reversal();
+  }
+
+  /**
+   * Whether the {@code stop_at} has room for all records even if no unsettled credit is backed. The
+   * exact figure takes a read of every unsettled record of the acquirer, and this one of two
+   * balances.
+   */
+  private boolean fitAnyway(List<RecordTransfers> refunds, String currency, long unfunded) {
+    long debits =
+        refunds.stream()
+            .filter(one -> one.presentment().currency().equals(currency))
+            .mapToLong(one -> one.principal().amount() + one.interchange().amount())
+            .sum();
+    long room = rules.stopAt(currency).orElseThrow() - unfunded - debits;
+    return unbacked.atMost(file.member(), currency) <= room;
+  }
+
+  /** By line, the unbacked part of the unsettled sale that a record reverses. */
   private Map<Integer, Long> reversedParts(
       List<RecordTransfers> credits, UnbackedSales.Unsettled unsettled) {
-    Map<Integer, Long> parts = new HashMap<>();
-    credits.forEach(one -> parts.put(one.presentment().line(), 0L));
+    Ids ids = new Ids();
     List<RecordTransfers> reversals =
         credits.stream().filter(one -> one.presentment().reversal()).toList();
-    Ids ids = new Ids();
-    Iterator<Lookup> charges =
-        ledger
-            .findAll(
-                reversals.stream()
-                    .map(one -> RecordRows.originalId(one.presentment(), ids))
-                    .toList())
-            .iterator();
-    for (RecordTransfers one : reversals) {
-      Optional<Settled> charge = charges.next().transfer();
-      if (charge.filter(row -> unsettled.includes().test(row.timestampNs())).isPresent()) {
-        long amount = one.presentment().amount();
-        parts.put(
-            one.presentment().line(),
-            RefundRoom.unbackedPart(amount - one.feeOfSender(), amount, charge));
-      }
-    }
+    Map<Integer, Long> parts = new HashMap<>();
+    Lookups.settled(ledger, reversals, one -> RecordRows.originalId(one.presentment(), ids))
+        .forEach(
+            (one, charge) -> {
+              long amount = one.presentment().amount();
+              if (unsettled.includes().test(charge.timestampNs())) {
+                parts.put(
+                    one.line(),
+                    RefundRoom.unbackedPart(
+                        amount - one.feeOfSender(), amount, Optional.of(charge)));
+              }
+            });
     return parts;
   }
 

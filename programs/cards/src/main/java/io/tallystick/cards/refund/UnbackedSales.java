@@ -64,7 +64,22 @@ public final class UnbackedSales {
     this.windows = UnsettledWindows.of(ledger);
   }
 
+  /**
+   * At least {@link Unsettled#unbacked}: all credits of the position since the oldest unsettled
+   * window began.
+   */
+  long atMost(String member, String currency) {
+    String position = Accounts.position(member, currency);
+    long beganNs = new WindowReads(ledger).beganNs(windows.catchUp().oldest(currency));
+    return credits(position, Ledger.NOW) - credits(position, beganNs);
+  }
+
+  private long credits(String position, long atNs) {
+    return ledger.balances(List.of(position), atNs).get(position).creditsPosted();
+  }
+
   public Unsettled read(String member, String currency) {
+
     UnsettledWindows unsettled = windows.catchUp();
     IntPredicate isUnsettled = window -> unsettled.includes(window, currency);
     Sums all =

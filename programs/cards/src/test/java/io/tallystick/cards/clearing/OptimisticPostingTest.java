@@ -38,7 +38,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -91,8 +90,10 @@ class OptimisticPostingTest {
     }
 
     @Override
-    public void forEach(Query query, Consumer<Settled> each) {
-      super.forEach(query, each.andThen(row -> searchedRows += row.code() == Code.HOLD ? 1 : 0));
+    public List<Settled> latest(Query query, int rowsMax) {
+      List<Settled> rows = super.latest(query, rowsMax);
+      searchedRows += query.code() == Code.HOLD ? rows.size() : 0;
+      return rows;
     }
   }
 
@@ -119,6 +120,7 @@ class OptimisticPostingTest {
           a 0100 100 -> 00; b 0100 5 raises=a -> 00 | present 1 105 id=a     | matched   | 1
           a 0100 100 32=378282 -> 00                | present 1 100 id=a     | unmatched | 1
           a 0100 100 -> 00; pass P8D                | present 1 100 id=a     | late      | 1
+          a 0100 100 -> 00; pass P5D                | present 1 100 id=a     | matched   | 1
           """)
   void aHistoryIsReadOnlyForASaleWhoseHoldIsNotAsItWasApproved(
       String before, String sale, String mark, int histories) throws IOException {

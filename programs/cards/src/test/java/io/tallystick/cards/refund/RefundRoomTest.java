@@ -10,8 +10,14 @@ import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.TableName;
+import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +104,26 @@ class RefundRoomTest {
 
     assertThat(Refunds.codes(Clearer.clear(issuing.ledger, issuing.file(records))))
         .containsExactly("ok", "ok", "ok", "ok", "acquirer_over_limit", "ok");
+  }
+
+  @ParameterizedTest(name = "after a pay-in of {0}")
+  @CsvSource({"300, false", "299, true"})
+  void unsettledSalesAreReadOnlyIfARefundMayDependOnThem(long paidIn, boolean areRead)
+      throws IOException {
+    play("a 0100 700 -> 00; present 1 700 id=a -> matched; pay A " + paidIn);
+    List<String> read = new ArrayList<>();
+    Ledger watched =
+        new ForwardingLedger(issuing.ledger) {
+          @Override
+          public void transfersOf(String account, long fromNs, long toNs, Consumer<Settled> each) {
+            read.add(account);
+            super.transfersOf(account, fromNs, toNs, each);
+          }
+        };
+
+    assertThat(Issuing.clear(watched, issuing.file(issuing.record("refund 2 300"))))
+        .containsExactly("unmatched");
+    assertThat(read.contains("pos:A:EUR")).isEqualTo(areRead);
   }
 
   @Test
