@@ -33,8 +33,8 @@ final class LargeQueue {
   private final Random random;
 
   /**
-   * @param bound upper bound of the value; the search ends when it is reached @param leftMs
-   *     remaining time
+   * @param bound upper bound of the value; the search ends when it is reached
+   * @param leftMs remaining time
    */
   LargeQueue(PaymentQueue queue, long bound, LongSupplier leftMs, long seed) {
     this.queue = queue;

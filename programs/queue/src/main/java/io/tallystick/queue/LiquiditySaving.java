@@ -6,6 +6,7 @@ import io.tallystick.queue.bound.Bound;
 import io.tallystick.queue.method.Bilateral;
 import io.tallystick.queue.method.Fifo;
 import io.tallystick.queue.method.Multilateral;
+import io.tallystick.queue.payments.Found;
 import io.tallystick.queue.payments.Order;
 import io.tallystick.queue.payments.PaymentQueue;
 import io.tallystick.queue.payments.Selection;
@@ -46,17 +47,17 @@ public final class LiquiditySaving {
   public Solution settle(PaymentQueue queue) {
     long started = nanoTime.getAsLong();
     long bound = Bound.of(queue);
-    Exact.Found found = choose(queue, bound, started);
+    Found found = choose(queue, bound, started);
     Selection selection = found.selection().check();
     boolean optimal = found.optimal() || selection.value() == bound;
     return new Solution(selection, bound, optimal, elapsedMs(started));
   }
 
-  private Exact.Found choose(PaymentQueue queue, long bound, long started) {
+  private Found choose(PaymentQueue queue, long bound, long started) {
     Order order = settings.order();
     return switch (settings.mode()) {
-      case FIFO -> new Exact.Found(Fifo.settle(queue, order), false);
-      case BILATERAL -> new Exact.Found(Bilateral.settle(queue, order), false);
+      case FIFO -> new Found(Fifo.settle(queue, order), false);
+      case BILATERAL -> new Found(Bilateral.settle(queue, order), false);
       case MULTILATERAL -> inOrder(queue);
       case EXACT -> order == Order.KEPT ? inOrder(queue) : exact(queue, bound, started);
       case LARGE -> order == Order.KEPT ? inOrder(queue) : large(queue, bound, started);
@@ -64,11 +65,11 @@ public final class LiquiditySaving {
   }
 
   /** With the order kept, the multilateral method is optimal. */
-  private Exact.Found inOrder(PaymentQueue queue) {
-    return new Exact.Found(Multilateral.settle(queue), settings.order() == Order.KEPT);
+  private Found inOrder(PaymentQueue queue) {
+    return new Found(Multilateral.settle(queue), settings.order() == Order.KEPT);
   }
 
-  private Exact.Found exact(PaymentQueue queue, long bound, long started) {
+  private Found exact(PaymentQueue queue, long bound, long started) {
     if (queue.size() > Exact.PAYMENTS_MAX) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
@@ -89,13 +90,13 @@ public final class LiquiditySaving {
     return new SmallQueue(cpSat, bound, () -> limitMs - elapsedMs(started)).solve(start);
   }
 
-  private Exact.Found large(PaymentQueue queue, long bound, long started) {
+  private Found large(PaymentQueue queue, long bound, long started) {
     if (queue.size() <= Exact.PAYMENTS_MAX && solver.isPresent()) {
       return exact(queue, bound, started);
     }
     long limitMs = settings.timeLimitMs(queue.size());
     LargeQueue large = large(queue, bound, () -> limitMs - elapsedMs(started));
-    return new Exact.Found(large.search(large.start(), solver), false);
+    return new Found(large.search(large.start(), solver), false);
   }
 
   private LargeQueue large(PaymentQueue queue, long bound, LongSupplier leftMs) {

@@ -121,7 +121,8 @@ class MethodsTest {
     Selection naive = new Selection(queue);
     for (int payment = 0; payment < queue.size(); payment++) {
       naive = naive.copy();
-      if (!naive.has(payment) && naive.isPayable(payment)) {
+      if (!naive.has(payment)
+          && naive.queue().amount(payment) <= naive.balance(naive.queue().payer(payment))) {
         naive.add(payment);
         if (order == Order.FREE || Queues.isInOrder(naive)) {
           payment = -1;

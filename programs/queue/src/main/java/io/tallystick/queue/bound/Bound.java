@@ -20,14 +20,22 @@ public final class Bound {
 
   /** The bound in minor units for given multipliers, one for each bank, 0 or more. */
   public static long evaluate(PaymentQueue queue, int[] multipliers) {
-    WideSum sum = new WideSum();
+    long sum = 0;
     for (int bank = 0; bank < queue.banks(); bank++) {
-      sum.addProduct(queue.balance(bank), multipliers[bank]);
+      sum = plus(sum, queue.balance(bank), multipliers[bank], queue.value());
     }
     for (int payment = 0; payment < queue.size(); payment++) {
-      sum.addProduct(queue.amount(payment), Math.max(0, price(queue, multipliers, payment)));
+      sum = plus(sum, queue.amount(payment), price(queue, multipliers, payment), queue.value());
     }
-    return sum.atMost(queue.value());
+    return sum;
+  }
+
+  /** Adds a multiple of an amount if it is positive. Stops at the limit, so it never overflows. */
+  private static long plus(long sum, long amount, long times, long limit) {
+    if (times <= 0) {
+      return sum;
+    }
+    return amount > (limit - sum) / times ? limit : sum + amount * times;
   }
 
   /**

@@ -39,10 +39,7 @@ public final class ShortageFlow {
   private ShortageFlow(PaymentQueue queue, long[] balances, IntPredicate isOpen) {
     banks = queue.banks();
     Map<Long, Long> between = new HashMap<>();
-    shortages = new long[banks];
-    for (int bank = 0; bank < banks; bank++) {
-      shortages[bank] = -balances[bank];
-    }
+    shortages = Arrays.stream(balances).map(balance -> -balance).toArray();
     for (int payment = 0; payment < queue.size(); payment++) {
       if (!isOpen.test(payment)) {
         continue;
@@ -80,9 +77,7 @@ public final class ShortageFlow {
 
   /** Computes the multipliers of the relaxation. */
   public static ShortageFlow solve(PaymentQueue queue) {
-    long[] balances = new long[queue.banks()];
-    Arrays.setAll(balances, queue::balance);
-    return solve(queue, balances, payment -> true);
+    return solve(queue, queue.balances(), payment -> true);
   }
 
   /**

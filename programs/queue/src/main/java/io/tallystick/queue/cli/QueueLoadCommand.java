@@ -41,7 +41,7 @@ final class QueueLoadCommand extends LedgerCommand {
     QueueRuns runs = new QueueRuns(ledger, solver.choice(), context.clock());
     List<RunFigures> figures = new ArrayList<>();
     runs.run(payments.stream().map(Payment::currency).distinct().sorted().toList(), figures::add);
-    printJson(new Answer(payments.size(), figures.stream().map(RunFigures::toJson).toList()));
+    printJson(new Answer(payments.size(), figures));
     print(payments.size() + " payments entered");
     figures.forEach(run -> RunView.lines(run).forEach(this::print));
     return DONE;

@@ -33,7 +33,7 @@ final class QueueRunCommand extends LedgerCommand {
     try {
       runs.run(currencies, figures::add);
     } finally {
-      printJson(figures.stream().map(RunFigures::toJson).toList());
+      printJson(figures);
       figures.forEach(run -> RunView.lines(run).forEach(this::print));
     }
     return DONE;

@@ -1,5 +1,7 @@
 package io.tallystick.queue.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.options.JsonText;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
@@ -83,6 +85,8 @@ final class QueueServeCommand extends LedgerCommand {
   }
 
   private static void log(RunFigures run, ServerLog log) {
-    log.log(String.join("; ", RunView.lines(run)), log.event("run").setAll(run.toJson()));
+    log.log(
+        String.join("; ", RunView.lines(run)),
+        log.event("run").setAll((ObjectNode) JsonText.tree(run)));
   }
 }

@@ -40,9 +40,16 @@ public record Liquidity(long[] lower, long[] upper) {
     return balances;
   }
 
+  public long lowerSum() {
+    return Arrays.stream(lower).sum();
+  }
+
+  public long upperSum() {
+    return Arrays.stream(upper).sum();
+  }
+
   /** The sum of the lower bounds as a fraction of the sum of the upper ones. */
   public double lowerPart() {
-    double most = Arrays.stream(upper).sum();
-    return most == 0 ? 0 : Arrays.stream(lower).sum() / most;
+    return upperSum() == 0 ? 0 : (double) lowerSum() / upperSum();
   }
 }

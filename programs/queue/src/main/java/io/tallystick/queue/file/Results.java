@@ -1,13 +1,14 @@
 package io.tallystick.queue.file;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.queue.Solution;
 import io.tallystick.queue.payments.PaymentQueue;
 import io.tallystick.queue.payments.Selection;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Collects and writes the results of all scenarios and their totals. */
 public final class Results {
@@ -62,42 +63,33 @@ public final class Results {
   }
 
   /** Writes {@code {"scenarios":[…],"totals":{…}}}; amounts are numbers of minor units. */
-  public ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    ArrayNode scenarios = json.putArray("scenarios");
-    results.forEach(result -> write(result, scenarios.addObject()));
-    Totals totals = totals();
-    json.putObject("totals")
-        .put("scenarios", totals.scenarios)
-        .put("submitted_count", totals.submittedCount)
-        .put("submitted_value", totals.submittedValue)
-        .put("count", totals.count)
-        .put("value", totals.value)
-        .put("bound", totals.bound)
-        .put("optimal", totals.optimal)
-        .put("run_ms", totals.runMs);
-    return json;
+  public Object toJson() {
+    record Answer(Listing<Result> scenarios, Totals totals) {}
+    return new Answer(
+        Listing.of(results)
+            .field("scenario", one -> one.scenario.name())
+            .field("settled", one -> settled(one.settlement.selection()))
+            .field("value", one -> one.settlement.selection().value())
+            .field("count", one -> one.settlement.selection().count())
+            .field("balances", one -> balances(one.settlement.selection()))
+            .field("bound", one -> one.settlement.bound())
+            .field("gap", one -> one.settlement.gap())
+            .field("optimal", one -> one.settlement.optimal())
+            .field("run_ms", one -> one.settlement.runMs()),
+        totals());
   }
 
-  private static void write(Result result, ObjectNode json) {
-    PaymentQueue queue = result.scenario.queue();
-    Selection selection = result.settlement.selection();
-    json.put("scenario", result.scenario.name());
-    ArrayNode settled = json.putArray("settled");
-    for (int payment = 0; payment < queue.size(); payment++) {
-      if (selection.has(payment)) {
-        settled.add(queue.id(payment));
-      }
+  private static List<String> settled(Selection selection) {
+    PaymentQueue queue = selection.queue();
+    return IntStream.range(0, queue.size()).filter(selection::has).mapToObj(queue::id).toList();
+  }
+
+  private static Map<String, Long> balances(Selection selection) {
+    Map<String, Long> balances = new LinkedHashMap<>();
+    for (int bank = 0; bank < selection.queue().banks(); bank++) {
+      balances.put(selection.queue().bank(bank), selection.balance(bank));
     }
-    json.put("value", selection.value()).put("count", selection.count());
-    ObjectNode balances = json.putObject("balances");
-    for (int bank = 0; bank < queue.banks(); bank++) {
-      balances.put(queue.bank(bank), selection.balance(bank));
-    }
-    json.put("bound", result.settlement.bound())
-        .put("gap", result.settlement.gap())
-        .put("optimal", result.settlement.optimal())
-        .put("run_ms", result.settlement.runMs());
+    return balances;
   }
 
   private static long capped(long one, long other) {

@@ -25,7 +25,8 @@ final class SubsetSums {
   private List<Sum> sums = List.of(Sum.NOTHING);
 
   /**
-   * @param sumsMax most sums to keep @param limit largest useful sum, in minor units
+   * @param sumsMax most sums to keep
+   * @param limit largest useful sum, in minor units
    */
   SubsetSums(int sumsMax, long limit) {
     this.sumsMax = sumsMax;

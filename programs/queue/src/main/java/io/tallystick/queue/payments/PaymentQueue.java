@@ -4,11 +4,13 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Banks with their balances, and payments in order of entry. Banks and payments are numbered from
@@ -93,10 +95,11 @@ public final class PaymentQueue {
       int row = ids.size();
       count(amount, "amount", Long.toString(amount), row);
       if (!known.add(id)) {
-        throw refused(ErrorKind.CONFLICT, ID_REPEATED, "id", id, row, "each payment has its own");
+        throw TallystickException.field(
+            ErrorKind.CONFLICT, ID_REPEATED, "id", id, row, "each payment has its own");
       }
       if (payer.equals(payee)) {
-        throw refused(
+        throw TallystickException.field(
             ErrorKind.UNPROCESSABLE,
             PAYEE_IS_PAYER,
             "payee",
@@ -132,10 +135,11 @@ public final class PaymentQueue {
 
     private void count(long amount, String field, String value, int row) {
       if (amount < 0) {
-        throw refused(ErrorKind.INVALID, AMOUNT_NEGATIVE, field, value, row, "zero or more");
+        throw TallystickException.field(
+            ErrorKind.INVALID, AMOUNT_NEGATIVE, field, value, row, "zero or more");
       }
       if (amount > TOTAL_MAX - total) {
-        throw refused(
+        throw TallystickException.field(
             ErrorKind.UNPROCESSABLE,
             SOLVER_RANGE,
             field,
@@ -144,11 +148,6 @@ public final class PaymentQueue {
             "all amounts and balances add up to 2^62 at most");
       }
       total += amount;
-    }
-
-    private static TallystickException refused(
-        ErrorKind kind, String code, String field, String value, int row, String rule) {
-      return TallystickException.field(kind, code, field, value, row, rule);
     }
   }
 
@@ -187,6 +186,20 @@ public final class PaymentQueue {
   /** A bank's balance before any payment, in minor units. */
   public long balance(int bank) {
     return balances[bank];
+  }
+
+  /** A copy of all banks' balances. */
+  public long[] balances() {
+    return balances.clone();
+  }
+
+  /** Payments by amount, largest first, then earliest. */
+  public IntStream descending(IntStream payments) {
+    return payments
+        .boxed()
+        .sorted(
+            Comparator.comparingLong((Integer one) -> -amounts[one]).thenComparingInt(one -> one))
+        .mapToInt(Integer::intValue);
   }
 
   /** A payment's id. */

@@ -18,10 +18,7 @@ public final class Selection {
   public Selection(PaymentQueue queue) {
     this.queue = queue;
     this.settled = new BitSet(queue.size());
-    this.balances = new long[queue.banks()];
-    for (int bank = 0; bank < balances.length; bank++) {
-      balances[bank] = queue.balance(bank);
-    }
+    this.balances = queue.balances();
   }
 
   private Selection(Selection from) {
@@ -72,9 +69,9 @@ public final class Selection {
     return balances[bank];
   }
 
-  /** Whether the payer's balance covers the payment. */
-  public boolean isPayable(int payment) {
-    return queue.amount(payment) <= balances[queue.payer(payment)];
+  /** A copy of all banks' balances after settlement. */
+  public long[] balances() {
+    return balances.clone();
   }
 
   /** Total value of the selection, in minor units. */
@@ -103,17 +100,9 @@ public final class Selection {
     return count != other.count ? count > other.count : places() < other.places();
   }
 
-  /** Whether the other selection is better. */
-  public boolean isWorseThan(Selection other) {
-    return other.isBetterThan(this);
-  }
-
   /** Recomputes all totals from the queue; fails if a bank is short or a total is wrong. */
   public Selection check() {
-    long[] expected = new long[balances.length];
-    for (int bank = 0; bank < expected.length; bank++) {
-      expected[bank] = queue.balance(bank);
-    }
+    long[] expected = queue.balances();
     long sum = 0;
     for (int at = settled.nextSetBit(0); at >= 0; at = settled.nextSetBit(at + 1)) {
       expected[queue.payer(at)] -= queue.amount(at);

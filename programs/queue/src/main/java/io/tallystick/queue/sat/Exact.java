@@ -4,6 +4,7 @@ import com.google.ortools.sat.BoolVar;
 import com.google.ortools.sat.CpModel;
 import com.google.ortools.sat.LinearExpr;
 import com.google.ortools.sat.LinearExprBuilder;
+import io.tallystick.queue.payments.Found;
 import io.tallystick.queue.payments.PaymentQueue;
 import io.tallystick.queue.payments.Selection;
 import io.tallystick.queue.sat.CpSat.Effort;
@@ -27,13 +28,6 @@ public final class Exact {
 
   /** More of them cost more time per step than they save. */
   private static final int CUTS_MAX = 300;
-
-  /**
-   * The selection found by the solver.
-   *
-   * @param optimal whether no other selection in scope settles more value
-   */
-  public record Found(Selection selection, boolean optimal) {}
 
   /** Restricts the selections to those with or without a payment. */
   public record Half(int payment, boolean settles) {}

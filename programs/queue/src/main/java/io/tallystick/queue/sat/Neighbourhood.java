@@ -126,8 +126,7 @@ public final class Neighbourhood {
     CpModel model = new CpModel();
     LinearExprBuilder[] paid = new LinearExprBuilder[queue.banks()];
     Arrays.setAll(paid, bank -> LinearExpr.newBuilder());
-    long[] balances = new long[queue.banks()];
-    Arrays.setAll(balances, selection::balance);
+    long[] balances = selection.balances();
     LinearExprBuilder value = LinearExpr.newBuilder();
     for (int payment : great) {
       BoolVar settle = model.newBoolVar("");

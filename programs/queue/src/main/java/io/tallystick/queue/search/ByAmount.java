@@ -2,7 +2,6 @@ package io.tallystick.queue.search;
 
 import io.tallystick.queue.payments.PaymentQueue;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -40,11 +39,7 @@ public final class ByAmount {
 
   /** All payments, largest first, then earliest. */
   public static int[] descending(PaymentQueue queue) {
-    return IntStream.range(0, queue.size())
-        .boxed()
-        .sorted(Comparator.comparingLong((Integer payment) -> -queue.amount(payment)))
-        .mapToInt(Integer::intValue)
-        .toArray();
+    return queue.descending(IntStream.range(0, queue.size())).toArray();
   }
 
   int payment(int at) {

@@ -3,9 +3,9 @@ package io.tallystick.queue.search;
 import io.tallystick.queue.payments.PaymentQueue;
 import io.tallystick.queue.payments.Selection;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Improves a selection, first by exchanges for every waiting payment. It then repeatedly forces in
@@ -94,16 +94,12 @@ public final class LocalSearch {
 
   /** Tries the largest waiting payments of some banks; returns whether any settled. */
   private boolean exchange(boolean[] banks, int triedMax) {
-    int[] payments = new int[draft.waiting()];
-    int found = 0;
-    for (int place = 0; place < payments.length; place++) {
-      int payment = draft.waiting(place);
-      if (banks[queue.payer(payment)] || banks[queue.payee(payment)]) {
-        payments[found++] = payment;
-      }
-    }
+    IntStream touching =
+        IntStream.range(0, draft.waiting())
+            .map(draft::waiting)
+            .filter(payment -> banks[queue.payer(payment)] || banks[queue.payee(payment)]);
     boolean settles = false;
-    for (int payment : greatest(Arrays.copyOf(payments, found), triedMax)) {
+    for (int payment : queue.descending(touching).limit(triedMax).toArray()) {
       if (!selection.has(payment)) {
         settles |= exchange.settle(payment);
       }
@@ -112,16 +108,5 @@ public final class LocalSearch {
       }
     }
     return settles;
-  }
-
-  private int[] greatest(int[] payments, int count) {
-    return Arrays.stream(payments)
-        .boxed()
-        .sorted(
-            Comparator.comparingLong((Integer payment) -> -queue.amount(payment))
-                .thenComparing(Comparator.naturalOrder()))
-        .limit(count)
-        .mapToInt(Integer::intValue)
-        .toArray();
   }
 }

@@ -55,15 +55,14 @@ record DayFigures(
             .filter(entry -> entry.state() == State.SETTLED)
             .sorted(Comparator.comparingLong(Entry::endedNs))
             .toList();
-    Map<String, Long> paid = new HashMap<>();
+    Map<String, Long> nets = new HashMap<>();
     Map<String, Long> highest = new HashMap<>();
     for (int at = 0; at < settled.size(); at++) {
       Entry entry = settled.get(at);
-      paid.merge(entry.payment().name().payer(), entry.payment().amount(), Long::sum);
-      paid.merge(entry.payment().payee(), -entry.payment().amount(), Long::sum);
+      entry.bookIn(nets);
       // Within a set no liquidity is required: it settles atomically.
       if (at + 1 == settled.size() || settled.get(at + 1).set() != entry.set()) {
-        paid.forEach((bank, net) -> highest.merge(bank, Math.max(0, net), Math::max));
+        nets.forEach((bank, net) -> highest.merge(bank, Math.max(0, -net), Math::max));
       }
     }
     return highest.values().stream().mapToLong(Long::longValue).sum();

@@ -44,7 +44,11 @@ public final class QueueFunding {
    * @param name the bank and a reference, which makes a repeated payment harmless
    * @param amount minor units, above 0
    */
-  public record Money(PaymentName name, String currency, long amount) {}
+  public record Money(PaymentName name, String currency, long amount) {
+    String bank() {
+      return name.payer();
+    }
+  }
 
   public QueueFunding(Ledger ledger) {
     this.ledger = ledger;
@@ -58,7 +62,7 @@ public final class QueueFunding {
 
   /** Records a funding payment, subject to approval. */
   public PaymentOutcome payIn(Money money, String who) {
-    ledger.open(QueueAccounts.of(List.of(money.name().payer()), money.currency()));
+    ledger.open(QueueAccounts.of(List.of(money.bank()), money.currency()));
     Movement movement = movement(money).back();
     Posting posting =
         Posting.of(ids.money("in", money.name(), money.currency(), 0), QueueCode.PAY_IN, movement)
@@ -76,13 +80,13 @@ public final class QueueFunding {
   }
 
   private long debt(Money money) {
-    String account = QueueAccounts.debt(money.name().payer(), money.currency());
+    String account = QueueAccounts.debt(money.bank(), money.currency());
     return -ledger.balances(List.of(account), Ledger.NOW).get(account).net();
   }
 
   /** The ledger moves at most the debt. */
   private Posting repayment(Money money) {
-    String bank = money.name().payer();
+    String bank = money.bank();
     String currency = money.currency();
     return Posting.of(
             ids.money("repaid", money.name(), currency, 0),
@@ -97,7 +101,7 @@ public final class QueueFunding {
 
   /** Pays out an available balance to the bank's external account. */
   public PaymentOutcome payOut(Money money, String who) {
-    ledger.open(QueueAccounts.of(List.of(money.name().payer()), money.currency()));
+    ledger.open(QueueAccounts.of(List.of(money.bank()), money.currency()));
     Booking booking = payOutBooking(money, who);
     ledger.requirePayOutsAllowed();
     if (forgotten.update().isPresent() && !treasury.isBooked(booking)) {
@@ -112,7 +116,7 @@ public final class QueueFunding {
         booking,
         List.of(),
         () -> {
-          new QueueGate(ledger).requirePayable(money.name().payer());
+          new QueueGate(ledger).requirePayable(money.bank());
           requireFunds(money);
         });
   }
@@ -206,7 +210,7 @@ public final class QueueFunding {
 
   /** The ledger's own limit would count foreign money, and ignore a debt. */
   private void requireFunds(Money money) {
-    String bank = money.name().payer();
+    String bank = money.bank();
     if (new QueueReads(ledger).balances(Set.of(bank), money.currency()).get(bank)
         < money.amount()) {
       throw fundsMissing(money);
@@ -215,20 +219,20 @@ public final class QueueFunding {
 
   private static Movement movement(Money money) {
     return new Movement(
-        QueueAccounts.paying(money.name().payer(), money.currency()),
-        QueueAccounts.outside(money.name().payer(), money.currency()),
+        QueueAccounts.paying(money.bank(), money.currency()),
+        QueueAccounts.outside(money.bank(), money.currency()),
         money.amount(),
         money.currency());
   }
 
   private TallystickException fundsMissing(Money money) {
-    String account = QueueAccounts.paying(money.name().payer(), money.currency());
+    String account = QueueAccounts.paying(money.bank(), money.currency());
     boolean isOnHold =
         ledger.balances(List.of(account), Ledger.NOW).get(account).debitsPending() > 0;
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         Treasury.FUNDS_MISSING,
-        money.name().payer()
+        money.bank()
             + " has insufficient funds"
             + (isOnHold ? ": part of its balance is on hold" : "")
             + (debt(money) > 0 ? "; it has spent unauthorised credits, which it still owes" : ""));

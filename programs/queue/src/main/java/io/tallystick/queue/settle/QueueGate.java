@@ -117,7 +117,7 @@ public final class QueueGate {
   /** The payments whose payers are not {@link #stopped}. Payments to such banks settle. */
   List<Entry> passing(List<Entry> due) {
     Set<String> stopped = due.isEmpty() ? Set.of() : stopped().keySet();
-    return due.stream().filter(one -> !stopped.contains(one.payment().name().payer())).toList();
+    return due.stream().filter(one -> !stopped.contains(one.payer())).toList();
   }
 
   /** The banks with a debt in the queue, for the gate of the desk. */

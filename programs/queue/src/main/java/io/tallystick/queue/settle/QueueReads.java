@@ -21,16 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Reads the queue from the ledger. */
-final class QueueReads {
+record QueueReads(Ledger ledger) {
   /** Code of an unknown payment. */
   static final String NOT_FOUND = "payment_not_found";
-
-  private final Ledger ledger;
-  private final QueueIds ids = new QueueIds();
-
-  QueueReads(Ledger ledger) {
-    this.ledger = ledger;
-  }
 
   /** All waiting payments, and some that have ended. */
   Book book() {
@@ -43,19 +36,19 @@ final class QueueReads {
   Book book(long fromNs, long toNs) {
     List<Settled> entered = ledger.find(Query.of(QueueCode.ENTERED).between(fromNs, toNs));
     if (entered.isEmpty()) {
-      return Book.of(List.of(), List.of(), List.of(), ids::entered);
+      return Book.of(List.of(), List.of(), List.of(), new QueueIds()::entered);
     }
     long firstNs = entered.get(0).timestampNs();
     return Book.of(
         entered,
         ledger.find(Query.of(QueueCode.STEP).between(firstNs, Long.MAX_VALUE)),
         ledger.find(Query.of(QueueCode.PAID).between(firstNs, Long.MAX_VALUE)),
-        ids::entered);
+        new QueueIds()::entered);
   }
 
   /** One payment; fails with {@code payment_not_found}. */
   Entry payment(PaymentName name) {
-    Id id = ids.entered(name);
+    Id id = new QueueIds().entered(name);
     Settled entered =
         ledger
             .find(id)
@@ -67,7 +60,7 @@ final class QueueReads {
             List.of(entered),
             ledger.find(Query.of(QueueCode.STEP).with(id)),
             ledger.find(Query.of(QueueCode.PAID).with(id)),
-            ids::entered)
+            new QueueIds()::entered)
         .all()
         .get(0);
   }
@@ -76,7 +69,7 @@ final class QueueReads {
   Map<String, Long> balances(Collection<Entry> entries, String currency) {
     Set<String> banks = new TreeSet<>();
     for (Entry entry : entries) {
-      banks.add(entry.payment().name().payer());
+      banks.add(entry.payer());
       banks.add(entry.payment().payee());
     }
     return balances(banks, currency);

@@ -1,13 +1,14 @@
 package io.tallystick.queue.settle;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.charts.Axis;
 import io.tallystick.charts.Html;
 import io.tallystick.charts.LineChart;
 import io.tallystick.charts.LineChart.Line;
 import io.tallystick.charts.LineChart.Point;
 import io.tallystick.charts.Page;
+import io.tallystick.options.JsonText;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.delay.DelayCurves;
 import io.tallystick.queue.settle.RunFigures.Sum;
@@ -15,7 +16,6 @@ import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.State;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
@@ -74,24 +74,22 @@ public final class QueueReport {
   }
 
   /** Amounts are minor units as text. */
-  public ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("currency", currency);
-    json.put("from", from.toString()).put("to", to.toString());
-    submitted().write(json.putObject("submitted"));
-    settled().write(json.putObject("settled"));
-    waiting().write(json.putObject("waiting"));
-    json.put("liquidity_used", Long.toString(day.liquidityUsed()))
-        .put("liquidity_lower", Long.toString(Arrays.stream(day.liquidity().lower()).sum()))
-        .put("liquidity_upper", Long.toString(upper()))
-        .put("delay", day.delay())
-        .put("step_percent", DelayCurves.STEP_PERCENT);
-    ObjectNode delays = json.putObject("delay_by_liquidity");
-    curves.delays().forEach((name, curve) -> curve.forEach(delays.withArray(name)::add));
-    return json;
-  }
-
-  private long upper() {
-    return Arrays.stream(day.liquidity().upper()).sum();
+  public JsonNode toJson() {
+    return JsonText.tree(
+        Listing.of(List.of(day))
+            .field("currency", any -> currency)
+            .field("from", any -> from.toString())
+            .field("to", any -> to.toString())
+            .field("submitted", any -> submitted())
+            .field("settled", any -> settled())
+            .field("waiting", any -> waiting())
+            .amountField("liquidity_used", DayFigures::liquidityUsed)
+            .amountField("liquidity_lower", one -> one.liquidity().lowerSum())
+            .amountField("liquidity_upper", one -> one.liquidity().upperSum())
+            .field("delay", DayFigures::delay)
+            .field("step_percent", any -> DelayCurves.STEP_PERCENT)
+            .field("delay_by_liquidity", any -> curves.delays())
+            .single());
   }
 
   /**
@@ -106,27 +104,19 @@ public final class QueueReport {
     figure(content, "settled", text(settled(), money));
     figure(content, "waiting", text(waiting(), money));
     figure(content, "liquidity used", money.apply(day.liquidityUsed()));
-    figure(content, "enough by the end of the day", money.apply(lower()));
-    figure(content, "enough at any time", money.apply(upper()));
+    figure(content, "enough by the end of the day", money.apply(day.liquidity().lowerSum()));
+    figure(content, "enough at any time", money.apply(day.liquidity().upperSum()));
     figure(content, "delay", percent(day.delay()));
     content.append("</dl>\n");
     content.append(Page.section("Delay against liquidity", explained(), chart()));
     return Page.page("Payments in " + currency, content.toString(), toJson().toPrettyString());
   }
 
-  private long lower() {
-    return Arrays.stream(day.liquidity().lower()).sum();
-  }
-
   private String explained() {
-    String used = upper() == 0 ? "0 %" : percent((double) day.liquidityUsed() / upper());
-    return "The same payments played with more or less money. 100 % of liquidity settles each"
-        + " payment when it is entered. A delay of 100 % lets each wait until the end. The queue"
-        + " itself used "
-        + used
-        + " with a delay of "
-        + percent(day.delay())
-        + '.';
+    long upper = day.liquidity().upperSum();
+    String used = upper == 0 ? "0 %" : percent((double) day.liquidityUsed() / upper);
+    return "The same payments played with more or less money. 100 %% of liquidity settles each payment when it is entered. A delay of 100 %% lets each wait until the end. The queue itself used %s with a delay of %s."
+        .formatted(used, percent(day.delay()));
   }
 
   private LineChart chart() {

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
+import io.tallystick.options.JsonText;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
@@ -29,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Settles payments of the whole queue together, including those that no bank could pay alone. */
 public final class QueueRuns {
@@ -103,7 +104,7 @@ public final class QueueRuns {
         && looks++ < LOOKS_MAX) {
       due = due(reads.book(), currency);
     }
-    List<Entry> waiting = without(due, settled);
+    List<Entry> waiting = Choice.without(due, settled);
     RunFigures figures = RunFigures.of(currency, settled, waiting, clock.instant());
     if (!settled.isEmpty() || first.endedFirst() > ENDED_MAX) {
       note(figures, first.firstOpenNs());
@@ -120,11 +121,6 @@ public final class QueueRuns {
 
   private static List<Entry> payable(List<Entry> due, Set<Id> closed) {
     return due.stream().filter(entry -> !closed.contains(entry.id())).toList();
-  }
-
-  private static List<Entry> without(List<Entry> entries, List<Entry> settled) {
-    Set<Entry> removed = new HashSet<>(settled);
-    return entries.stream().filter(entry -> !removed.contains(entry)).toList();
   }
 
   /**
@@ -154,7 +150,7 @@ public final class QueueRuns {
         return true;
       }
       settled.addAll(part);
-      rest = without(rest, part);
+      rest = Choice.without(rest, part);
       balances = reads.balances(due, currency);
     }
     return false;
@@ -162,28 +158,23 @@ public final class QueueRuns {
 
   /** Payments blocked by a closed account of the refused row. */
   private static List<Id> touched(Posting broken, List<Entry> part) {
-    return part.stream()
-        .filter(
-            entry ->
-                broken.code() == QueueCode.PAID
-                    ? entry.id().equals(broken.data().data128())
-                    : QueueAccounts.paying(
-                            entry.payment().name().payer(), entry.payment().currency())
-                        .equals(broken.movement().credit()))
-        .map(Entry::id)
-        .toList();
+    Predicate<Entry> isTouched =
+        broken.code() == QueueCode.PAID
+            ? entry -> entry.id().equals(broken.data().data128())
+            : entry -> isOf(broken.movement().credit(), entry.payer(), entry);
+    return part.stream().filter(isTouched).map(Entry::id).toList();
   }
 
   /** Payments from or to an account. Both credit it, since a payer starts with an advance. */
   private static List<Id> using(String account, List<Entry> due) {
     return due.stream()
-        .filter(
-            entry ->
-                Stream.of(entry.payment().name().payer(), entry.payment().payee())
-                    .map(bank -> QueueAccounts.paying(bank, entry.payment().currency()))
-                    .anyMatch(account::equals))
+        .filter(one -> isOf(account, one.payer(), one) || isOf(account, one.payment().payee(), one))
         .map(Entry::id)
         .toList();
+  }
+
+  private static boolean isOf(String account, String bank, Entry entry) {
+    return account.equals(QueueAccounts.paying(bank, entry.payment().currency()));
   }
 
   /** Records the figures and the entry time of the oldest waiting payment. */
@@ -194,26 +185,20 @@ public final class QueueRuns {
             .latest(Query.of(QueueCode.RUN).with(currency))
             .map(run -> run.data().data32())
             .orElse(0);
-    RowResult result = null;
-    for (int tries = 0; tries < NOTES_MAX && !isOver(result); tries++) {
+    RowResult result;
+    int tries = 0;
+    // If the number is taken or burnt, the next one is tried.
+    do {
       number++;
       Posting posting =
           Posting.of(ids.run(figures.currency(), number), QueueCode.RUN, QueueAccounts.none())
               .with(new UserData(currency, firstOpenNs, number))
-              .with(figures.toJson().toString());
+              .with(JsonText.line(figures));
       result = ledger.submit(List.of(posting)).join().get(0);
-    }
+    } while ((result.isTakenOtherwise() || result.is(TransferResult.ID_ALREADY_FAILED))
+        && ++tries < NOTES_MAX);
     if (!result.isSettled()) {
       throw Refusals.of(result);
     }
-  }
-
-  /**
-   * Whether a record was stored or finally refused. If its number is taken, the next one is tried.
-   */
-  private static boolean isOver(RowResult result) {
-    return result != null
-        && !result.isTakenOtherwise()
-        && !result.is(TransferResult.ID_ALREADY_FAILED);
   }
 }

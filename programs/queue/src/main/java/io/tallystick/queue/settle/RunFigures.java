@@ -1,14 +1,14 @@
 package io.tallystick.queue.settle;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static com.fasterxml.jackson.annotation.JsonFormat.Shape.STRING;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.tallystick.queue.delay.Liquidity;
 import io.tallystick.queue.settle.choice.Queues;
 import io.tallystick.queue.settle.payment.Book;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Priority;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Figures of a run in one currency. Amounts are in minor units.
+ * Figures of a run in one currency. Amounts are minor units, and text in its JSON, which is the
+ * note of the run.
  *
  * @param submitted payments that were due
  * @param settled those that settled
@@ -33,20 +34,16 @@ public record RunFigures(
     Sum submitted,
     Sum settled,
     Map<Priority, Sum> waiting,
-    long liquidityUsed,
-    long liquidityLower,
-    long liquidityUpper,
+    @JsonFormat(shape = STRING) long liquidityUsed,
+    @JsonFormat(shape = STRING) long liquidityLower,
+    @JsonFormat(shape = STRING) long liquidityUpper,
     long delayMs) {
   private static final double NANOS_PER_MS = 1e6;
 
   /** A number of payments and their value. */
-  public record Sum(long count, long value) {
+  public record Sum(long count, @JsonFormat(shape = STRING) long value) {
     static Sum of(Collection<Entry> entries) {
       return new Sum(entries.size(), Book.value(entries));
-    }
-
-    void write(ObjectNode json) {
-      json.put("count", count).put("value", Long.toString(value));
     }
   }
 
@@ -69,18 +66,15 @@ public record RunFigures(
         Sum.of(settled),
         left,
         used(settled),
-        Arrays.stream(liquidity.lower()).sum(),
-        Arrays.stream(liquidity.upper()).sum(),
+        liquidity.lowerSum(),
+        liquidity.upperSum(),
         delayMs(settled, now));
   }
 
   private static long used(Collection<Entry> settled) {
-    Map<String, Long> paid = new HashMap<>();
-    for (Entry entry : settled) {
-      paid.merge(entry.payment().name().payer(), entry.payment().amount(), Long::sum);
-      paid.merge(entry.payment().payee(), -entry.payment().amount(), Long::sum);
-    }
-    return paid.values().stream().mapToLong(net -> Math.max(0, net)).sum();
+    Map<String, Long> nets = new HashMap<>();
+    settled.forEach(entry -> entry.bookIn(nets));
+    return nets.values().stream().mapToLong(net -> Math.max(0, -net)).sum();
   }
 
   private static long delayMs(Collection<Entry> settled, Instant now) {
@@ -92,18 +86,5 @@ public record RunFigures(
       waited += ms * entry.payment().amount();
     }
     return settled.isEmpty() ? 0 : Math.round(waited / Book.value(settled));
-  }
-
-  /** Amounts are minor units as text. */
-  public ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("currency", currency);
-    submitted.write(json.putObject("submitted"));
-    settled.write(json.putObject("settled"));
-    ObjectNode left = json.putObject("waiting");
-    waiting.forEach((priority, sum) -> sum.write(left.putObject(priority.text())));
-    return json.put("liquidity_used", Long.toString(liquidityUsed))
-        .put("liquidity_lower", Long.toString(liquidityLower))
-        .put("liquidity_upper", Long.toString(liquidityUpper))
-        .put("delay_ms", delayMs);
   }
 }

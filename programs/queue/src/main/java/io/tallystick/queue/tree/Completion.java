@@ -6,6 +6,7 @@ import io.tallystick.queue.payments.Selection;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /**
  * Decides the open payments of banks with many of them, so that exactly as much settles as in the
@@ -31,7 +32,7 @@ final class Completion {
     this.decisions = decisions;
     this.flow = flow;
     this.random = random;
-    this.balances = new long[queue.banks()];
+    this.balances = decisions.selection().balances();
   }
 
   /** Completes decisions; empty if that failed. */
@@ -40,8 +41,7 @@ final class Completion {
   }
 
   private Optional<Selection> complete() {
-    Selection decided = decisions.selection();
-    Arrays.setAll(balances, decided::balance);
+
     for (int payer = 0; payer < balances.length; payer++) {
       move(payer, flow.settledFrom(payer), 1);
     }
@@ -62,15 +62,10 @@ final class Completion {
   }
 
   private int[] open(int payer) {
-    int[] open = new int[queue.outgoing(payer)];
-    int count = 0;
-    for (int n = 0; n < open.length; n++) {
-      int payment = queue.outgoing(payer, n);
-      if (decisions.isOpen(payment)) {
-        open[count++] = payment;
-      }
-    }
-    return Arrays.copyOf(open, count);
+    return IntStream.range(0, queue.outgoing(payer))
+        .map(n -> queue.outgoing(payer, n))
+        .filter(decisions::isOpen)
+        .toArray();
   }
 
   /** Decides a bank's open payments; their total is that of the relaxation. */
@@ -116,7 +111,7 @@ final class Completion {
       int window = Math.min(WINDOW, payments.length);
       if (window < payments.length) {
         coverNeeds();
-        window = bringForwardWaiting(window);
+        bringForwardWaiting();
         fillBehind(window);
       }
       for (int i = 0; i < window; i++) {
@@ -160,24 +155,21 @@ final class Completion {
     }
 
     /** Payments that no payee requires come first: they can be changed freely. */
-    private int bringForwardWaiting(int window) {
+    private void bringForwardWaiting() {
       int waiting = 0;
       for (int i = 0; i < payments.length; i++) {
         if (!settles[i]) {
           swap(waiting++, i);
         }
       }
-      return window;
     }
 
     /** Settles payments behind the window until half the window's sum covers the rest. */
     private void fillBehind(int window) {
       long half = 0;
-      for (int i = 0; i < window; i++) {
-        half += queue.amount(payments[i]) / 2;
-      }
       long settledInside = 0;
       for (int i = 0; i < window; i++) {
+        half += queue.amount(payments[i]) / 2;
         settledInside += settles[i] ? queue.amount(payments[i]) : 0;
       }
       for (int i = window; i < payments.length; i++) {

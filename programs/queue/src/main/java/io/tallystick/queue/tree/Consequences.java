@@ -1,7 +1,6 @@
 package io.tallystick.queue.tree;
 
 import io.tallystick.queue.payments.PaymentQueue;
-import io.tallystick.queue.payments.Selection;
 
 /**
  * Decides open payments without an alternative: a bank has to receive payments that it depends on,
@@ -17,11 +16,7 @@ final class Consequences {
   private Consequences(Decisions decisions) {
     this.queue = decisions.queue();
     this.decisions = decisions;
-    this.most = new long[queue.banks()];
-    Selection decided = decisions.selection();
-    for (int bank = 0; bank < most.length; bank++) {
-      most[bank] = decided.balance(bank);
-    }
+    this.most = decisions.selection().balances();
     for (int payment = 0; payment < queue.size(); payment++) {
       if (decisions.isOpen(payment)) {
         most[queue.payee(payment)] += queue.amount(payment);

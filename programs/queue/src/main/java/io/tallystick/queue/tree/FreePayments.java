@@ -3,8 +3,6 @@ package io.tallystick.queue.tree;
 import io.tallystick.queue.payments.PaymentQueue;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.function.LongPredicate;
 
 /**
  * The free payments of one bank and the sums that they reach. If there are many, only the largest
@@ -28,12 +26,7 @@ final class FreePayments {
   }
 
   static FreePayments of(PaymentQueue queue, BitSet free) {
-    int[] descending =
-        free.stream()
-            .boxed()
-            .sorted(Comparator.comparingLong((Integer payment) -> -queue.amount(payment)))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    int[] descending = queue.descending(free.stream()).toArray();
     int single = descending.length <= WHOLE_MAX ? descending.length : GREATEST;
     long[] amounts = Arrays.stream(descending).mapToLong(queue::amount).toArray();
     long rest = Arrays.stream(amounts, single, amounts.length).sum();
@@ -72,16 +65,12 @@ final class FreePayments {
   /** The payments that reach a sum, which has to be one of theirs. */
   BitSet reaching(long sum) {
     BitSet reaching = new BitSet();
-    LongPredicate take =
+    sums.offer(
+        sum,
         subset -> {
-          for (int i = 0; i < payments.length; i++) {
-            if ((subset >> i & 1) == 1) {
-              reaching.set(payments[i]);
-            }
-          }
+          BitSet.valueOf(new long[] {subset}).stream().forEach(at -> reaching.set(payments[at]));
           return true;
-        };
-    sums.offer(sum, take);
+        });
     return reaching;
   }
 }

@@ -19,18 +19,11 @@ record Relaxed(
   static Relaxed of(Decisions decisions) {
     PaymentQueue queue = decisions.queue();
     Selection decided = decisions.selection();
-    long[] rooms = new long[queue.banks()];
-    for (int bank = 0; bank < rooms.length; bank++) {
-      rooms[bank] = decided.balance(bank);
-    }
+    long[] rooms = decided.balances();
     ShortageFlow flow = ShortageFlow.solve(queue, rooms, decisions::isOpen);
-    return of(decisions, flow, decided.value(), rooms);
-  }
 
-  private static Relaxed of(Decisions decisions, ShortageFlow flow, long decided, long[] rooms) {
-    PaymentQueue queue = decisions.queue();
     int[] multipliers = flow.multipliers();
-    long bound = decided;
+    long bound = decided.value();
     for (int bank = 0; bank < rooms.length; bank++) {
       bound += multipliers[bank] * rooms[bank];
     }

@@ -1,6 +1,7 @@
 package io.tallystick.queue.tree;
 
 import io.tallystick.queue.bound.ShortageFlow;
+import io.tallystick.queue.payments.Found;
 import io.tallystick.queue.payments.PaymentQueue;
 import io.tallystick.queue.payments.Selection;
 import io.tallystick.queue.search.LocalSearch;
@@ -29,13 +30,6 @@ public final class TreeSearch {
 
   /** Sets of free payments whose sums are cached: up to 50 kB each. */
   private static final int KNOWN_MAX = 2_000;
-
-  /**
-   * The best selection found.
-   *
-   * @param optimal whether no selection settles more value
-   */
-  public record Found(Selection selection, boolean optimal) {}
 
   /**
    * Decisions with their bound.

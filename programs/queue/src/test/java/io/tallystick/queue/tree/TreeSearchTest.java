@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.queue.Queues;
 import io.tallystick.queue.generate.QueueGenerator;
+import io.tallystick.queue.payments.Found;
 import io.tallystick.queue.payments.Order;
 import io.tallystick.queue.payments.PaymentQueue;
 import io.tallystick.queue.payments.Selection;
@@ -24,7 +25,7 @@ class TreeSearchTest {
       @ForAll @IntRange(max = 11) int payments,
       @ForAll @IntRange(min = 2, max = 6) int banks) {
     PaymentQueue queue = Queues.random(seed, payments, banks);
-    TreeSearch.Found found = TreeSearch.solve(new Selection(queue), () -> false);
+    Found found = TreeSearch.solve(new Selection(queue), () -> false);
     assertThat(found.optimal()).isTrue();
     assertThat(found.selection().check().value()).isEqualTo(Queues.best(queue, Order.FREE).value());
   }
@@ -42,8 +43,8 @@ class TreeSearchTest {
         QueueGenerator.make(new QueueGenerator.Settings(payments, 8, liquidityPercent, 1.5, seed));
     Selection nothing = new Selection(queue);
     AtomicInteger steps = new AtomicInteger();
-    TreeSearch.Found found = TreeSearch.solve(nothing, () -> steps.incrementAndGet() > 300);
-    Exact.Found other =
+    Found found = TreeSearch.solve(nothing, () -> steps.incrementAndGet() > 300);
+    Found other =
         new Exact(CpSat.load().orElseThrow(), queue, queue.value())
             .value(nothing, Optional.empty(), () -> found.optimal() ? 2_000 : 200, new Stop());
     long value = found.selection().check().value();

@@ -50,7 +50,7 @@ public final class SettlementChain {
     TreeMap<String, Long> sums = new TreeMap<>();
     StringBuilder key = new StringBuilder();
     for (Entry entry : set) {
-      sums.merge(entry.payment().name().payer(), entry.payment().amount(), Math::addExact);
+      sums.merge(entry.payer(), entry.payment().amount(), Math::addExact);
       key.append(KeyedIds.hex(entry.id())).append('/').append(steps.applyAsInt(entry)).append(' ');
     }
     Checks.that(fits(set.size(), sums.size()), "a chain's rows fit into one body");
@@ -88,7 +88,7 @@ public final class SettlementChain {
     String currency = entry.payment().currency();
     Movement movement =
         new Movement(
-            QueueAccounts.paying(entry.payment().name().payer(), currency),
+            QueueAccounts.paying(entry.payer(), currency),
             QueueAccounts.paying(entry.payment().payee(), currency),
             entry.payment().amount(),
             currency);

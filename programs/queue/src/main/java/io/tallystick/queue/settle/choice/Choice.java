@@ -43,10 +43,10 @@ public final class Choice {
       // Normal payments alone are left to the second method, which settles more of them.
       List<Entry> inOrder = hasFirm(rest) ? find(rest, left, Multilateral::settle) : List.of();
       List<Entry> first = hasFirm(inOrder) ? inOrder : List.of();
-      move(first, left);
+      first.forEach(entry -> entry.bookIn(left));
       rest = without(rest, first);
       List<Entry> free = find(unblocked(rest), left, solver);
-      move(free, left);
+      free.forEach(entry -> entry.bookIn(left));
       rest = without(rest, free);
       chosen.addAll(first);
       chosen.addAll(free);
@@ -70,14 +70,8 @@ public final class Choice {
     return IntStream.range(0, due.size()).filter(selection::has).mapToObj(due::get).toList();
   }
 
-  private static void move(List<Entry> settled, Map<String, Long> balances) {
-    for (Entry entry : settled) {
-      balances.merge(entry.payment().name().payer(), -entry.payment().amount(), Long::sum);
-      balances.merge(entry.payment().payee(), entry.payment().amount(), Long::sum);
-    }
-  }
-
-  private static List<Entry> without(List<Entry> due, Collection<Entry> settled) {
+  /** The rest of a queue, in its order. */
+  public static List<Entry> without(List<Entry> due, Collection<Entry> settled) {
     Set<Entry> removed = new HashSet<>(settled);
     return due.stream().filter(entry -> !removed.contains(entry)).toList();
   }
@@ -87,7 +81,7 @@ public final class Choice {
     Set<String> blocked = new HashSet<>();
     List<Entry> free = new ArrayList<>();
     for (Entry entry : due) {
-      String payer = entry.payment().name().payer();
+      String payer = entry.payer();
       if (!blocked.contains(payer)) {
         free.add(entry);
         if (!entry.priority().mayBePassed()) {
@@ -107,7 +101,7 @@ public final class Choice {
     Set<String> blocked = new HashSet<>();
     List<Entry> own = new ArrayList<>();
     for (Entry entry : due) {
-      String payer = entry.payment().name().payer();
+      String payer = entry.payer();
       if (!pair.contains(payer) || blocked.contains(payer)) {
         continue;
       }

@@ -49,7 +49,7 @@ public final class Parts {
     Set<String> payers = new HashSet<>();
     int count = 0;
     for (Entry entry : chosen) {
-      payers.add(entry.payment().name().payer());
+      payers.add(entry.payer());
       if (!room.fits(count + 1, payers.size())) {
         return count;
       }

@@ -19,7 +19,7 @@ public final class Queues {
   public static PaymentQueue of(List<Entry> entries, Map<String, Long> balances) {
     Map<String, Long> owed = new HashMap<>();
     for (Entry entry : entries) {
-      owed.merge(entry.payment().name().payer(), entry.payment().amount(), Long::sum);
+      owed.merge(entry.payer(), entry.payment().amount(), Long::sum);
     }
     PaymentQueue.Builder queue = new PaymentQueue.Builder();
     // A balance above the bank's payments is useless and would count towards the solver's range.

@@ -2,6 +2,7 @@ package io.tallystick.queue.settle.payment;
 
 import io.tallystick.protocol.Id;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * A payment in the queue with its state, as derived from its transfers.
@@ -48,6 +49,16 @@ public record Entry(
 
   private Entry with(Priority newPriority, State newState, int number, long newEndedNs) {
     return new Entry(payment, id, enteredNs, newPriority, newState, number, newEndedNs, 0);
+  }
+
+  public String payer() {
+    return payment.name().payer();
+  }
+
+  /** Adds the payment to its payee's balance and takes it from its payer's, in minor units. */
+  public void bookIn(Map<String, Long> balances) {
+    balances.merge(payer(), -payment.amount(), Long::sum);
+    balances.merge(payment.payee(), payment.amount(), Long::sum);
   }
 
   /** Whether it may settle at a time. */

@@ -44,12 +44,7 @@ public record PaymentName(String payer, String reference) {
 
   private static TallystickException malformed(String field, String value, String rule) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        MALFORMED,
-        field,
-        value,
-        TallystickException.NO_ROW,
-        field + " \"" + value + "\" is not " + rule);
+        ErrorKind.INVALID, MALFORMED, field, value, field + " \"" + value + "\" is not " + rule);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.tallystick.queue.settle.payment;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /** Priorities of payments, highest first. */
@@ -17,6 +18,7 @@ public enum Priority {
   }
 
   /** The name in notes and output. */
+  @JsonValue
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }
