@@ -54,7 +54,6 @@ public record Tenor(Unit unit, int count) {
           UNKNOWN,
           "tenor",
           text,
-          TallystickException.NO_ROW,
           "one of TOD, TOM, SP, SN, or weeks, months or years such as 2W, 3M, 1Y");
     }
     int count = Integer.parseInt(period.group(1));

@@ -1,6 +1,5 @@
 package io.tallystick.fx.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.defaults.DefaultProcedure;
 import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
@@ -18,6 +17,7 @@ import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.report.NextSteps;
 import io.tallystick.fx.report.NextSteps.Step;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -48,9 +48,8 @@ final class DefaultCommands {
     return "./tallystick " + String.join(" ", step.words());
   }
 
-  private static ObjectNode withNextSteps(Defaulter bank, DeskRules rules) {
-    List<String> next = nextSteps(rules).of(bank).stream().map(DefaultCommands::line).toList();
-    return DefaultsView.json(bank).putPOJO("next", next);
+  private static List<String> next(Defaulter bank, DeskRules rules) {
+    return nextSteps(rules).of(bank).stream().map(DefaultCommands::line).toList();
   }
 
   /** The state of a bank in default, then its next steps. */
@@ -68,22 +67,26 @@ final class DefaultCommands {
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
   static final class Show extends DeskCommand {
     private record Answer(
-        List<?> defaulters, List<?> shares, List<?> balances, Map<String, String> missing) {}
+        Listing<?> defaulters,
+        Listing<?> shares,
+        Listing<?> balances,
+        Map<String, String> missing) {}
 
     @Override
     int run(Desk desk, DeskRules rules) {
       DefaultProcedure defaults = desk.defaults();
       List<Defaulter> banks = defaults.status().defaulters();
-      List<Claim> claims = defaults.book().claims();
-      List<Payable> payable = defaults.payOuts().payable();
+      Amounts amounts = new Amounts(rules.scales());
+      Listing<Claim> claims = DefaultsView.claims(defaults.book().claims(), amounts);
+      Listing<Payable> payable = DefaultsView.payable(defaults.payOuts().payable(), amounts);
       SortedMap<String, Long> missing = defaults.payOuts().missing();
       Map<String, String> lacking = new TreeMap<>();
       missing.forEach((currency, amount) -> lacking.put(currency, Long.toString(amount)));
       printJson(
           new Answer(
-              banks.stream().map(bank -> withNextSteps(bank, rules)).toList(),
-              claims.stream().map(DefaultsView::json).toList(),
-              payable.stream().map(DefaultsView::json).toList(),
+              DefaultsView.defaulters(banks).field("next", bank -> next(bank, rules)),
+              claims,
+              payable,
               lacking));
       if (banks.isEmpty()) {
         print("no bank is in default");
@@ -92,16 +95,15 @@ final class DefaultCommands {
       defaults.book().held().stream()
           .filter(date -> defaults.shortfalls(date).stream().noneMatch(Shortfall::keepsOpen))
           .forEach(date -> print("ready to close: ./tallystick fx value-date close " + date));
-      Amounts amounts = new Amounts(rules.scales());
       for (String currency : missing.keySet()) {
         String amount = amounts.named(missing.get(currency), currency);
         print("the nostro account lacks " + amount + ", which the network has to pay in");
       }
       if (!claims.isEmpty()) {
-        print(DefaultsView.claims(claims, amounts));
+        print(claims.table());
       }
       if (!payable.isEmpty()) {
-        print(DefaultsView.payable(payable, amounts));
+        print(payable.table());
       }
       return DONE;
     }
@@ -114,7 +116,7 @@ final class DefaultCommands {
 
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    private record Answer(String outcome, List<?> defaulters, List<?> shares) {}
+    private record Answer(String outcome, Listing<?> defaulters, Listing<?> shares) {}
 
     abstract PaymentOutcome request(DefaultProcedure defaults, DeskRules rules);
 
@@ -133,11 +135,8 @@ final class DefaultCommands {
           desk.defaults().book().claims().stream()
               .filter(claim -> claim.defaulter().equals(bank))
               .toList();
-      printJson(
-          new Answer(
-              ProgramJson.code(outcome),
-              state.stream().map(DefaultsView::json).toList(),
-              claims.stream().map(DefaultsView::json).toList()));
+      Listing<Claim> shares = DefaultsView.claims(claims, new Amounts(rules.scales()));
+      printJson(new Answer(ProgramJson.code(outcome), DefaultsView.defaulters(state), shares));
       if (outcome.isWaiting()) {
         print(WAITS);
         print("Once it is approved, fx serve carries it out; so does a repeat of this command.");
@@ -148,7 +147,7 @@ final class DefaultCommands {
         }
         state.forEach(one -> lines(one, rules).forEach(this::print));
         if (!claims.isEmpty()) {
-          print(DefaultsView.claims(claims, new Amounts(rules.scales())));
+          print(shares.table());
         }
       }
       return waiting.exitCode(outcome.isWaiting());

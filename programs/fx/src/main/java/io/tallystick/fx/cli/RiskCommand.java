@@ -5,6 +5,7 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.RiskView;
 import io.tallystick.fx.risk.RiskReport;
+import io.tallystick.program.cli.Listing;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,12 +17,14 @@ final class RiskCommand extends DeskCommand {
   @Parameters(paramLabel = "BANK", description = "Such as ALPHA.")
   String bank;
 
+  private record Answer(String member, boolean passes, Listing<?> tests) {}
+
   @Override
   int run(Desk desk, DeskRules rules) {
     RiskReport report = desk.risk(bank);
-    RiskView view = new RiskView(new Amounts(rules.scales()));
-    printJson(view.json(bank, report));
-    print(view.table(report));
+    Listing<?> tests = new RiskView(new Amounts(rules.scales())).tests(report);
+    printJson(new Answer(bank, report.failure().isEmpty(), tests));
+    print(tests.table());
     return DONE;
   }
 }

@@ -106,9 +106,7 @@ final class ServeCommand extends LedgerCommand {
             open,
             bank.with(open),
             context.clock(),
-            place.bank(),
-            place.payments(),
-            place.reports(),
+            new DayContext.Folders(place.bank(), place.payments(), place.reports()),
             who(),
             new DayLog(log, amounts));
     return new Service(

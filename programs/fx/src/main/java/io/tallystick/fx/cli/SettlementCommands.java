@@ -1,7 +1,6 @@
 package io.tallystick.fx.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.day.DayClose;
 import io.tallystick.fx.day.DayClose.ShortBank;
@@ -50,7 +49,7 @@ final class SettlementCommands {
   static final class Settle extends DeskCommand {
     private record Answer(
         int settled,
-        JsonNode waiting,
+        Listing<?> waiting,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EndedOrder> orders) {}
 
     private record EndedOrder(String order, String outcome, Optional<String> cause) {

@@ -65,11 +65,6 @@ public record CurrencyPair(String base, String quote) {
 
   private static TallystickException malformed(String text) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        MALFORMED,
-        "pair",
-        text,
-        TallystickException.NO_ROW,
-        "two different currencies, such as EUR/USD");
+        ErrorKind.INVALID, MALFORMED, "pair", text, "two different currencies, such as EUR/USD");
   }
 }

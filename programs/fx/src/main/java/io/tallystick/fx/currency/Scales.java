@@ -29,7 +29,6 @@ public final class Scales {
           UNKNOWN,
           "currency",
           currency,
-          TallystickException.NO_ROW,
           "currencies.csv does not list this currency");
     }
     return scale;

@@ -1,9 +1,7 @@
 package io.tallystick.fx.defaults;
 
-import io.tallystick.fx.defaults.book.DefaultNotes;
-import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.position.Positions;
-import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +36,7 @@ record Arrears(DefaultContext desk) {
             .filter(bank -> !desk.book().overdue().contains(bank))
             .toList();
     Entries entries = new Entries();
-    among(unknown, desk.balances().posted())
-        .forEach(bank -> entries.note(DefaultNotes.overdue(bank)));
+    among(unknown, desk.balances().posted()).forEach(bank -> entries.note(Note.OVERDUE.of(bank)));
     return entries;
   }
 
@@ -54,17 +51,11 @@ record Arrears(DefaultContext desk) {
 
   /** A short limit only bridges the settlement of a value date. */
   private boolean isSettlementOver() {
-    Optional<LocalDate> current =
-        desk.history().turns().open().stream()
-            .filter(day -> !desk.book().held().contains(day))
-            .findFirst();
+    Optional<LocalDate> current = desk.runningDays().findFirst();
     return current.isEmpty() || current.get().isBefore(desk.today().get());
   }
 
   private boolean owes(String bank) {
-    List<String> debts =
-        desk.currencies().stream().map(currency -> Accounts.debt(bank, currency)).toList();
-    return desk.ledger().balances(debts, Ledger.NOW).values().stream()
-        .anyMatch(debt -> debt.net() < 0);
+    return desk.debts(bank).values().stream().anyMatch(debt -> debt.net() < 0);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.fx.defaults;
 
-import io.tallystick.fx.defaults.book.DefaultBook;
-import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Net;
@@ -17,20 +16,13 @@ import java.util.List;
 import java.util.Set;
 
 /** What the close of a value date does about loss shares and short banks. Books nothing. */
-final class CloseRules {
-  private final DefaultContext desk;
-  private final DefaultBook book;
-
-  CloseRules(DefaultContext desk) {
-    this.desk = desk;
-    this.book = desk.book();
-  }
+record CloseRules(DefaultContext desk) {
 
   /** Collects the loss shares that are due. What a member lacks becomes its debt. */
   Entries collection(LocalDate valueDate) {
     Entries entries = new Entries();
     List<Net> due =
-        book.sharesDue().stream()
+        desk.book().sharesDue().stream()
             .filter(share -> !share.position().valueDate().isAfter(valueDate))
             .toList();
     if (due.isEmpty()) {
@@ -55,7 +47,7 @@ final class CloseRules {
                   amount,
                   currency),
               "loss share due " + share.position().valueDate())
-          .note(DefaultNotes.due(share.position(), 0));
+          .note(Note.due(share.position(), 0));
     }
     return entries;
   }
@@ -70,7 +62,8 @@ final class CloseRules {
     List<Net> later = banks.isEmpty() ? List.of() : settledAfter(valueDate);
     List<Shortfall> shortfalls = new ArrayList<>();
     for (String bank : banks) {
-      boolean keepsOpen = !book.isSuspended(bank) && !keepsEarlierOpen(bank, valueDate, positions);
+      boolean keepsOpen =
+          !desk.book().isSuspended(bank) && !keepsEarlierOpen(bank, valueDate, positions);
       for (String currency : desk.currencies()) {
         long amount = shortfall(positions, later, bank, currency);
         if (amount > 0) {
@@ -83,15 +76,15 @@ final class CloseRules {
 
   /** A repeated close does not take on a bank that became short after later dates had begun. */
   private boolean isLeftToLater(String bank, LocalDate valueDate) {
-    return book.held().contains(valueDate)
-        && !book.shortDays(bank).contains(valueDate)
+    return desk.book().held().contains(valueDate)
+        && !desk.book().shortDays(bank).contains(valueDate)
         && (desk.history().turns().open().higher(valueDate) != null
-            || !book.shortDays(bank).isEmpty());
+            || !desk.book().shortDays(bank).isEmpty());
   }
 
   private boolean keepsEarlierOpen(String bank, LocalDate valueDate, Positions positions) {
-    return book.shortDays(bank).headSet(valueDate).stream()
-        .filter(book.held()::contains)
+    return desk.book().shortDays(bank).headSet(valueDate).stream()
+        .filter(desk.book().held()::contains)
         .map(this::settledAfter)
         .anyMatch(
             later ->
@@ -135,10 +128,13 @@ final class CloseRules {
     shortfalls.stream()
         .map(Shortfall::bank)
         .distinct()
-        .filter(bank -> !book.isSuspended(bank) && !book.shortDays(bank).contains(valueDate))
-        .forEach(bank -> entries.note(DefaultNotes.shortOn(bank, valueDate)));
-    if (shortfalls.stream().anyMatch(Shortfall::keepsOpen) && !book.held().contains(valueDate)) {
-      entries.note(DefaultNotes.held(valueDate));
+        .filter(
+            bank ->
+                !desk.book().isSuspended(bank) && !desk.book().shortDays(bank).contains(valueDate))
+        .forEach(bank -> entries.note(Note.SHORT.of(bank, valueDate)));
+    if (shortfalls.stream().anyMatch(Shortfall::keepsOpen)
+        && !desk.book().held().contains(valueDate)) {
+      entries.note(Note.HELD.of(valueDate));
     }
     return entries;
   }

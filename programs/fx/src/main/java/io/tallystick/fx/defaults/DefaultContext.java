@@ -2,9 +2,12 @@ package io.tallystick.fx.defaults;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.currency.Scales;
+import io.tallystick.client.Balances;
 import io.tallystick.fx.defaults.book.DefaultBook;
 import io.tallystick.fx.history.History;
+import io.tallystick.fx.history.Steps;
+import io.tallystick.fx.ledger.Accounts;
+import io.tallystick.fx.ledger.TurnNote;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.position.Positions;
@@ -13,48 +16,93 @@ import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.HolidayCalendar;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
- * The parts of a desk that the default procedure reads.
+ * The parts of a desk that the default procedure works with.
  *
  * @param today in the desk's zone
  * @param late the members with an instalment that is not paid at its time
  * @param cash minor units of a currency that pay-outs can draw on
  */
 public record DefaultContext(
-    Ledger ledger,
     History history,
+    Steps steps,
     PositionReader balances,
-    DeskTables tables,
-    Scales scales,
     Calendars calendars,
     Supplier<LocalDate> today,
     Supplier<Set<String>> late,
     ToLongFunction<String> cash) {
+
+  Ledger ledger() {
+    return balances.ledger();
+  }
+
+  DeskTables tables() {
+    return balances.tables();
+  }
+
+  /**
+   * Books entries as one step.
+   *
+   * @param plan called again whenever another desk was first
+   * @return false if the plan was empty
+   */
+  boolean take(String what, Supplier<Entries> plan) {
+    return steps.take(
+        what,
+        attempt -> {
+          Entries entries = plan.get();
+          if (!entries.accounts().isEmpty()) {
+            ledger().open(entries.accounts());
+          }
+          return Optional.of(new Steps.Step(TurnNote.Kind.DEFAULT, what, rows(entries, attempt)))
+              .filter(step -> !step.rows().isEmpty());
+        });
+  }
+
+  /** The rows of entries for the next step. */
+  List<Posting> rows(Entries entries, int attempt) {
+    return entries.rows(history.turns().last() + 1, attempt);
+  }
+
+  /** The open value dates whose close has not run, earliest first. */
+  Stream<LocalDate> runningDays() {
+    return history.turns().open().stream().filter(day -> !book().held().contains(day));
+  }
+
+  /** A bank's debts by account. They are negative, and part of its position. */
+  Map<String, Balances> debts(String bank) {
+    return ledger()
+        .balances(currencies().stream().map(one -> Accounts.debt(bank, one)).toList(), Ledger.NOW);
+  }
 
   DefaultBook book() {
     return history.turns().defaults();
   }
 
   SortedSet<String> members() {
-    return new TreeSet<>(tables.members().keySet());
+    return new TreeSet<>(tables().members().keySet());
   }
 
   SortedSet<String> currencies() {
-    return new TreeSet<>(tables.instalments().keySet());
+    return new TreeSet<>(tables().instalments().keySet());
   }
 
-  /** Without those that have left the tables. */
+  /** Without those that have left the tables(). */
   List<String> defaulters() {
-    return book().defaulters().stream().filter(tables.members()::containsKey).toList();
+    return book().defaulters().stream().filter(tables().members()::containsKey).toList();
   }
 
   boolean isShort(Positions positions, String bank) {
@@ -85,7 +133,7 @@ public record DefaultContext(
   }
 
   Rate rate(String currency) {
-    return tables
+    return tables()
         .rates()
         .find(currency, balances.now())
         .orElseThrow(
@@ -95,11 +143,15 @@ public record DefaultContext(
   }
 
   BigDecimal units(long minor, String currency) {
-    return BigDecimal.valueOf(minor, scales.of(currency));
+    return BigDecimal.valueOf(minor, scale(currency));
+  }
+
+  int scale(String currency) {
+    return balances.scales().of(currency);
   }
 
   long minor(BigDecimal units, String currency) {
-    return units.movePointRight(scales.of(currency)).longValueExact();
+    return units.movePointRight(scale(currency)).longValueExact();
   }
 
   String text(String currency, long minor) {

@@ -8,10 +8,9 @@ import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.defaults.book.DefaultBook;
-import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.history.PastTrades;
-import io.tallystick.fx.history.Steps;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -25,6 +24,7 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.Treasury;
+import io.tallystick.protocol.Id;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 public final class DefaultProcedure {
   private final DefaultContext desk;
   private final DefaultBook book;
-  private final DefaultSteps steps;
+
   private final LossShares shares;
   private final OrderRules orders;
   private final CloseRules closes;
@@ -68,15 +68,14 @@ public final class DefaultProcedure {
     }
   }
 
-  public DefaultProcedure(
-      DefaultContext desk, Steps steps, PastTrades past, Supplier<PayOutRules.Needs> needs) {
+  public DefaultProcedure(DefaultContext desk, PastTrades past, Supplier<PayOutRules.Needs> needs) {
     this.desk = desk;
     this.book = desk.book();
-    this.steps = new DefaultSteps(desk, steps);
+
     this.shares = new LossShares(desk, past);
     this.orders = new OrderRules(desk, shares);
     this.closes = new CloseRules(desk);
-    this.payOuts = new PayOutRules(desk, this.steps, needs);
+    this.payOuts = new PayOutRules(desk, needs);
   }
 
   /** Read-only. */
@@ -178,20 +177,18 @@ public final class DefaultProcedure {
   public PaymentOutcome cover(String bank, Offer offer) {
     Order.Cover cover = offer.order(desk, bank);
     List<Ended> ended = begin(bank);
-    Optional<Settled> end = desk.ledger().find(Entries.endId(ids, cover.key()));
+    Optional<Settled> end = desk.ledger().find(Entries.endId(cover.key()));
     if (end.isEmpty()) {
       return request(cover, offer.checkRate(desk));
     }
-    if (!end.get().note().equals(DefaultNotes.done(cover))) {
+    if (!end.get().note().equals(Note.DONE.of(cover.note()))) {
       throw referenceUsed(end.get().note());
     }
     return repeated(ended, cover::equals);
   }
 
   private List<Ended> begin(String bank) {
-    if (!desk.tables().members().containsKey(bank)) {
-      throw Positions.unknown(bank);
-    }
+    desk.balances().requireMember(bank);
     desk.history().catchUp();
     return advance();
   }
@@ -213,22 +210,13 @@ public final class DefaultProcedure {
   private PaymentOutcome request(Order order, Evidence evidence) {
     // Refused before a second person is asked.
     orders.entries(order);
-    List<Posting> rows =
-        new ArrayList<>(
-            List.of(
-                Posting.of(
-                        ids.of("default/order/" + order.key()), Code.DEFAULT_ORDER, Accounts.none())
-                    .with(new UserData(ids.digest(order.note()), 0, 0))
-                    .with(order.note()),
-                Posting.of(
-                        ids.of("default/matter/" + order.matter()),
-                        Code.DEFAULT_APPROVAL,
-                        Accounts.none())
-                    .with(new UserData(ids.digest(order.note()), 0, 0)),
-                Posting.of(
-                    ids.of("control/default/" + order.key()),
-                    Code.DEFAULT_APPROVAL,
-                    Ops.approval(Accounts.TURNED))));
+    UserData digest = new UserData(ids.digest(order.note()), 0, 0);
+    List<Posting> rows = new ArrayList<>();
+    rows.add(
+        row("default/order/" + order.key(), Code.DEFAULT_ORDER).with(digest).with(order.note()));
+    rows.add(row("default/matter/" + order.matter(), Code.DEFAULT_APPROVAL).with(digest));
+    Id approval = ids.of("control/default/" + order.key());
+    rows.add(Posting.of(approval, Code.DEFAULT_APPROVAL, Ops.approval(Accounts.TURNED)));
     if (order instanceof Order.ShareLoss loss) {
       rows.addAll(shares.shown(loss));
     }
@@ -248,11 +236,15 @@ public final class DefaultProcedure {
     }
     desk.history().catchUp();
     advance();
-    String end = desk.ledger().find(Entries.endId(ids, order.key())).orElseThrow().note();
-    if (!end.equals(DefaultNotes.done(order))) {
+    String end = desk.ledger().find(Entries.endId(order.key())).orElseThrow().note();
+    if (!end.equals(Note.DONE.of(order.note()))) {
       throw refused("order_lapsed", "balances changed during the command (" + end + "): try again");
     }
     return PaymentOutcome.DONE;
+  }
+
+  private Posting row(String key, int code) {
+    return Posting.of(ids.of(key), code, Accounts.none());
   }
 
   private static TallystickException referenceUsed(String use) {
@@ -280,21 +272,21 @@ public final class DefaultProcedure {
   /** Empty if another desk ended the order first. */
   private Optional<Ended> end(Order order) {
     try {
-      return end(order, () -> orders.entries(order).end(order, DefaultNotes.done(order)))
+      return end(order, () -> orders.entries(order).end(order, Note.DONE.of(order.note())))
           ? Optional.of(new Ended(order, Optional.empty()))
           : Optional.empty();
     } catch (TallystickException e) {
       if (e.kind() != ErrorKind.UNPROCESSABLE) {
         throw e;
       }
-      return end(order, () -> new Entries().end(order, DefaultNotes.lapsed(order, e.code())))
+      return end(order, () -> new Entries().end(order, Note.LAPSED.of(e.code(), order.note())))
           ? Optional.of(new Ended(order, Optional.of(e)))
           : Optional.empty();
     }
   }
 
   private boolean end(Order order, Supplier<Entries> plan) {
-    return steps.take(
+    return desk.take(
         "order on " + order.bank(),
         () -> {
           if (!book.approved().contains(order)) {
@@ -302,8 +294,7 @@ public final class DefaultProcedure {
           }
           return order instanceof Order.Cover
               ? plan.get()
-              : plan.get()
-                  .note(DefaultNotes.nextOrder(order.bank(), book.nextOrder(order.bank()) + 1));
+              : plan.get().note(Note.ORDERS.of(order.bank(), book.nextOrder(order.bank()) + 1));
         });
   }
 
@@ -317,7 +308,7 @@ public final class DefaultProcedure {
       // A recovery may reach a bank that has defaulted in turn, and has to pass it on.
       boolean hasMoved = true;
       while (hasMoved) {
-        hasMoved = steps.take("recovery", this::recoveries);
+        hasMoved = desk.take("recovery", this::recoveries);
       }
     } catch (TallystickException e) {
       // A full account must not stop the settlement or close that follows.
@@ -334,7 +325,7 @@ public final class DefaultProcedure {
     desk.members().stream()
         .filter(bank -> book.defaulters().contains(bank) || book.overdue().contains(bank))
         .filter(bank -> !book.isSuspended(bank) && !desk.isShort(positions, bank))
-        .forEach(bank -> entries.note(DefaultNotes.cleared(bank)));
+        .forEach(bank -> entries.note(Note.CLEARED.of(bank)));
     return payOuts.release(entries);
   }
 
@@ -342,7 +333,7 @@ public final class DefaultProcedure {
    * Records the banks whose pay-in has become overdue, so that the payment queue stops them too.
    */
   public void recordArrears() {
-    steps.take("arrears", () -> new Arrears(desk).unrecorded());
+    desk.take("arrears", () -> new Arrears(desk).unrecorded());
   }
 
   /**
@@ -350,10 +341,10 @@ public final class DefaultProcedure {
    * banks that are short.
    */
   public List<Shortfall> close(LocalDate valueDate) {
-    steps.take("collection of loss shares", () -> closes.collection(valueDate));
+    desk.take("collection of loss shares", () -> closes.collection(valueDate));
     followBalances();
     List<Shortfall> shortfalls = new ArrayList<>();
-    steps.take(
+    desk.take(
         "short banks of " + valueDate,
         () -> {
           shortfalls.clear();
@@ -376,11 +367,7 @@ public final class DefaultProcedure {
     return book.shortDays(member).stream()
         .filter(day -> book.isSuspended(member) || book.held().contains(day))
         .findFirst()
-        .or(
-            () ->
-                desk.history().turns().open().stream()
-                    .filter(day -> !book.held().contains(day))
-                    .findFirst())
+        .or(() -> desk.runningDays().findFirst())
         .orElseGet(desk.today());
   }
 }

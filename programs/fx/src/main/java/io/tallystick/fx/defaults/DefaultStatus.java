@@ -4,7 +4,6 @@ import io.tallystick.fx.defaults.book.DefaultBook;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.defaults.book.Quote;
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Rates.Rate;
 import java.math.BigDecimal;
@@ -151,9 +150,9 @@ public final class DefaultStatus {
     Quote quote = Quote.of(base, quoted);
     BigDecimal amount =
         quote
-            .worth(sold, desk.units(collateral.balance(), sold), desk.scales().of(missing))
+            .worth(sold, desk.units(collateral.balance(), sold), desk.scale(missing))
             .min(desk.units(most, missing));
-    if (quote.worth(missing, amount, desk.scales().of(sold)).signum() == 0) {
+    if (quote.worth(missing, amount, desk.scale(sold)).signum() == 0) {
       return Stream.empty();
     }
     return Stream.of(
@@ -168,10 +167,10 @@ public final class DefaultStatus {
 
   /** Stays the same until it is used, so a command that is copied twice books once. */
   private String freeReference(String bank, String currency) {
-    Ids ids = new Ids();
+
     for (int number = 1; ; number++) {
       String reference = "cover-" + currency + '-' + number;
-      if (desk.ledger().find(Entries.endId(ids, Order.Cover.key(bank, reference))).isEmpty()) {
+      if (desk.ledger().find(Entries.endId(Order.Cover.key(bank, reference))).isEmpty()) {
         return reference;
       }
     }

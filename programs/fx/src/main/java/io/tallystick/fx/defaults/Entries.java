@@ -33,8 +33,8 @@ final class Entries {
     return this;
   }
 
-  static Id endId(Ids ids, String orderKey) {
-    return ids.of("default/end/" + orderKey);
+  static Id endId(String orderKey) {
+    return new Ids().of("default/end/" + orderKey);
   }
 
   Entries move(int code, Movement movement, String note) {
@@ -69,22 +69,19 @@ final class Entries {
     return accounts.stream().distinct().toList();
   }
 
-  boolean isEmpty() {
-    return entries.isEmpty();
-  }
-
   /**
    * The rows. A step's digest covers ids but not notes, so each id also follows from its note.
    *
    * @param turn number of the step
    * @param attempt from 0; a refusal burns the ids of an attempt
    */
-  List<Posting> rows(Ids ids, long turn, int attempt) {
+  List<Posting> rows(long turn, int attempt) {
+    Ids ids = new Ids();
     List<Posting> rows = new ArrayList<>();
     for (Entry entry : entries) {
       Id id =
           entry.ends.isPresent()
-              ? endId(ids, entry.ends.get().key())
+              ? endId(entry.ends.get().key())
               : ids.of("default/" + turn + '/' + attempt + '/' + rows.size() + '/' + entry.note);
       rows.add(Posting.of(id, entry.code, entry.movement).with(entry.note));
     }

@@ -39,7 +39,7 @@ public record Offer(
     }
     AmountBound.check(amount, "amount");
     BigDecimal units = desk.units(amount, currency);
-    BigDecimal bought = quote.worth(currency, units, desk.scales().of(pair.other(currency)));
+    BigDecimal bought = quote.worth(currency, units, desk.scale(pair.other(currency)));
     if (bought.signum() == 0) {
       throw refused(
           "cover_too_small",

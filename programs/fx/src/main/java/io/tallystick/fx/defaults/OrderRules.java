@@ -5,8 +5,7 @@ import static io.tallystick.fx.defaults.DefaultContext.refused;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
-import io.tallystick.fx.defaults.book.DefaultBook;
-import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.defaults.book.ProRata;
 import io.tallystick.fx.ledger.Accounts;
@@ -15,7 +14,6 @@ import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.program.ledger.AccountDraft;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Treasury;
 import java.math.BigDecimal;
@@ -25,17 +23,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Checks an order against the present balances, and derives its transfers. Books nothing. */
-final class OrderRules {
-
-  private final DefaultContext desk;
-  private final DefaultBook book;
-  private final LossShares shares;
-
-  OrderRules(DefaultContext desk, LossShares shares) {
-    this.desk = desk;
-    this.book = desk.book();
-    this.shares = shares;
-  }
+record OrderRules(DefaultContext desk, LossShares shares) {
 
   /** The transfers that carry out an order; throws its refusal. */
   Entries entries(Order order) {
@@ -53,7 +41,7 @@ final class OrderRules {
   }
 
   private void requireSuspended(String bank) {
-    if (!book.isSuspended(bank)) {
+    if (!desk.book().isSuspended(bank)) {
       throw refused(
           "bank_not_suspended",
           bank + " is not suspended: ./tallystick fx default list shows who is");
@@ -62,21 +50,15 @@ final class OrderRules {
 
   /** The used part of each short limit becomes a debt, so that the limit can be withdrawn. */
   private Entries suspension(String bank) {
-    if (book.isSuspended(bank)) {
+    if (desk.book().isSuspended(bank)) {
       throw refused("bank_suspended", bank + " is already suspended");
     }
     Positions positions = desk.balances().posted();
-    Entries entries = new Entries().note(DefaultNotes.suspended(bank));
+    Entries entries = new Entries().note(Note.SUSPENDED.of(bank));
     if (desk.isShort(positions, bank)) {
-      desk.history().turns().open().stream()
-          .filter(day -> !book.held().contains(day))
-          .forEach(day -> entries.note(DefaultNotes.shortOn(bank, day)));
+      desk.runningDays().forEach(day -> entries.note(Note.SHORT.of(bank, day)));
     }
-    Map<String, Balances> debts =
-        desk.ledger()
-            .balances(
-                desk.currencies().stream().map(currency -> Accounts.debt(bank, currency)).toList(),
-                Ledger.NOW);
+    Map<String, Balances> debts = desk.debts(bank);
     for (String currency : desk.currencies()) {
       long used =
           debts.get(Accounts.debt(bank, currency)).net() - positions.of(bank).balance(currency);
@@ -94,7 +76,7 @@ final class OrderRules {
             .filter(
                 currency ->
                     desk.owed(positions, bank, currency) > 0
-                        || book.unrecovered(bank, currency) > 0)
+                        || desk.book().unrecovered(bank, currency) > 0)
             .map(currency -> desk.text(currency, desk.owed(positions, bank, currency)))
             .toList();
     if (!owed.isEmpty()) {
@@ -105,7 +87,7 @@ final class OrderRules {
               + String.join(" and ", owed)
               + ": it has to pay that in first, unless the loss is shared and written off");
     }
-    return new Entries().note(DefaultNotes.reinstated(bank));
+    return new Entries().note(Note.REINSTATED.of(bank));
   }
 
   private Entries cover(Order.Cover cover) {
@@ -130,7 +112,7 @@ final class OrderRules {
                   sold,
                   has.toPlainString(),
                   missing,
-                  cover.quote().worth(sold, has, desk.scales().of(missing)).toPlainString()));
+                  cover.quote().worth(sold, has, desk.scale(missing)).toPlainString()));
     }
     long bought = desk.minor(cover.bought(), sold);
     requireProvider(cover, positions, amount, bought);
@@ -142,7 +124,7 @@ final class OrderRules {
   private void requireProvider(Order.Cover cover, Positions positions, long amount, long bought) {
     String provider = cover.provider();
     Exposure exposure = positions.of(provider);
-    if (book.defaulters().contains(provider)
+    if (desk.book().defaulters().contains(provider)
         || !new Arrears(desk).among(List.of(provider), positions).isEmpty()) {
       throw refused("provider_in_default", provider + " is in default itself: name another bank");
     }
@@ -195,8 +177,8 @@ final class OrderRules {
                       new Movement(
                           account.name(), Accounts.balance(bank, currency), share, currency),
                       "share of " + member + " in the loss from " + bank)
-                  .note(DefaultNotes.claim(book.claim(bank, currency, member).plus(share, 0)))
-                  .note(DefaultNotes.due(due, book.shareDue(due) + share));
+                  .note(Note.claim(desk.book().claim(bank, currency, member).plus(share, 0)))
+                  .note(Note.due(due, desk.book().shareDue(due) + share));
             });
     return entries;
   }
@@ -205,7 +187,7 @@ final class OrderRules {
   private Entries writeOff(Order.WriteOff order) {
     String bank = order.bank();
     String currency = order.currency();
-    long open = book.unrecovered(bank, currency);
+    long open = desk.book().unrecovered(bank, currency);
     if (open == 0) {
       throw refused(
           "nothing_owed",
@@ -219,8 +201,7 @@ final class OrderRules {
     }
     Unsold.of(desk, bank).requireLeftBy(order);
     Entries entries = new Entries();
-    book.claims(bank, currency)
-        .forEach(claim -> entries.note(DefaultNotes.claim(claim.writeOff())));
+    desk.book().claims(bank, currency).forEach(claim -> entries.note(Note.claim(claim.writeOff())));
     return entries;
   }
 
@@ -243,9 +224,9 @@ final class OrderRules {
     for (String bank : desk.defaulters()) {
       for (String currency : desk.currencies()) {
         long amount =
-            Math.min(positions.of(bank).balance(currency), book.unrecovered(bank, currency));
+            Math.min(positions.of(bank).balance(currency), desk.book().unrecovered(bank, currency));
         if (amount > 0) {
-          ProRata.recovery(amount, book.claims(bank, currency))
+          ProRata.recovery(amount, desk.book().claims(bank, currency))
               .forEach(
                   (member, part) ->
                       entries
@@ -254,8 +235,7 @@ final class OrderRules {
                               between(bank, member, part, currency),
                               "recovered from " + bank)
                           .note(
-                              DefaultNotes.claim(
-                                  book.claim(bank, currency, member).plus(0, part))));
+                              Note.claim(desk.book().claim(bank, currency, member).plus(0, part))));
         }
       }
     }

@@ -3,7 +3,7 @@ package io.tallystick.fx.defaults;
 import static io.tallystick.fx.defaults.DefaultContext.refused;
 
 import io.tallystick.fx.defaults.book.DefaultBook;
-import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.defaults.book.ProRata;
 import io.tallystick.fx.defaults.book.ProRata.Stake;
@@ -30,7 +30,7 @@ public final class PayOutRules {
 
   private final DefaultContext desk;
   private final DefaultBook book;
-  private final DefaultSteps steps;
+
   private final Supplier<Needs> needs;
 
   /** What members' unsettled trades require of their balances. */
@@ -47,10 +47,10 @@ public final class PayOutRules {
   /** The cash by currency, and the positions that were read after it. */
   private record Funds(Map<String, Long> cash, Positions positions) {}
 
-  PayOutRules(DefaultContext desk, DefaultSteps steps, Supplier<Needs> needs) {
+  PayOutRules(DefaultContext desk, Supplier<Needs> needs) {
     this.desk = desk;
     this.book = desk.book();
-    this.steps = steps;
+
     this.needs = needs;
   }
 
@@ -124,7 +124,7 @@ public final class PayOutRules {
    * banks do not reduce it while its order waits for approval.
    */
   public void allot() {
-    steps.take(
+    desk.take(
         "allotment",
         () -> {
           Entries entries = new Entries();
@@ -148,8 +148,8 @@ public final class PayOutRules {
       String bank = stake.bank();
       long unshared = Math.max(stake.ownFree(), paid.getOrDefault(bank, 0L));
       long share = Math.max(0, division.shares.get(bank) - unshared);
-      if (share != book.allotments(currency).getOrDefault(bank, 0L)) {
-        entries.note(DefaultNotes.allotted(bank, currency, share));
+      if (share != book.amounts(Note.ALLOTTED, currency).getOrDefault(bank, 0L)) {
+        entries.note(Note.ALLOTTED.of(bank, currency, share));
       }
     }
     division.own.record(entries, book);
@@ -162,9 +162,9 @@ public final class PayOutRules {
     Funds funds = read(currencies);
     for (String currency : currencies) {
       if (!isShortOf(currency, funds)) {
-        book.allotments(currency)
+        book.amounts(Note.ALLOTTED, currency)
             .keySet()
-            .forEach(bank -> entries.note(DefaultNotes.allotted(bank, currency, 0)));
+            .forEach(bank -> entries.note(Note.ALLOTTED.of(bank, currency, 0)));
         OwnFunds.none(currency).record(entries, book);
       }
     }
@@ -227,7 +227,7 @@ public final class PayOutRules {
           "the nostro account does not cover all long balances, and the share of %s is %s: pay out no more than that"
               .formatted(bank, desk.text(currency, share)));
     }
-    return steps.rows(allot(new Entries(), division, Map.of(bank, amount)), attempt);
+    return desk.rows(allot(new Entries(), division, Map.of(bank, amount)), attempt);
   }
 
   /** An approved suspension counts before a desk has carried it out. */
@@ -259,7 +259,7 @@ public final class PayOutRules {
               balance,
               Math.min(balance, needed.of(bank, currency, through)),
               own.of(bank),
-              book.allotments(currency).getOrDefault(bank, 0L)
+              book.amounts(Note.ALLOTTED, currency).getOrDefault(bank, 0L)
                   + own.refunded().getOrDefault(bank, 0L)));
     }
     long cash = funds.cash.get(currency);

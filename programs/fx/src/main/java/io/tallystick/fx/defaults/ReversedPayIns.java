@@ -1,6 +1,6 @@
 package io.tallystick.fx.defaults;
 
-import io.tallystick.fx.defaults.book.DefaultNotes;
+import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.TurnNote;
@@ -50,12 +50,11 @@ public final class ReversedPayIns {
     this.desk = desk;
     this.bank = bank;
     this.past = new PastPositions(desk);
-    desk.ledger()
-        .forEach(
-            Query.of(Code.DEFAULT_RECORD),
-            row ->
-                DefaultNotes.heldDate(row.note())
-                    .ifPresent(date -> heldNs.put(date, row.timestampNs())));
+    for (Settled row : desk.ledger().find(Query.of(Code.DEFAULT_RECORD))) {
+      if (Note.HELD.begins(row.note())) {
+        heldNs.putIfAbsent(LocalDate.parse(row.note().split(" ")[1]), row.timestampNs());
+      }
+    }
   }
 
   /** The value dates at whose close the bank would have been short without those pay-ins. */

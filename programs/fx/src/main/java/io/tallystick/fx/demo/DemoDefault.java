@@ -103,7 +103,7 @@ public final class DemoDefault {
     cover(banks);
     defaults.shareLoss(DEFAULTER, USD, "");
     tell("its counterparties share the remaining loss:");
-    DefaultsView.claims(defaults.book().claims(), amounts).print(screen);
+    DefaultsView.claims(defaults.book().claims(), amounts).table().print(screen);
     payOut(banks);
     banks.close();
 
@@ -166,7 +166,7 @@ public final class DemoDefault {
   private void payOut(BankDay banks) throws IOException {
     List<Payable> payable = defaults.payOuts().payable();
     tell("pay-outs:");
-    DefaultsView.payable(payable, amounts).print(screen);
+    DefaultsView.payable(payable, amounts).table().print(screen);
     for (Payable one : payable) {
       if (one.amount() > 0) {
         banks.pay(new PayOut(one.bank(), one.currency(), one.amount(), reference()), "demo");
@@ -195,7 +195,7 @@ public final class DemoDefault {
     new DeskBank(opened).collectDebts(opened.ledger());
     close(day);
     tell("%s has paid %s, which returns in proportion:", DEFAULTER, amounts.named(owed, USD));
-    DefaultsView.claims(defaults.book().claims(), amounts).print(screen);
+    DefaultsView.claims(defaults.book().claims(), amounts).table().print(screen);
     defaults.reinstate(DEFAULTER, "");
     tell("%s is reinstated", DEFAULTER);
     payOut(banks);

@@ -23,7 +23,6 @@ import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.net.Net;
 import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.position.PositionReader;
-import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.fx.settle.Settlement;
 import io.tallystick.fx.settle.SettlementRun;
@@ -94,22 +93,20 @@ public final class Desk {
     this.balances = new PositionReader(ledger, rules.tables(), rules.scales(), clock);
     DefaultContext context =
         new DefaultContext(
-            ledger,
             history,
+            steps,
             balances,
-            rules.tables(),
-            rules.scales(),
             rules.calendars(),
             this::today,
             () -> schedule().lateMembers(now()),
             new DeskCash(ledger, rules.tables(), rules.banks()));
-    this.defaults = new DefaultProcedure(context, steps, past, () -> schedule(List.of())::needed);
+    this.defaults = new DefaultProcedure(context, past, () -> schedule(List.of())::needed);
     this.payments = new DeskPayments(ledger, history, steps, balances, defaults.payOuts());
     this.shared = new SharedTables(ledger);
-    this.loading = new TableLoading(ledger, history, steps, balances, shared);
+    this.loading = new TableLoading(history, steps, balances, shared);
     this.settlement = new Settlement(history, steps, balances, this::settleable);
     this.scheduling = new Scheduling(history, rules.tables());
-    this.days = new ValueDays(history, steps);
+    this.days = new ValueDays(history.turns(), steps);
     this.closing = new DayClosing(history, past, trades, settlement, days, defaults);
   }
 
@@ -278,7 +275,7 @@ public final class Desk {
 
   /** The same with the rows that repay the member's debt from it. */
   public PaymentResult payIn(Payment payment, List<Posting> repayment) {
-    requireKnown(payment);
+
     return payments.payIn(payment, repayment);
   }
 
@@ -293,7 +290,7 @@ public final class Desk {
    * @param order its first rows
    */
   public PaymentResult payOut(Payment payment, List<Posting> order) {
-    requireKnown(payment);
+
     return payments.payOut(payment, order);
   }
 
@@ -309,19 +306,8 @@ public final class Desk {
 
   /** Refuses a pay-out that breaks a risk test, or for which money is missing. */
   public void requireFunds(Payment payment) {
-    requireKnown(payment);
+
     payments.requireFunds(payment);
-  }
-
-  private void requireKnown(Payment payment) {
-    Admission.checkCurrency(rules.tables(), payment.currency());
-    requireMember(payment.bank());
-  }
-
-  private void requireMember(String bank) {
-    if (!rules.tables().members().containsKey(bank)) {
-      throw Positions.unknown(bank);
-    }
   }
 
   /**
@@ -336,7 +322,7 @@ public final class Desk {
   public LimitResult load(NewTables fresh) {
     shared.keep(fresh.texts().values());
     catchUp();
-    return loading.load(rules.tables(), rules.scales(), rules.versions(), fresh);
+    return loading.load(rules.versions(), fresh);
   }
 
   /** Whether the desk's tables are still in force. If not, open a new desk. */

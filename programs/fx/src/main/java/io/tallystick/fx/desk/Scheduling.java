@@ -1,6 +1,5 @@
 package io.tallystick.fx.desk;
 
-import io.tallystick.fx.day.DayClose.ShortBank;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.net.Due;
@@ -75,9 +74,12 @@ final class Scheduling {
       amounts.put(net.position(), net.amount());
     }
     charges.forEach(charge -> amounts.merge(charge.position(), charge.amount(), MinorUnits::add));
-    for (ShortBank bank : shorts(positions, tables)) {
-      amounts.putIfAbsent(
-          new Position(bank.bank(), bank.currency(), shortSince.apply(bank.bank())), 0L);
+    for (String member : tables.members().keySet()) {
+      for (String currency : tables.instalments().keySet()) {
+        if (positions.of(member).balance(currency) < 0) {
+          amounts.putIfAbsent(new Position(member, currency, shortSince.apply(member)), 0L);
+        }
+      }
     }
     List<Net> all =
         amounts.entrySet().stream().map(net -> new Net(net.getKey(), net.getValue())).toList();
@@ -128,19 +130,5 @@ final class Scheduling {
           .forEach(trade -> trade.sides().forEach(nets::add));
     }
     return nets.all().stream().collect(Collectors.toMap(Net::position, Net::amount));
-  }
-
-  /** Banks with negative balances. */
-  static List<ShortBank> shorts(Positions positions, DeskTables tables) {
-    List<ShortBank> shorts = new ArrayList<>();
-    for (String member : tables.members().keySet()) {
-      for (String currency : tables.instalments().keySet().stream().sorted().toList()) {
-        long balance = positions.of(member).balance(currency);
-        if (balance < 0) {
-          shorts.add(new ShortBank(member, currency, -balance));
-        }
-      }
-    }
-    return shorts;
   }
 }

@@ -7,8 +7,6 @@ import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.defaults.PayOutRules;
 import io.tallystick.fx.history.History;
-import io.tallystick.fx.history.Retries;
-import io.tallystick.fx.history.StepResult;
 import io.tallystick.fx.history.Steps;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Refusals;
@@ -19,6 +17,7 @@ import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.fx.risk.RiskTest;
 import io.tallystick.fx.risk.Room;
+import io.tallystick.fx.trade.booking.Admission;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -61,6 +60,7 @@ public final class DeskPayments {
    * @param repayment the rows that repay the member's debt from it
    */
   public PaymentResult payIn(Payment payment, List<Posting> repayment) {
+    requireKnown(payment);
     check(payment);
     Posting row = rows.credit(payment);
     PaymentOutcome outcome =
@@ -98,36 +98,43 @@ public final class DeskPayments {
    *     money
    */
   public PaymentResult payOut(Payment payment, List<Posting> order) {
+    requireKnown(payment);
     check(payment);
     ledger.requirePayOutsAllowed();
-    Retries retries = new Retries("pay-out");
     Booking booking = booking(payment, rows.reservation(payment), "pay-out");
-    while (!treasury.isBooked(booking)) {
-      List<Posting> allotments = requireFunds(payment, retries.attempt());
-      TurnNote note =
-          new TurnNote(TurnNote.Kind.PAY_OUT, payment.bank() + " " + payment.reference());
-      List<Posting> chain = new ArrayList<>(rows.out(payment, retries.attempt()));
-      // After the reservation, which has to stay the first row.
-      chain.addAll(
-          1,
-          funds.drawing(
-              payment.currency(),
-              payment.amount(),
-              retries.attempt() + "/" + PaymentRows.key(payment)));
-      chain.addAll(order);
-      chain.addAll(allotments);
-      StepResult result = steps.take(note, chain);
-      if (result.kind() == StepResult.Kind.DONE) {
-        return new PaymentResult(PaymentOutcome.DONE, rows.outId(payment));
-      }
-      // The next round tests the balances as they are by then.
-      retries.after(result);
-    }
-    return new PaymentResult(PaymentOutcome.DONE_BEFORE, rows.outId(payment));
+    // Each attempt tests the balances as they are by then.
+    boolean isPaidNow =
+        steps.take(
+            "pay-out",
+            attempt ->
+                treasury.isBooked(booking)
+                    ? Optional.empty()
+                    : Optional.of(step(payment, order, attempt)));
+    return new PaymentResult(
+        isPaidNow ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE, rows.outId(payment));
+  }
+
+  private Steps.Step step(Payment payment, List<Posting> order, int attempt) {
+    List<Posting> allotments = requireFunds(payment, attempt);
+    List<Posting> chain = new ArrayList<>(rows.out(payment, attempt));
+    // After the reservation, which has to stay the first row.
+    chain.addAll(
+        1,
+        funds.drawing(
+            payment.currency(), payment.amount(), attempt + "/" + PaymentRows.key(payment)));
+    chain.addAll(order);
+    chain.addAll(allotments);
+    return new Steps.Step(TurnNote.Kind.PAY_OUT, payment.bank() + " " + payment.reference(), chain);
+  }
+
+  private void requireKnown(Payment payment) {
+    Admission.checkCurrency(balances.tables(), payment.currency());
+    balances.requireMember(payment.bank());
   }
 
   /** Refuses a pay-out to a bank in default, one that breaks a risk test, or one without funds. */
   public void requireFunds(Payment payment) {
+    requireKnown(payment);
     requireFunds(payment, 0);
   }
 
@@ -194,8 +201,7 @@ public final class DeskPayments {
   }
 
   private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, code, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.UNPROCESSABLE, code, field, value, rule);
   }
 
   private static TallystickException referenceUsed(Payment payment) {
@@ -204,7 +210,6 @@ public final class DeskPayments {
         Treasury.REFERENCE_USED,
         "reference",
         payment.reference(),
-        TallystickException.NO_ROW,
         "another payment has this reference: use a new one");
   }
 }

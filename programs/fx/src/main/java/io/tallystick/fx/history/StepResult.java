@@ -6,14 +6,11 @@ import io.tallystick.client.RowResult;
  * Result of a step.
  *
  * @param row the refused row, from 0, not counting the step's own; {@link #NO_ROW} if none
- * @param refusal its result, or null
+ * @param refusal the result of that row, or else of the step's own
  */
 public record StepResult(Kind kind, int row, RowResult refusal) {
   /** No row was refused. */
   public static final int NO_ROW = -1;
-
-  static final StepResult DONE = new StepResult(Kind.DONE, NO_ROW, null);
-  static final StepResult TURN_TAKEN = new StepResult(Kind.TURN_TAKEN, NO_ROW, null);
 
   /** Kinds of outcomes. */
   public enum Kind {
@@ -23,9 +20,5 @@ public record StepResult(Kind kind, int row, RowResult refusal) {
     TURN_TAKEN,
     /** A row was refused; nothing has moved. */
     REFUSED
-  }
-
-  static StepResult refused(int row, RowResult refusal) {
-    return new StepResult(Kind.REFUSED, row, refusal);
   }
 }

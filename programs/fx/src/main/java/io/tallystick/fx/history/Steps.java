@@ -1,5 +1,7 @@
 package io.tallystick.fx.history;
 
+import static io.tallystick.fx.history.StepResult.NO_ROW;
+
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -7,6 +9,7 @@ import io.tallystick.client.Attempts;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
+import io.tallystick.fx.history.StepResult.Kind;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -23,6 +26,7 @@ import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Takes the desk's numbered steps. A step carries the digest of its rows: if two desks submit the
@@ -55,6 +59,29 @@ public final class Steps {
         ErrorKind.CONFLICT,
         TABLES_CHANGED,
         "new tables came into force during this command: run it again");
+  }
+
+  /** The note and the further rows of a step. */
+  public record Step(TurnNote.Kind kind, String about, List<Posting> rows) {}
+
+  /**
+   * Takes one step, and plans it again whenever another desk was first or a refusal burnt its ids.
+   *
+   * @param what the action, for a refusal
+   * @param plan by attempt from 0; empty if there is nothing to do
+   * @return false if the plan was empty
+   */
+  public boolean take(String what, IntFunction<Optional<Step>> plan) {
+    Retries retries = new Retries(what);
+    while (true) {
+      Optional<StepResult> result =
+          plan.apply(retries.attempt())
+              .map(step -> take(new TurnNote(step.kind, step.about), step.rows));
+      if (result.isEmpty() || result.get().kind() == Kind.DONE) {
+        return result.isPresent();
+      }
+      retries.after(result.get());
+    }
   }
 
   /**
@@ -94,9 +121,7 @@ public final class Steps {
    */
   private static boolean isTurnUsedUp(StepResult result) {
     boolean isTurn =
-        result.kind() == StepResult.Kind.REFUSED
-            && result.row() == StepResult.NO_ROW
-            && result.refusal().isBurnt();
+        result.kind() == Kind.REFUSED && result.row() == NO_ROW && result.refusal().isBurnt();
     if (isTurn && !result.refusal().is(TransferResult.ID_ALREADY_FAILED)) {
       throw Refusals.error("step of the desk", result.refusal());
     }
@@ -106,16 +131,16 @@ public final class Steps {
   private static StepResult judge(List<RowResult> results) {
     if (results.get(0).isSettled()) {
       // In a chain that was submitted before, only the first row reports it.
-      return StepResult.DONE;
+      return new StepResult(Kind.DONE, NO_ROW, results.get(0));
     }
     if (results.get(0).isTakenOtherwise()) {
-      return StepResult.TURN_TAKEN;
+      return new StepResult(Kind.TURN_TAKEN, NO_ROW, results.get(0));
     }
     ChainResult cause = ChainResult.of(results);
     Checks.that(
         !cause.is(TransferResult.LINKED_EVENT_FAILED),
         "a refused chain names the row that broke it");
-    return StepResult.refused(cause.row() - 1, cause.result());
+    return new StepResult(Kind.REFUSED, cause.row() - 1, cause.result());
   }
 
   /**

@@ -36,7 +36,6 @@ public record Instalments(List<Integer> weights, List<CutOff> times) {
           MALFORMED,
           "instalments",
           text,
-          TallystickException.NO_ROW,
           "up to 24 whole numbers with slashes, such as 34/33/33");
     }
     return new Instalments(
@@ -54,7 +53,6 @@ public record Instalments(List<Integer> weights, List<CutOff> times) {
           MALFORMED,
           "due_at",
           due.stream().map(one -> one.time().toString()).collect(Collectors.joining("/")),
-          TallystickException.NO_ROW,
           "one time for each of the " + weights.size() + " instalments, in ascending order");
     }
     return new Instalments(weights, due);

@@ -1,34 +1,34 @@
 package io.tallystick.fx.net;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.fx.net.Net.Position;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.options.JsonText;
 import java.util.List;
+import java.util.Optional;
 
-/** The funding schedule as JSON. Amounts are minor units, positive to receive. */
-public final class ScheduleJson {
-  private ScheduleJson() {}
-
+/** The funding schedule as JSON. Amounts are minor units as text, positive to receive. */
+public record ScheduleJson(List<Row> nets) {
   /**
-   * Writes {@code {"nets":[{"member":…,"currency":…,"value_date":…,"net":…,"due":…}]}}, with {@code
-   * headroom} where a position needs some.
+   * @param headroom empty unless the position needs some
    */
-  public static ObjectNode write(List<Due> dues) {
-    ObjectNode schedule = JsonNodeFactory.instance.objectNode();
-    ArrayNode nets = schedule.putArray("nets");
-    for (Due due : dues) {
-      Position position = due.position();
-      ObjectNode net = nets.addObject();
-      net.put("member", position.member())
-          .put("currency", position.currency())
-          .put("value_date", position.valueDate().toString())
-          .put("net", Long.toString(due.net()))
-          .put("due", Long.toString(due.amount()));
-      if (due.headroom() > 0) {
-        net.put("headroom", Long.toString(due.headroom()));
-      }
-    }
-    return schedule;
+  record Row(
+      String member,
+      String currency,
+      String valueDate,
+      String net,
+      String due,
+      Optional<String> headroom) {}
+
+  public static JsonNode write(List<Due> dues) {
+    return JsonText.tree(new ScheduleJson(dues.stream().map(ScheduleJson::row).toList()));
+  }
+
+  private static Row row(Due due) {
+    return new Row(
+        due.position().member(),
+        due.position().currency(),
+        due.position().valueDate().toString(),
+        Long.toString(due.net()),
+        Long.toString(due.amount()),
+        Optional.of(due.headroom()).filter(amount -> amount > 0).map(Object::toString));
   }
 }

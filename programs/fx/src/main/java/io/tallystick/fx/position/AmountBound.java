@@ -29,11 +29,6 @@ public final class AmountBound {
 
   private static TallystickException refused(String code, String field, long amount, String rule) {
     return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        code,
-        field,
-        Long.toString(amount),
-        TallystickException.NO_ROW,
-        rule);
+        ErrorKind.UNPROCESSABLE, code, field, Long.toString(amount), rule);
   }
 }

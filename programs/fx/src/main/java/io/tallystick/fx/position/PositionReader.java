@@ -10,20 +10,8 @@ import java.time.InstantSource;
 import java.util.function.ToLongFunction;
 
 /** Reads all members' balances, valued at current rates. */
-public final class PositionReader {
+public record PositionReader(Ledger ledger, DeskTables tables, Scales scales, InstantSource clock) {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
-
-  private final Ledger ledger;
-  private final DeskTables tables;
-  private final Scales scales;
-  private final InstantSource clock;
-
-  public PositionReader(Ledger ledger, DeskTables tables, Scales scales, InstantSource clock) {
-    this.ledger = ledger;
-    this.tables = tables;
-    this.scales = scales;
-    this.clock = clock;
-  }
 
   /** Current posted balances, for dues and reports. */
   public Positions posted() {
@@ -42,6 +30,13 @@ public final class PositionReader {
 
   private Positions read(Instant moment, long atNs, ToLongFunction<Balances> amount) {
     return Positions.read(ledger, tables, tables.rates().at(moment, scales::of), atNs, amount);
+  }
+
+  /** Fails with {@code member_unknown} unless the tables list the bank. */
+  public void requireMember(String bank) {
+    if (!tables.members().containsKey(bank)) {
+      throw Positions.unknown(bank);
+    }
   }
 
   /** The present time. */

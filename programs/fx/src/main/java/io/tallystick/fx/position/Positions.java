@@ -153,7 +153,6 @@ public final class Positions {
         DeskTables.MEMBER_UNKNOWN,
         "member",
         member,
-        TallystickException.NO_ROW,
         "members.csv does not list this bank: add it and load the tables again");
   }
 }

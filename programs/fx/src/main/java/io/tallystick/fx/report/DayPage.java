@@ -11,9 +11,8 @@ import io.tallystick.charts.LineChart.Line;
 import io.tallystick.charts.LineChart.Point;
 import io.tallystick.charts.Page;
 import io.tallystick.fx.net.Saving;
-import io.tallystick.fx.report.DayFigures.BankFunding;
 import io.tallystick.fx.report.DayFigures.Funding;
-import io.tallystick.fx.trade.MatchedTrade;
+import io.tallystick.fx.trade.Trade;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,28 +20,20 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * HTML report of a value date: funding by bank, failed trades, funding over the day, gross against
  * net, and which banks wait for others.
+ *
+ * @param zone of its hours
  */
-public final class DayPage {
+public record DayPage(Amounts amounts, ZoneId zone) {
   private static final double PERCENT_MAX = 100;
   private static final double PERCENT_STEP = 20;
-
-  private final Amounts amounts;
-  private final ZoneId zone;
-
-  /**
-   * Creates a report.
-   *
-   * @param zone time zone of its hours
-   */
-  public DayPage(Amounts amounts, ZoneId zone) {
-    this.amounts = amounts;
-    this.zone = zone;
-  }
 
   /** Writes the report as an HTML file. */
   public Path write(Path file, DayFigures day, List<LongBalance> keptBack) throws IOException {
@@ -86,61 +77,53 @@ public final class DayPage {
   }
 
   private String banks(DayFigures day) {
-    if (day.banks().isEmpty()) {
-      return "";
-    }
-    StringBuilder html = new StringBuilder(Page.heading("Funding by bank"));
-    html.append("<table><tr><th>bank</th><th>currency</th><th>due</th><th>paid in</th>")
-        .append("<th>missing</th></tr>\n");
-    for (BankFunding bank : day.banks()) {
-      String currency = bank.currency();
-      row(
-          html,
-          bank.bank(),
-          currency,
-          amounts.of(bank.due(), currency),
-          amounts.of(bank.paid(), currency),
-          bank.missing() == 0 ? "" : amounts.of(bank.missing(), currency));
-    }
-    return html.append("</table>\n").toString();
+    return table(
+        Page.heading("Funding by bank"),
+        List.of("bank", "currency", "due", "paid in", "missing"),
+        day.banks(),
+        bank ->
+            List.of(
+                bank.bank(),
+                bank.currency(),
+                amounts.of(bank.due(), bank.currency()),
+                amounts.of(bank.paid(), bank.currency()),
+                bank.missing() == 0 ? "" : amounts.of(bank.missing(), bank.currency())));
   }
 
   private String failed(DayFigures day) {
-    if (day.failed().isEmpty()) {
-      return "";
-    }
-    StringBuilder html = new StringBuilder(Page.heading("Failed trades"));
-    html.append("<p>These had not settled when the value date was closed.</p>\n<table><tr>")
-        .append("<th>trade</th><th>pays</th><th>match</th><th>pays</th></tr>\n");
-    for (MatchedTrade trade : day.failed()) {
-      row(
-          html,
-          trade.first().id().toString(),
-          amounts.named(trade.first().paidAmount(), trade.first().paidCurrency()),
-          trade.second().id().toString(),
-          amounts.named(trade.second().paidAmount(), trade.second().paidCurrency()));
-    }
-    return html.append("</table>\n").toString();
+    return table(
+        Page.heading("Failed trades")
+            + "<p>These had not settled when the value date was closed.</p>\n",
+        List.of("trade", "pays", "match", "pays"),
+        day.failed(),
+        trade -> trade.sides().stream().flatMap(this::cells).toList());
+  }
+
+  private Stream<String> cells(Trade side) {
+    return Stream.of(side.id().toString(), amounts.named(side.paidAmount(), side.paidCurrency()));
   }
 
   private String keptBack(List<LongBalance> all) {
-    if (all.isEmpty()) {
-      return "";
-    }
-    StringBuilder html = new StringBuilder(Page.heading("Kept back"));
-    html.append("<p>The banks owe these amounts by the next settlement day.</p>\n")
-        .append("<table><tr><th>bank</th><th>currency</th><th>kept back</th></tr>\n");
-    all.forEach(
-        one -> row(html, one.bank(), one.currency(), amounts.of(one.amount(), one.currency())));
-    return html.append("</table>\n").toString();
+    return table(
+        Page.heading("Kept back")
+            + "<p>The banks owe these amounts by the next settlement day.</p>\n",
+        List.of("bank", "currency", "kept back"),
+        all,
+        one -> List.of(one.bank(), one.currency(), amounts.of(one.amount(), one.currency())));
   }
 
-  private static void row(StringBuilder html, String... cells) {
-    html.append("<tr>");
-    for (String cell : cells) {
-      html.append("<td>").append(Html.text(cell)).append("</td>");
-    }
-    html.append("</tr>\n");
+  /** Empty without rows. */
+  private static <T> String table(
+      String head, List<String> titles, List<T> rows, Function<T, List<String>> cells) {
+    String body =
+        rows.stream().map(row -> row("td", cells.apply(row))).collect(Collectors.joining());
+    return rows.isEmpty() ? "" : head + "<table>" + row("th", titles) + body + "</table>\n";
+  }
+
+  private static String row(String tag, List<String> cells) {
+    return cells.stream()
+        .map(cell -> "<%s>%s</%s>".formatted(tag, Html.text(cell), tag))
+        .collect(Collectors.joining("", "<tr>", "</tr>\n"));
   }
 
   private String funding(DayFigures day) {

@@ -94,7 +94,6 @@ public final class DayReading {
           "value_date_empty",
           "value_date",
           valueDate.toString(),
-          TallystickException.NO_ROW,
           "no trade with this value date was matched: ./tallystick fx trade list lists all trades");
     }
     LocalDate day = settledOn();

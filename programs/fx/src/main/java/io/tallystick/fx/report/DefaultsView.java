@@ -1,13 +1,12 @@
 package io.tallystick.fx.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.defaults.DefaultStatus.Debt;
 import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
 import io.tallystick.fx.defaults.Payable;
 import io.tallystick.fx.defaults.book.Claim;
-import io.tallystick.tables.TextTable;
+import io.tallystick.options.JsonText;
+import io.tallystick.program.cli.Listing;
 import java.util.List;
 
 /** Defaulters, loss shares and payable balances, as text and as JSON with minor units. */
@@ -23,79 +22,47 @@ public final class DefaultsView {
   }
 
   public static ObjectNode keptBackJson(Payable balance) {
-    return of(balance.bank(), balance.currency())
-        .put("amount", Long.toString(balance.keptBack()))
-        .put("due_by", balance.through().toString());
+    record KeptBack(String member, String currency, String amount, String dueBy) {}
+    String amount = Long.toString(balance.keptBack());
+    return (ObjectNode)
+        JsonText.tree(
+            new KeptBack(balance.bank(), balance.currency(), amount, balance.through().toString()));
   }
 
-  public static TextTable claims(List<Claim> claims, Amounts amounts) {
-    TextTable table =
-        new TextTable("loss from", "member", "currency", "share", "recovered", "written off");
-    for (Claim claim : claims) {
-      String currency = claim.currency();
-      table.row(
-          claim.defaulter(),
-          claim.member(),
-          currency,
-          amounts.of(claim.share(), currency),
-          amounts.of(claim.recovered(), currency),
-          amounts.of(claim.writtenOff(), currency));
-    }
-    return table;
+  public static Listing<Claim> claims(List<Claim> claims, Amounts amounts) {
+    return Listing.of(claims, (claim, minor) -> amounts.of(minor, claim.currency()))
+        .text("loss from", Claim::defaulter)
+        .column("member", Claim::member)
+        .column("currency", Claim::currency)
+        .field("defaulter", Claim::defaulter)
+        .amount("share", Claim::share)
+        .amount("recovered", Claim::recovered)
+        .amount("written off", Claim::writtenOff);
   }
 
-  public static TextTable payable(List<Payable> balances, Amounts amounts) {
-    TextTable table =
-        new TextTable("member", "currency", "balance", "kept back", "unfunded", "payable");
-    for (Payable one : balances) {
-      String currency = one.currency();
-      table.row(
-          one.bank(),
-          currency,
-          amounts.of(one.balance(), currency),
-          amounts.of(one.keptBack(), currency),
-          amounts.of(one.unfunded(), currency),
-          amounts.of(one.amount(), currency));
-    }
-    return table;
+  public static Listing<Payable> payable(List<Payable> balances, Amounts amounts) {
+    return Listing.of(balances, (one, minor) -> amounts.of(minor, one.currency()))
+        .column("member", Payable::bank)
+        .column("currency", Payable::currency)
+        .amount("balance", Payable::balance)
+        .amount("kept back", Payable::keptBack)
+        .amount("unfunded", Payable::unfunded)
+        .amount("payable", Payable::amount);
   }
 
-  public static ObjectNode json(Defaulter bank) {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("member", bank.bank())
-            .put("suspended", bank.isSuspended());
-    bank.days().stream().map(Object::toString).forEach(json.putArray("short_on")::add);
-    bank.keptOpen().stream().map(Object::toString).forEach(json.putArray("keeps_open")::add);
-    ArrayNode debts = json.putArray("debts");
-    for (Debt debt : bank.debts()) {
-      debts
-          .addObject()
-          .put("currency", debt.currency())
-          .put("short", Long.toString(debt.unshared()))
-          .put("unrecovered", Long.toString(debt.unrecovered()));
-    }
-    return json;
+  public static Listing<Defaulter> defaulters(List<Defaulter> banks) {
+    return Listing.of(banks)
+        .field("member", Defaulter::bank)
+        .field("suspended", Defaulter::isSuspended)
+        .field("short_on", Defaulter::days)
+        .field("keeps_open", Defaulter::keptOpen)
+        .field("debts", bank -> debts(bank.debts()));
   }
 
-  public static ObjectNode json(Claim claim) {
-    return of(claim.member(), claim.currency())
-        .put("defaulter", claim.defaulter())
-        .put("share", Long.toString(claim.share()))
-        .put("recovered", Long.toString(claim.recovered()))
-        .put("written_off", Long.toString(claim.writtenOff()));
-  }
-
-  public static ObjectNode json(Payable one) {
-    return of(one.bank(), one.currency())
-        .put("balance", Long.toString(one.balance()))
-        .put("kept_back", Long.toString(one.keptBack()))
-        .put("unfunded", Long.toString(one.unfunded()))
-        .put("payable", Long.toString(one.amount()));
-  }
-
-  private static ObjectNode of(String member, String currency) {
-    return JsonNodeFactory.instance.objectNode().put("member", member).put("currency", currency);
+  private static Listing<Debt> debts(List<Debt> debts) {
+    return Listing.of(debts)
+        .field("currency", Debt::currency)
+        .amountField("short", Debt::unshared)
+        .amountField("unrecovered", Debt::unrecovered);
   }
 }

@@ -1,13 +1,13 @@
 package io.tallystick.fx.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.trade.Difference;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.options.JsonText;
+import io.tallystick.program.cli.Listing;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,34 +31,28 @@ public final class NearMissList {
     return miss.differences().stream()
         .map(
             one ->
-                one.field()
-                    + " is "
-                    + value(miss, one.field(), one.ours())
-                    + " here and "
-                    + value(miss, one.field(), one.theirs())
-                    + " there")
+                "%s is %s here and %s there"
+                    .formatted(
+                        one.field(),
+                        value(miss, one.field(), one.ours()),
+                        value(miss, one.field(), one.theirs())))
         .collect(Collectors.joining("; "));
   }
 
   /** An array of near misses with their differences. */
-  public ArrayNode json(List<NearMiss> misses) {
-    ArrayNode all = JsonNodeFactory.instance.arrayNode();
-    for (NearMiss miss : misses) {
-      ObjectNode one =
-          all.addObject()
-              .put("ours", miss.ours().toString())
-              .put("theirs", miss.theirs().toString());
-      ArrayNode differences = one.putArray("differences");
-      for (Difference difference : miss.differences()) {
-        String field = difference.field();
-        differences
-            .addObject()
-            .put("field", field)
-            .put("ours", value(miss, field, difference.ours()).replace(",", ""))
-            .put("theirs", value(miss, field, difference.theirs()).replace(",", ""));
-      }
-    }
-    return all;
+  public JsonNode json(List<NearMiss> misses) {
+    return JsonText.tree(
+        Listing.of(misses)
+            .field("ours", miss -> miss.ours().toString())
+            .field("theirs", miss -> miss.theirs().toString())
+            .field("differences", this::json));
+  }
+
+  private Listing<Difference> json(NearMiss miss) {
+    return Listing.of(miss.differences())
+        .field("field", Difference::field)
+        .field("ours", one -> value(miss, one.field(), one.ours()).replace(",", ""))
+        .field("theirs", one -> value(miss, one.field(), one.theirs()).replace(",", ""));
   }
 
   /** Converts amounts of differences from minor units. */

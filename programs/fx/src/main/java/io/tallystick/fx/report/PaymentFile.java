@@ -14,17 +14,9 @@ import java.time.Instant;
 /**
  * Writes the payment order of a pay-out for the nostro bank. The same pay-out yields the same file.
  */
-public final class PaymentFile {
+public record PaymentFile(Path folder, DeskRules rules) {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final Party DESK = new Party("", "The currency desk");
-
-  private final Path folder;
-  private final DeskRules rules;
-
-  public PaymentFile(Path folder, DeskRules rules) {
-    this.folder = folder;
-    this.rules = rules;
-  }
 
   /** Writes the order of a recorded pay-out. */
   public Path write(Payment payment, Settled paid) throws IOException {

@@ -3,67 +3,50 @@ package io.tallystick.fx.report;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Saving;
 import io.tallystick.fx.net.Schedule;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.tables.TextTable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats net positions, dues and savings for people. */
-public final class ScheduleView {
-  /** After the net position, from 0. */
-  private static final int HEADROOM_COLUMN = 4;
-
-  private final Amounts amounts;
-
-  public ScheduleView(Amounts amounts) {
-    this.amounts = amounts;
-  }
-
+public record ScheduleView(Amounts amounts) {
   /**
    * One row for each member, currency and value date.
    *
    * @param dues the dues to show
    */
   public TextTable dues(List<Due> dues, Schedule schedule) {
-    boolean hasHeadroom = dues.stream().anyMatch(due -> due.headroom() > 0);
-    List<String> titles =
-        new ArrayList<>(
-            List.of("member", "currency", "value date", "net", "to pay in", "in parts"));
-    if (hasHeadroom) {
-      titles.add(HEADROOM_COLUMN, "headroom");
+    Listing<Due> rows =
+        Listing.of(dues, this::text)
+            .text("member", due -> due.position().member())
+            .text("currency", due -> due.position().currency())
+            .text("value date", due -> due.position().valueDate())
+            .amount("net", Due::net);
+    if (dues.stream().anyMatch(due -> due.headroom() > 0)) {
+      rows.amount("headroom", Due::headroom);
     }
-    TextTable table = new TextTable(titles.toArray(String[]::new));
-    for (Due due : dues) {
-      String currency = due.position().currency();
-      List<String> cells =
-          new ArrayList<>(
-              List.of(
-                  due.position().member(),
-                  currency,
-                  due.position().valueDate().toString(),
-                  amounts.of(due.net(), currency),
-                  amounts.of(due.amount(), currency),
-                  schedule.instalments(due).stream()
-                      .map(part -> amounts.of(part, currency))
-                      .collect(Collectors.joining(" + "))));
-      if (hasHeadroom) {
-        cells.add(HEADROOM_COLUMN, amounts.of(due.headroom(), currency));
-      }
-      table.row(cells.toArray(String[]::new));
-    }
-    return table;
+    return rows.amount("to pay in", Due::amount)
+        .text("in parts", due -> parts(due, schedule))
+        .table();
+  }
+
+  private String parts(Due due, Schedule schedule) {
+    return schedule.instalments(due).stream()
+        .map(part -> text(due, part))
+        .collect(Collectors.joining(" + "));
+  }
+
+  private String text(Due due, long minor) {
+    return amounts.of(minor, due.position().currency());
   }
 
   /** One row for each currency of a value date. */
   public TextTable savings(List<Saving> savings) {
-    TextTable table = new TextTable("currency", "gross", "to fund", "saved %");
-    for (Saving saving : savings) {
-      table.row(
-          saving.currency(),
-          amounts.of(saving.gross(), saving.currency()),
-          amounts.of(saving.toFund(), saving.currency()),
-          saving.savedPercent().toPlainString());
-    }
-    return table;
+    return Listing.of(savings, (saving, minor) -> amounts.of(minor, saving.currency()))
+        .text("currency", Saving::currency)
+        .amount("gross", Saving::gross)
+        .amount("to fund", Saving::toFund)
+        .text("saved %", saving -> saving.savedPercent().toPlainString())
+        .table();
   }
 }

@@ -15,20 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Formats a trade as cells, in the order of {@link TradeRow#COLUMNS}. */
-public final class TradeCells {
+public record TradeCells(Scales scales) {
   /** Columns that follow those of earlier releases. */
   public static final List<String> ORIGIN_COLUMNS = List.of("action", "replaces", "reference");
-
-  private final Scales scales;
-
-  /**
-   * Cells with decimal amounts.
-   *
-   * @param scales decimal places by currency
-   */
-  public TradeCells(Scales scales) {
-    this.scales = scales;
-  }
 
   /** Cells by column. Captured again, they yield the same trade. */
   public Map<String, String> of(Trade trade) {

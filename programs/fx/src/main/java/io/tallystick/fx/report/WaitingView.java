@@ -1,11 +1,9 @@
 package io.tallystick.fx.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.fx.settle.Waiting;
+import io.tallystick.program.cli.Listing;
 import io.tallystick.tables.TextTable;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats waiting trades with the bank that they wait for and the amount that it has to pay in. */
-public final class WaitingView {
+public record WaitingView(Amounts amounts) {
   private static final int SHOWN = 20;
-
-  private final Amounts amounts;
-
-  public WaitingView(Amounts amounts) {
-    this.amounts = amounts;
-  }
 
   /** Summary of a settlement run in one line. Both sides of a trade count as one. */
   public String text(SettlementRun run) {
@@ -53,15 +45,9 @@ public final class WaitingView {
       return Optional.empty();
     }
     TextTable table = new TextTable("trade", "match", "waits for", "to pay in");
-    all.stream()
-        .limit(SHOWN)
-        .forEach(
-            one ->
-                table.row(
-                    one.trade().toString(),
-                    one.match().toString(),
-                    one.bank(),
-                    toPayIn(one, dues)));
+    for (Waiting one : all.subList(0, Math.min(all.size(), SHOWN))) {
+      table.row(one.trade(), one.match(), one.bank(), toPayIn(one, dues));
+    }
     if (all.size() > SHOWN) {
       table.row("… and " + (all.size() - SHOWN) + " more", "", "", "");
     }
@@ -99,25 +85,20 @@ public final class WaitingView {
    *
    * @param dues of the open value dates
    */
-  public ArrayNode json(List<Waiting> all, List<Due> dues) {
-    ArrayNode array = JsonNodeFactory.instance.arrayNode();
-    for (Waiting one : all) {
-      ObjectNode object = array.addObject();
-      object
-          .put("trade", one.trade().toString())
-          .put("match", one.match().toString())
-          .put("bank", one.bank())
-          .put("test", one.reason())
-          .put("currency", one.currency())
-          .put("missing", Long.toString(one.missing()));
-      ArrayNode due = object.putArray("due");
-      duesOf(one, dues)
-          .forEach(
-              each ->
-                  due.addObject()
-                      .put("currency", each.position().currency())
-                      .put("amount", Long.toString(each.amount())));
-    }
-    return array;
+  public Listing<Waiting> json(List<Waiting> all, List<Due> dues) {
+    return Listing.of(all)
+        .field("trade", one -> one.trade().toString())
+        .field("match", one -> one.match().toString())
+        .field("bank", Waiting::bank)
+        .field("test", Waiting::reason)
+        .field("currency", Waiting::currency)
+        .amountField("missing", Waiting::missing)
+        .field("due", one -> json(duesOf(one, dues)));
+  }
+
+  private static Listing<Due> json(Stream<Due> dues) {
+    return Listing.of(dues.toList())
+        .field("currency", due -> due.position().currency())
+        .amountField("amount", Due::amount);
   }
 }

@@ -22,14 +22,15 @@ final class LimitRows {
 
   private static final int OF_NOTE = 12;
 
-  private final Ids ids = new Ids();
+  private LimitRows() {}
 
   /**
    * The request that is approved.
    *
    * @param after the last step that changed limits: it distinguishes equal changes made later
    */
-  List<Posting> order(List<LimitChange> changes, long after, Scales scales) {
+  static List<Posting> order(List<LimitChange> changes, long after, Scales scales) {
+    Ids ids = new Ids();
     List<String> notes = new ArrayList<>();
     for (int from = 0; from < changes.size(); from += OF_NOTE) {
       notes.add(
@@ -54,7 +55,8 @@ final class LimitRows {
    *
    * @param attempt from 0; a refusal burns the ids of an attempt
    */
-  List<Posting> move(List<LimitChange> changes, long after, int attempt) {
+  static List<Posting> move(List<LimitChange> changes, long after, int attempt) {
+    Ids ids = new Ids();
     List<Posting> rows = new ArrayList<>();
     for (LimitChange change : changes.stream().filter(one -> !one.isAggregate()).toList()) {
       String currency = change.currency();

@@ -73,7 +73,6 @@ final class RowsInUse {
         ROW_NEEDED,
         "table",
         what,
-        TallystickException.NO_ROW,
         rule + ": keep its member and currency in the tables");
   }
 }

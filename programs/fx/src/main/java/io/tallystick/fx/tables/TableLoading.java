@@ -4,7 +4,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.Retries;
 import io.tallystick.fx.history.StepResult;
@@ -27,27 +26,12 @@ import java.util.Optional;
  * Puts tables in force and aligns the short limits on the ledger with them. Where limits change,
  * both are subject to approval.
  */
-public final class TableLoading {
+public record TableLoading(
+    History history, Steps steps, PositionReader balances, SharedTables shared) {
   /** Code of a limit below the bank's current short position. */
   public static final String LIMIT_IN_USE = "limit_in_use";
 
   private static final String WHAT = "new limits";
-
-  private final Ledger ledger;
-  private final History history;
-  private final Steps steps;
-  private final PositionReader balances;
-  private final SharedTables shared;
-  private final LimitRows rows = new LimitRows();
-
-  public TableLoading(
-      Ledger ledger, History history, Steps steps, PositionReader balances, SharedTables shared) {
-    this.ledger = ledger;
-    this.history = history;
-    this.steps = steps;
-    this.balances = balances;
-    this.shared = shared;
-  }
 
   /**
    * Applies the differences. Members and currencies with balances or open trades cannot be removed.
@@ -56,23 +40,25 @@ public final class TableLoading {
    * @param versions of the tables
    * @param fresh the new tables
    */
-  public LimitResult load(
-      DeskTables tables, Scales scales, TableVersions versions, NewTables fresh) {
-    fresh.inForce().ifPresent(before -> RowsInUse.check(before, tables, ledger, history));
+  public LimitResult load(TableVersions versions, NewTables fresh) {
+    DeskTables tables = balances.tables();
+    fresh
+        .inForce()
+        .ifPresent(before -> RowsInUse.check(before, tables, balances.ledger(), history));
     List<LimitChange> changed = new ArrayList<>();
     Retries retries = new Retries(WHAT);
     while (true) {
       boolean isNew = isNew(versions, fresh);
       List<LimitChange> next = next(tables, isNew ? fresh : NewTables.NONE);
       if (next.isEmpty() && !isNew) {
-        return new LimitResult(changed, List.of(), null);
+        return new LimitResult(changed, List.of(), Optional.empty());
       }
       long after = history.turns().lastOfLimits();
-      Optional<Id> waiting = next.isEmpty() ? Optional.empty() : order(next, after, scales);
+      Optional<Id> waiting = next.isEmpty() ? Optional.empty() : order(next, after);
       if (waiting.isPresent()) {
-        return new LimitResult(changed, next, waiting.get());
+        return new LimitResult(changed, next, waiting);
       }
-      List<Posting> chain = rows.move(next, after, retries.attempt());
+      List<Posting> chain = LimitRows.move(next, after, retries.attempt());
       if (isNew) {
         chain.add(shared.change(versions));
       }
@@ -120,8 +106,8 @@ public final class TableLoading {
   }
 
   /** Requests changes; returns the first transfer that awaits approval, if any. */
-  private Optional<Id> order(List<LimitChange> changes, long after, Scales scales) {
-    List<Posting> order = rows.order(changes, after, scales);
+  private Optional<Id> order(List<LimitChange> changes, long after) {
+    List<Posting> order = LimitRows.order(changes, after, balances.scales());
     RowResult ordered = ChainResult.of(history.submit(order)).result();
     if (!ordered.isWaiting() && !ordered.isSettled()) {
       throw Refusals.error(WHAT, ordered);
@@ -132,7 +118,7 @@ public final class TableLoading {
   /** A debt is part of the short position, but uses no limit. */
   private long debt(LimitChange change) {
     String account = Accounts.debt(change.member(), change.currency());
-    return -ledger.balances(List.of(account), Ledger.NOW).get(account).net();
+    return -balances.ledger().balances(List.of(account), Ledger.NOW).get(account).net();
   }
 
   private void checkUse(LimitChange change, Positions positions) {
@@ -143,7 +129,6 @@ public final class TableLoading {
           LIMIT_IN_USE,
           "short_limit",
           change.member() + " " + change.currency(),
-          TallystickException.NO_ROW,
           "the bank is short by %s and has to pay in first, or be suspended"
               .formatted(balances.text(change.currency(), -balance)));
     }

@@ -45,9 +45,7 @@ class FollowUpsTest extends BankedDesk {
                 open,
                 bank,
                 this::now,
-                place().bank(),
-                place().payments(),
-                place().reports(),
+                new DayContext.Folders(place().bank(), place().payments(), place().reports()),
                 "test",
                 new DayLog(log, new Amounts(open.rules().scales()))),
             () -> {});

@@ -100,9 +100,8 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
                 new OpenDesk(desk, rules),
                 new DeskBank(new OpenDesk(desk, rules)),
                 () -> now,
-                folder.resolve("bank"),
-                folder.resolve("payments"),
-                folder.resolve("reports"),
+                new DayContext.Folders(
+                    folder.resolve("bank"), folder.resolve("payments"), folder.resolve("reports")),
                 "test",
                 this),
             () -> bankFiles.run());

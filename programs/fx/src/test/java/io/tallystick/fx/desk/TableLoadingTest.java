@@ -29,7 +29,8 @@ class TableLoadingTest extends DeskCase {
     assertThat(first.setLimits()).as("asked again, the same order waits").isEqualTo(asked);
     assertThat(line("A", "EUR")).isZero();
     ledger.approveAll();
-    assertThat(ledger.find(asked.approval()).orElseThrow().note()).isEqualTo("A EUR 0.00 > 10.00");
+    assertThat(ledger.find(asked.approval().orElseThrow()).orElseThrow().note())
+        .isEqualTo("A EUR 0.00 > 10.00");
     assertThat(first.setLimits().changed()).containsExactly(change);
     assertThat(line("A", "EUR")).isEqualTo(1_000);
   }

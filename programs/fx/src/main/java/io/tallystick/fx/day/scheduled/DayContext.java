@@ -1,5 +1,6 @@
 package io.tallystick.fx.day.scheduled;
 
+import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.funding.bank.OpenDesk;
@@ -11,9 +12,6 @@ import java.time.InstantSource;
 /**
  * What the scheduled day works with.
  *
- * @param bank folder of files from and for settlement banks
- * @param payments folder of orders in currencies without a nostro account
- * @param reports folder of the reports of value dates
  * @param who the operator's name in notes
  */
 public record DayContext(
@@ -21,11 +19,20 @@ public record DayContext(
     OpenDesk open,
     DeskBank program,
     InstantSource clock,
-    Path bank,
-    Path payments,
-    Path reports,
+    Folders folders,
     String who,
     DayEvents events) {
+  /**
+   * @param bank files from and for settlement banks
+   * @param payments orders in currencies without a nostro account
+   * @param reports the reports of value dates
+   */
+  public record Folders(Path bank, Path payments, Path reports) {}
+
+  Desk desk() {
+    return open.desk();
+  }
+
   DeskRules rules() {
     return open.rules();
   }

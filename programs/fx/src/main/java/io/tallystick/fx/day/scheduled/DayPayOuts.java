@@ -53,7 +53,9 @@ final class DayPayOuts {
   private final Retries<Payment> retries;
   private final Map<Payment, Instant> requested = new HashMap<>();
 
-  private Round round;
+  /** Of no value date until the first has begun. */
+  private Round round = new Round(LocalDate.MIN, false);
+
   private boolean isClosed;
   private List<Payment> unfinished = List.of();
 
@@ -67,7 +69,7 @@ final class DayPayOuts {
 
   DayPayOuts(DayContext day, DayRecords records) {
     this.day = day;
-    this.desk = day.open().desk();
+    this.desk = day.desk();
     this.records = records;
     this.rounds = new PayOutRounds(day, records);
     this.payOuts =
@@ -75,8 +77,8 @@ final class DayPayOuts {
             day.ledger(),
             day.open(),
             day.program(),
-            OrderFolder.ofServer(BankFolder.orders(day.bank()), day.rules().calendars()),
-            day.payments());
+            OrderFolder.ofServer(BankFolder.orders(day.folders().bank()), day.rules().calendars()),
+            day.folders().payments());
     this.retries = new Retries<>(day.clock());
   }
 
@@ -86,7 +88,7 @@ final class DayPayOuts {
    */
   void run(LocalDate valueDate) throws IOException {
     boolean isClosedNow = desk.isClosed(valueDate);
-    if (round == null || !round.valueDate().equals(valueDate) || isClosed != isClosedNow) {
+    if (!round.valueDate().equals(valueDate) || isClosed != isClosedNow) {
       begin(isClosedNow ? records.lastRound(valueDate) : new Round(valueDate, false));
       isClosed = isClosedNow;
     }

@@ -2,7 +2,6 @@ package io.tallystick.fx.day.scheduled;
 
 import io.tallystick.fx.day.scheduled.DayRecords.Round;
 import io.tallystick.fx.defaults.Payable;
-import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.position.AmountBound;
 import io.tallystick.fx.report.LongBalance;
@@ -26,16 +25,7 @@ import java.util.stream.Stream;
  * because a bank is overdue, is paid by its follow-ups. Together they never pay more than the round
  * owed, so money that arrives for later value dates stays. Not thread-safe.
  */
-final class PayOutRounds {
-  private final DayContext day;
-  private final Desk desk;
-  private final DayRecords records;
-
-  PayOutRounds(DayContext day, DayRecords records) {
-    this.day = day;
-    this.desk = day.open().desk();
-    this.records = records;
-  }
+record PayOutRounds(DayContext day, DayRecords records) {
 
   /** The pay-outs that are fixed for a round and its follow-ups. */
   List<Payment> payments(Round round) {
@@ -61,8 +51,8 @@ final class PayOutRounds {
 
   void fix(Round round) {
     ToLongFunction<Payable> promised = promised(round);
-    desk.defaults().payOuts().allot();
-    List<Payable> payable = desk.defaults().payOuts().payable();
+    day.desk().defaults().payOuts().allot();
+    List<Payable> payable = day.desk().defaults().payOuts().payable();
     List<LongBalance> balances = new ArrayList<>();
     List<LongBalance> owed = new ArrayList<>();
     for (Payable one : payable) {
@@ -92,7 +82,7 @@ final class PayOutRounds {
     ToLongFunction<Payable> promised = promised(next);
     List<String> currencies = withheld.stream().map(LongBalance::currency).distinct().toList();
     List<LongBalance> balances = new ArrayList<>();
-    for (Payable one : desk.defaults().payOuts().payable(currencies)) {
+    for (Payable one : day.desk().defaults().payOuts().payable(currencies)) {
       for (LongBalance rest : withheld) {
         if (rest.bank().equals(one.bank()) && rest.currency().equals(one.currency())) {
           // What a bank has paid in since is meant for a cover or for later trades.
@@ -102,7 +92,7 @@ final class PayOutRounds {
       }
     }
     if (!balances.isEmpty()) {
-      desk.defaults().payOuts().allot();
+      day.desk().defaults().payOuts().allot();
       records.fix(next, balances);
     }
   }
@@ -120,7 +110,7 @@ final class PayOutRounds {
   }
 
   private boolean isMade(Payment payment) {
-    return desk.isPaidOut(payment)
+    return day.desk().isPaidOut(payment)
         && OrderBook.of(day.program().money(day.ledger()))
             .find(PaymentOrder.payOut(payment.bank(), payment.currency(), payment.reference()))
             .filter(order -> order.state().isMoneyBack())

@@ -57,7 +57,7 @@ public final class ScheduledDay {
    */
   public ScheduledDay(DayContext day, Attempts.Work loadBankFiles) {
     this.day = day;
-    this.desk = day.open().desk();
+    this.desk = day.desk();
     this.loadBankFiles = loadBankFiles;
     this.records = new DayRecords(day.ledger());
     this.closes = new CloseRecords(day.ledger());
@@ -182,7 +182,8 @@ public final class ScheduledDay {
   /** A file that is still being written may hold the funding for which trades wait. */
   private boolean hasBankFiles() throws IOException {
     return !day.rules().banks().nostros().isEmpty()
-        && MemberFolders.visible(day.bank().resolve("in")).stream().anyMatch(Files::isRegularFile);
+        && MemberFolders.visible(day.folders().bank().resolve("in")).stream()
+            .anyMatch(Files::isRegularFile);
   }
 
   private void watch() {
@@ -259,7 +260,7 @@ public final class ScheduledDay {
               valueDate,
               new DayPage(new Amounts(rules.scales()), rules.matching().zone())
                   .write(
-                      day.reports().resolve(valueDate + ".html"),
+                      day.folders().reports().resolve(valueDate + ".html"),
                       figures,
                       closes.keptBack(valueDate)));
     } catch (IOException | TallystickException e) {

@@ -5,7 +5,9 @@ import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.trade.MatchedTrade;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The state of all defaults, replayed from {@link DefaultNotes} and approved {@link Order}s. It
- * holds only what is unresolved, and one number for each bank. Not thread-safe.
+ * The state of all defaults, replayed from {@link Note}s and approved {@link Order}s. It holds only
+ * what is unresolved, and one number for each bank. Not thread-safe.
  */
 public final class DefaultBook {
   private final Set<Order> approved = new LinkedHashSet<>();
@@ -31,43 +33,46 @@ public final class DefaultBook {
 
   private final Map<Position, Long> dues = new TreeMap<>();
 
-  /** By currency and bank. */
-  private final Map<String, Map<String, Long>> allotments = new TreeMap<>();
-
-  /** By currency and bank. */
-  private final Map<String, Map<String, Long>> own = new TreeMap<>();
-
-  /** By currency and bank. */
-  private final Map<String, Map<String, Long>> withdrawn = new TreeMap<>();
+  /** By kind and currency, then by bank. */
+  private final Map<Amounts, Map<String, Long>> amounts = new LinkedHashMap<>();
 
   /** By currency. */
   private final Map<String, Long> countedNs = new TreeMap<>();
 
   private final SortedSet<String> overdue = new TreeSet<>();
 
-  /** Applies one of the {@link DefaultNotes}, or the note of an approved order. */
+  private record Amounts(Note kind, String currency) {}
+
+  /** Applies a {@link Note}, or the note of an approved order. */
   public void take(String note) {
+    Arrays.stream(Note.values())
+        .filter(kind -> kind.begins(note))
+        .findFirst()
+        .ifPresentOrElse(kind -> take(kind, note), () -> approved.add(Order.read(note)));
+  }
+
+  private void take(Note kind, String note) {
     String[] words = note.split(" ");
-    switch (words[0]) {
-      case DefaultNotes.HELD -> held.add(LocalDate.parse(words[1]));
-      case DefaultNotes.SHORT ->
+    switch (kind) {
+      case HELD -> held.add(LocalDate.parse(words[1]));
+      case SHORT ->
           shortDays
               .computeIfAbsent(words[1], bank -> new TreeSet<>())
               .add(LocalDate.parse(words[2]));
-      case DefaultNotes.OVERDUE -> overdue.add(words[1]);
-      case DefaultNotes.CLEARED -> {
+      case OVERDUE -> overdue.add(words[1]);
+      case CLEARED -> {
         shortDays.remove(words[1]);
         overdue.remove(words[1]);
       }
-      case DefaultNotes.SUSPENDED -> suspended.add(words[1]);
-      case DefaultNotes.REINSTATED -> {
+      case SUSPENDED -> suspended.add(words[1]);
+      case REINSTATED -> {
         suspended.remove(words[1]);
         overdue.remove(words[1]);
         shortDays.remove(words[1]);
         claims.values().removeIf(claim -> claim.defaulter().equals(words[1]));
       }
-      case DefaultNotes.ORDERS -> nextOrders.put(words[1], Integer.parseInt(words[2]));
-      case DefaultNotes.CLAIM ->
+      case ORDERS -> nextOrders.put(words[1], Integer.parseInt(words[2]));
+      case CLAIM ->
           claims.put(
               key(words[1], words[2], words[3]),
               new Claim(
@@ -77,26 +82,23 @@ public final class DefaultBook {
                   Long.parseLong(words[4]),
                   Long.parseLong(words[5]),
                   Long.parseLong(words[6])));
-      case DefaultNotes.DUE ->
-          set(dues, new Position(words[1], words[2], LocalDate.parse(words[3])), words[4]);
-      case DefaultNotes.ALLOTTED -> setOfBank(allotments, words);
-      case DefaultNotes.OWN -> setOfBank(own, words);
-      case DefaultNotes.WITHDRAWN -> setOfBank(withdrawn, words);
-      case DefaultNotes.COUNTED -> set(countedNs, words[1], words[2]);
-      case DefaultNotes.DONE -> approved.remove(Order.read(note.split(" ", 2)[1]));
-      case DefaultNotes.LAPSED -> approved.remove(Order.read(note.split(" ", 3)[2]));
-      default -> approved.add(Order.read(note));
+      case DUE -> set(dues, new Position(words[1], words[2], LocalDate.parse(words[3])), words[4]);
+      case ALLOTTED, OWN, WITHDRAWN -> {
+        set(
+            amounts.computeIfAbsent(new Amounts(kind, words[2]), any -> new TreeMap<>()),
+            words[1],
+            words[3]);
+        amounts.values().removeIf(Map::isEmpty);
+      }
+      case COUNTED -> set(countedNs, words[1], words[2]);
+      case DONE -> approved.remove(Order.read(note.split(" ", 2)[1]));
+      case LAPSED -> approved.remove(Order.read(note.split(" ", 3)[2]));
     }
   }
 
   private static <K> void set(Map<K, Long> amounts, K key, String amount) {
     amounts.put(key, Long.parseLong(amount));
     amounts.remove(key, 0L);
-  }
-
-  private static void setOfBank(Map<String, Map<String, Long>> byCurrency, String[] words) {
-    set(byCurrency.computeIfAbsent(words[2], currency -> new TreeMap<>()), words[1], words[3]);
-    byCurrency.values().removeIf(Map::isEmpty);
   }
 
   private static String key(String defaulter, String currency, String member) {
@@ -111,26 +113,17 @@ public final class DefaultBook {
   public List<String> notes() {
     List<String> notes = new ArrayList<>();
     approved.forEach(order -> notes.add(order.note()));
-    held.forEach(day -> notes.add(DefaultNotes.held(day)));
-    shortDays.forEach(
-        (bank, days) -> days.forEach(day -> notes.add(DefaultNotes.shortOn(bank, day))));
-    suspended.forEach(bank -> notes.add(DefaultNotes.suspended(bank)));
-    nextOrders.forEach((bank, number) -> notes.add(DefaultNotes.nextOrder(bank, number)));
-    claims.values().forEach(claim -> notes.add(DefaultNotes.claim(claim)));
-    dues.forEach((position, amount) -> notes.add(DefaultNotes.due(position, amount)));
-    allotments.forEach(
-        (currency, byBank) ->
-            byBank.forEach(
-                (bank, amount) -> notes.add(DefaultNotes.allotted(bank, currency, amount))));
-    own.forEach(
-        (currency, byBank) ->
-            byBank.forEach((bank, amount) -> notes.add(DefaultNotes.own(bank, currency, amount))));
-    withdrawn.forEach(
-        (currency, byBank) ->
-            byBank.forEach(
-                (bank, amount) -> notes.add(DefaultNotes.withdrawn(bank, currency, amount))));
-    countedNs.forEach((currency, atNs) -> notes.add(DefaultNotes.counted(currency, atNs)));
-    overdue.forEach(bank -> notes.add(DefaultNotes.overdue(bank)));
+    held.forEach(day -> notes.add(Note.HELD.of(day)));
+    shortDays.forEach((bank, days) -> days.forEach(day -> notes.add(Note.SHORT.of(bank, day))));
+    suspended.forEach(bank -> notes.add(Note.SUSPENDED.of(bank)));
+    nextOrders.forEach((bank, number) -> notes.add(Note.ORDERS.of(bank, number)));
+    claims.values().forEach(claim -> notes.add(Note.claim(claim)));
+    dues.forEach((position, amount) -> notes.add(Note.due(position, amount)));
+    amounts.forEach(
+        (key, byBank) ->
+            byBank.forEach((bank, amount) -> notes.add(key.kind.of(bank, key.currency, amount))));
+    countedNs.forEach((currency, atNs) -> notes.add(Note.COUNTED.of(currency, atNs)));
+    overdue.forEach(bank -> notes.add(Note.OVERDUE.of(bank)));
     return notes;
   }
 
@@ -212,34 +205,26 @@ public final class DefaultBook {
         .sum();
   }
 
-  /** Minor units of a short currency that are reserved for pay-outs, by bank. */
-  public Map<String, Long> allotments(String currency) {
-    return Collections.unmodifiableMap(allotments.getOrDefault(currency, Map.of()));
+  /** Minor units by bank, of {@link Note#ALLOTTED}, {@link Note#OWN} or {@link Note#WITHDRAWN}. */
+  public Map<String, Long> amounts(Note kind, String currency) {
+    return Collections.unmodifiableMap(amounts.getOrDefault(new Amounts(kind, currency), Map.of()));
   }
 
-  /** See {@link DefaultNotes#own}; by bank. */
-  public Map<String, Long> own(String currency) {
-    return Collections.unmodifiableMap(own.getOrDefault(currency, Map.of()));
-  }
-
-  /** See {@link DefaultNotes#withdrawn}; by bank. */
-  public Map<String, Long> withdrawn(String currency) {
-    return Collections.unmodifiableMap(withdrawn.getOrDefault(currency, Map.of()));
-  }
-
-  /** See {@link DefaultNotes#counted}. */
+  /** See {@link Note#COUNTED}. */
   public long countedNs(String currency) {
     return countedNs.getOrDefault(currency, 0L);
   }
 
   /** The currencies whose shortage is on record. */
   public Set<String> allottedCurrencies() {
-    Set<String> currencies = new TreeSet<>(allotments.keySet());
-    currencies.addAll(countedNs.keySet());
+    Set<String> currencies = new TreeSet<>(countedNs.keySet());
+    amounts.keySet().stream()
+        .filter(key -> key.kind == Note.ALLOTTED)
+        .forEach(key -> currencies.add(key.currency));
     return currencies;
   }
 
-  /** See {@link DefaultNotes#overdue}. */
+  /** See {@link Note#OVERDUE}. */
   public SortedSet<String> overdue() {
     return Collections.unmodifiableSortedSet(overdue);
   }
