@@ -1,5 +1,8 @@
 package io.tallystick.fx.defaults;
 
+import static io.tallystick.fx.defaults.DefaultContext.refused;
+
+import io.tallystick.base.TallystickException;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.program.ledger.Evidence;
@@ -61,17 +64,22 @@ public record Unsold(SortedMap<String, BigDecimal> atDesk, SortedMap<String, Big
         .forEach(
             (currency, units) -> {
               if (units.compareTo(order.left().getOrDefault(currency, BigDecimal.ZERO)) > 0) {
-                throw DefaultContext.refused("balances_unsold", refusal(order.bank(), currency));
+                throw refusal(order.bank(), currency);
               }
             });
   }
 
-  private String refusal(String bank, String currency) {
-    return atDesk.containsKey(currency)
-        ? "%s still has %s, which it could take home: sell that with fx default cover, or confirm with --leave-balances that it keeps it"
-            .formatted(bank, text(currency, atDesk))
-        : "%s still has %s in the payment queue, which it could take home and no cover can sell: confirm with --leave-balances that it keeps it, or wait until it has paid its debt"
-            .formatted(bank, text(currency, inQueue));
+  private TallystickException refusal(String bank, String currency) {
+    if (atDesk.containsKey(currency)) {
+      return refused(
+          "balances_unsold",
+          "%s still has %s, which it could take home: sell that with fx default cover, or confirm with --leave-balances that it keeps it"
+              .formatted(bank, text(currency, atDesk)));
+    }
+    return refused(
+        "balances_unsold",
+        "%s still has %s in the payment queue, which it could take home and no cover can sell: confirm with --leave-balances that it keeps it, or wait until it has paid its debt"
+            .formatted(bank, text(currency, inQueue)));
   }
 
   /**
