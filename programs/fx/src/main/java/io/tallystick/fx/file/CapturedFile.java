@@ -5,6 +5,7 @@ import io.tallystick.program.file.TableFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,14 +13,27 @@ import java.util.List;
  * it is closed, since a file may have millions.
  */
 public final class CapturedFile implements Closeable {
-  private final RowSpool rows;
-  private final Counts counts;
-  private final List<Row> firstRefused;
+  /** Refusals shown to operators. The result has all of them. */
+  private static final int REFUSALS_SHOWN = 20;
 
-  CapturedFile(RowSpool rows, Counts counts, List<Row> firstRefused) {
+  private final RowSpool rows;
+  private Counts counts;
+  private final List<Row> firstRefused = new ArrayList<>();
+
+  /**
+   * @param known number of captured trades that the desk already had
+   */
+  CapturedFile(RowSpool rows, long known) throws IOException {
     this.rows = rows;
-    this.counts = counts;
-    this.firstRefused = List.copyOf(firstRefused);
+    this.counts = new Counts(0, 0, 0, known);
+    rows.read(this::count);
+  }
+
+  private void count(Row row) {
+    counts = counts.with(row);
+    if (!row.isTaken() && firstRefused.size() < REFUSALS_SHOWN) {
+      firstRefused.add(row);
+    }
   }
 
   /**
@@ -50,6 +64,13 @@ public final class CapturedFile implements Closeable {
    * @param known captured trades that the desk already had
    */
   public record Counts(long taken, long matched, long refused, long known) {
+    private Counts with(Row row) {
+      return row.isTaken()
+          ? new Counts(
+              taken + 1, matched + (row.state == TradeState.MATCHED ? 1 : 0), refused, known)
+          : new Counts(taken, matched, refused + 1, known);
+    }
+
     /** Whether all trades of the file had been captured before. */
     public boolean isRepeated() {
       return taken > 0 && known == taken;
@@ -66,9 +87,9 @@ public final class CapturedFile implements Closeable {
     return counts;
   }
 
-  /** The first refused rows, up to {@link RunningCapture#REFUSALS_SHOWN}. */
+  /** The first refused rows, up to {@link #REFUSALS_SHOWN}. */
   public List<Row> firstRefused() {
-    return firstRefused;
+    return List.copyOf(firstRefused);
   }
 
   /** Passes all rows to a consumer. */

@@ -4,7 +4,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.file.CapturedFile.Counts;
 import io.tallystick.fx.file.CapturedFile.Row;
 import io.tallystick.fx.file.WaitingChanges.Submitted;
 import io.tallystick.fx.load.MessageFile;
@@ -13,7 +12,6 @@ import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
-import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.Failures;
@@ -34,9 +32,6 @@ final class RunningCapture implements Closeable {
 
   /** Amendments and cancellations of a part. Each may need requests of its own. */
   private static final int CHANGES_AT_ONCE = 100;
-
-  /** Refusals shown to operators. The result has all of them. */
-  static final int REFUSALS_SHOWN = 20;
 
   /**
    * Refusals of each code with a message; later ones have the code alone. Otherwise millions of
@@ -186,28 +181,9 @@ final class RunningCapture implements Closeable {
   CapturedFile finish() throws IOException {
     waiting.forget(late.values());
     late.forEach((number, one) -> lateRows.put(number, outcome(one)));
-    Tally tally = new Tally();
-    rows.read(tally);
+    CapturedFile result = new CapturedFile(rows, known);
     isHandedOver = true;
-    return new CapturedFile(
-        rows, new Counts(tally.taken, tally.matched, tally.refused, known), tally.firstRefused);
-  }
-
-  private static final class Tally implements CapturedFile.Sink {
-    private final List<Row> firstRefused = new ArrayList<>();
-    private long taken;
-    private long matched;
-    private long refused;
-
-    @Override
-    public void accept(Row row) {
-      taken += row.isTaken() ? 1 : 0;
-      matched += row.state() == TradeState.MATCHED ? 1 : 0;
-      refused += row.isTaken() ? 0 : 1;
-      if (!row.isTaken() && firstRefused.size() < REFUSALS_SHOWN) {
-        firstRefused.add(row);
-      }
-    }
+    return result;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.tallystick.fx.file;
 
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
@@ -73,10 +72,6 @@ final class WaitingChanges {
           && result.refusal().code().equals("cancellation_differs");
     }
 
-    private boolean isNew() {
-      return message.action() == Action.NEW;
-    }
-
     private TradeId named() {
       return message.replaces().isEmpty()
           ? message.id()
@@ -121,8 +116,8 @@ final class WaitingChanges {
   private List<Submitted> nextRun(Deque<Submitted> left) {
     List<Submitted> run = new ArrayList<>();
     Set<TradeId> named = new HashSet<>();
-    boolean isNew = left.getFirst().isNew();
-    while (!left.isEmpty() && left.getFirst().isNew() == isNew) {
+    boolean isNew = left.getFirst().message.isNew();
+    while (!left.isEmpty() && left.getFirst().message.isNew() == isNew) {
       Submitted next = left.removeFirst();
       run.add(next);
       if (!isNew) {

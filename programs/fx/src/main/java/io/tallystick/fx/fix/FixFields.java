@@ -3,11 +3,10 @@ package io.tallystick.fx.fix;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trade.FieldTable;
+import io.tallystick.fx.trade.PlainDates;
 import io.tallystick.fx.trade.TradeRow;
 import java.math.BigDecimal;
-import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,10 +25,8 @@ final class FixFields {
   private static final Set<Integer> DATA_LENGTHS =
       Set.of(90, 93, 95, 212, 348, 350, 352, 354, 356, 358, 360, 362, 364, 445, 618, 621);
 
-  private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
   private static final Pattern DECIMAL =
       Pattern.compile("[0-9]{1,20}(\\.[0-9]{0,20})?|\\.[0-9]{1,20}");
-  private static final Pattern DATE = Pattern.compile("[0-9]{8}");
 
   private record Field(int tag, String value) {}
 
@@ -61,21 +58,22 @@ final class FixFields {
       if (end < 0) {
         break;
       }
-      int tag = number(text, Math.max(from, text.lastIndexOf(SOH, equals) + 1), equals);
+      int tag = number(text, Math.max(from, text.lastIndexOf(SOH, equals) + 1), equals, 0);
       fields.add(new Field(tag, text.substring(equals + 1, end)));
       dataLength =
-          DATA_LENGTHS.contains(tag) ? Math.min(number(text, equals + 1, end), text.length()) : 0;
+          DATA_LENGTHS.contains(tag)
+              ? Math.min(number(text, equals + 1, end, 0), text.length())
+              : 0;
       from = end + 1;
     }
     return new FixFields(fields);
   }
 
-  /** 0 unless it is a positive number. */
-  private static int number(String text, int from, int to) {
+  private static int number(String text, int from, int to, int unreadable) {
     try {
       return Math.max(0, Integer.parseInt(text, from, to, 10));
-    } catch (NumberFormatException unreadable) {
-      return 0;
+    } catch (NumberFormatException e) {
+      return unreadable;
     }
   }
 
@@ -89,9 +87,9 @@ final class FixFields {
   /** Every value of a tag. */
   List<String> all(int tag) {
     List<String> values = new ArrayList<>(1);
-    for (Field field : fields) {
-      if (field.tag == tag) {
-        values.add(field.value);
+    for (int at = indexOf(tag); at < fields.size(); at++) {
+      if (fields.get(at).tag == tag) {
+        values.add(fields.get(at).value);
       }
     }
     return values;
@@ -99,21 +97,24 @@ final class FixFields {
 
   /** The first value of a tag, for a response; empty if the field is missing. Never fails. */
   String first(int tag) {
-    for (Field field : fields) {
-      if (field.tag == tag) {
-        return field.value;
-      }
+    int at = indexOf(tag);
+    return at < fields.size() ? fields.get(at).value : "";
+  }
+
+  /** The number of fields if the tag is missing. */
+  private int indexOf(int tag) {
+    int at = (present & bit(tag)) == 0 ? fields.size() : 0;
+    while (at < fields.size() && fields.get(at).tag != tag) {
+      at++;
     }
-    return "";
+    return at;
   }
 
   /** Empty if the field is missing. Fails if it is there with two values. */
   String text(int tag) {
-    if ((present & bit(tag)) == 0) {
-      return "";
-    }
     String first = first(tag);
-    for (Field field : fields) {
+    for (int at = indexOf(tag) + 1; at < fields.size(); at++) {
+      Field field = fields.get(at);
       if (field.tag == tag && !field.value.equals(first)) {
         throw invalid(tag, field.value, "one value, but the field is also there with " + first);
       }
@@ -131,22 +132,16 @@ final class FixFields {
 
   BigDecimal decimal(int tag) {
     String text = required(tag);
-    if (!DECIMAL.matcher(text).matches() || new BigDecimal(text).signum() == 0) {
+    BigDecimal number = DECIMAL.matcher(text).matches() ? new BigDecimal(text) : BigDecimal.ZERO;
+    if (number.signum() == 0) {
       throw invalid(tag, text, "a number above zero");
     }
-    return new BigDecimal(text).stripTrailingZeros();
+    return number.stripTrailingZeros();
   }
 
   LocalDate date(int tag) {
     String text = required(tag);
-    try {
-      if (DATE.matcher(text).matches()) {
-        return LocalDate.parse(text, DateTimeFormatter.BASIC_ISO_DATE);
-      }
-    } catch (DateTimeException noSuchDay) {
-      throw invalid(tag, text, "there is no such day");
-    }
-    throw invalid(tag, text, "a date such as 20261112");
+    return PlainDates.compact(text, rule -> invalid(tag, text, rule));
   }
 
   /**
@@ -160,13 +155,12 @@ final class FixFields {
     if (count.isEmpty()) {
       return List.of();
     }
-    FixFields rest =
-        new FixFields(
-            fields.subList(fields.indexOf(new Field(countTag, count)) + 1, fields.size()));
+    FixFields rest = new FixFields(fields.subList(indexOf(countTag) + 1, fields.size()));
     List<FixFields> entries = rest.split(firstTag);
-    if (!COUNT.matcher(count).matches()
-        || Integer.parseInt(count) != entries.size()
-        || (!entries.isEmpty() && rest.fields.get(0).tag != firstTag)) {
+    // Unlike a number, a count has no sign.
+    if (count.charAt(0) < '0'
+        || number(count, 0, count.length(), -1) != entries.size()
+        || (!entries.isEmpty() && rest.indexOf(firstTag) > 0)) {
       throw invalid(
           countTag, count, "the number of entries, each of which begins with tag " + firstTag);
     }
@@ -175,14 +169,14 @@ final class FixFields {
 
   /** The fields before the first occurrence of a tag. */
   FixFields before(int tag) {
-    return new FixFields(fields.stream().takeWhile(field -> field.tag != tag).toList());
+    return new FixFields(fields.subList(0, indexOf(tag)));
   }
 
   /** For each occurrence of a tag, the fields from it up to the next. */
   List<FixFields> split(int firstTag) {
     List<FixFields> parts = new ArrayList<>();
     int end = fields.size();
-    for (int at = end - 1; at >= 0; at--) {
+    for (int at = end - 1, first = indexOf(firstTag); at >= first; at--) {
       if (fields.get(at).tag == firstTag) {
         parts.add(0, new FixFields(fields.subList(at, end)));
         end = at;

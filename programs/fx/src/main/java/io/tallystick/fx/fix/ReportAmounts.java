@@ -9,6 +9,7 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.trade.CaptureChecks;
+import io.tallystick.fx.trade.Legs;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.booking.Admission;
 import java.math.BigDecimal;
@@ -94,14 +95,21 @@ final class ReportAmounts {
   /** The cells of a {@link TradeRow} from {@code side} to {@code rate}. */
   Map<String, String> cells(FixSession.SideOf sideOf) {
     BigDecimal other = otherAmount();
-    boolean isOfBase = isBaseDealt() || sideOf == FixSession.SideOf.BASE;
+
     return Map.of(
-        "side", isBuy() == isOfBase ? "buy" : "sell",
+        "side", buysBase(sideOf) ? "buy" : "sell",
         "base", pair.base(),
         "quote", pair.quote(),
         "base_amount", (isBaseDealt() ? quantity : other).toPlainString(),
         "quote_amount", (isBaseDealt() ? other : quantity).toPlainString(),
         "rate", rate.toPlainString());
+  }
+
+  /** What the bank receives and pays. */
+  Legs legs(FixSession.SideOf sideOf, TradeRow rows) {
+    return buysBase(sideOf) == isBaseDealt()
+        ? rows.legs(dealt, quantity, pair.other(dealt), otherAmount())
+        : rows.legs(pair.other(dealt), otherAmount(), dealt, quantity);
   }
 
   private BigDecimal otherAmount() {
@@ -116,12 +124,12 @@ final class ReportAmounts {
         : quantity.divide(rate, scale, RoundingMode.HALF_UP);
   }
 
-  private boolean isBuy() {
+  private boolean buysBase(FixSession.SideOf sideOf) {
     String text = side.required(SIDE);
     if (!text.equals("1") && !text.equals("2")) {
       throw invalid(SIDE, text, "1 (buy) or 2 (sell)");
     }
-    return text.equals("1");
+    return text.equals("1") == (isBaseDealt() || sideOf == FixSession.SideOf.BASE);
   }
 
   /** A sign, in other fields or in the desk's rates, that 32, 15 or 31 means something else. */
@@ -170,11 +178,11 @@ final class ReportAmounts {
 
   /** An allocation that had its block's amount in 32 would settle the whole block. */
   private void requireAllocatedAmount() {
-    BigDecimal allocated =
-        side.split(AllocQty.FIELD).stream()
-            .filter(part -> !isAbsent(part, AllocQty.FIELD))
-            .map(part -> part.decimal(AllocQty.FIELD))
-            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    BigDecimal allocated = BigDecimal.ZERO;
+    for (FixFields part : side.split(AllocQty.FIELD)) {
+      allocated =
+          isAbsent(part, AllocQty.FIELD) ? allocated : allocated.add(part.decimal(AllocQty.FIELD));
+    }
     if (allocated.signum() > 0 && allocated.compareTo(quantity) != 0) {
       throw refused(
           "quantity_unsupported",
@@ -220,6 +228,7 @@ final class ReportAmounts {
   }
 
   private static boolean isAbsent(FixFields fields, int tag) {
-    return NOTHING.matcher(fields.text(tag)).matches();
+    String text = fields.text(tag);
+    return text.isEmpty() || NOTHING.matcher(text).matches();
   }
 }

@@ -8,11 +8,14 @@ import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;
-import io.tallystick.fx.load.Member;
 import io.tallystick.fx.trade.TradeRow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import quickfix.field.NoPartyIDs;
 import quickfix.field.NoSides;
 import quickfix.field.PartyID;
@@ -24,68 +27,87 @@ final class ReportParties {
   private static final int ROOT_PARTY = 1117;
 
   private static final int ROOT_ROLE = 1119;
+  private static final String EXECUTING = Integer.toString(PartyRole.EXECUTING_FIRM);
 
-  private final FixSession session;
-  private final int contraRole;
-  private final DeskRules rules;
+  private final String own;
+  private final String contraRole;
   private final Bics bics;
+  private final Set<String> members;
+
+  /** Members by their CompIDs and LEIs. */
+  private final Map<String, String> aliases = new HashMap<>();
+
+  /**
+   * A side with the names of its executing firms, and of its parties in the counterparty's role.
+   */
+  record Side(FixFields fields, List<String> firms, List<String> contras) {}
 
   ReportParties(FixSession session, DeskRules rules) {
-    this.session = session;
-    this.contraRole = session.dialect().counterpartyRole();
-    this.rules = rules;
+    this.own = session.member();
+    this.contraRole = Integer.toString(session.dialect().counterpartyRole());
     this.bics = rules.tables().bics();
+    this.members = rules.tables().members().keySet();
+    rules.tables().members().values().forEach(member -> aliases.put(member.lei(), member.id()));
+    aliases.remove("");
+    rules.fixSessions().forEach(one -> aliases.put(one.compId(), one.member()));
+  }
+
+  List<Side> sides(FixFields report) {
+    List<Side> sides = new ArrayList<>();
+    for (FixFields side : report.group(NoSides.FIELD, ReportAmounts.SIDE)) {
+      List<FixFields> parties = side.group(NoPartyIDs.FIELD, PartyID.FIELD);
+      sides.add(
+          new Side(
+              side,
+              names(parties, PartyID.FIELD, PartyRole.FIELD, EXECUTING),
+              names(parties, PartyID.FIELD, PartyRole.FIELD, contraRole)));
+    }
+    return sides;
   }
 
   /**
    * The side that names the bank as executing firm, or else the only one that can be the bank's.
    */
-  FixFields ownSide(List<FixFields> sides) {
-    List<FixFields> named =
-        sides.stream().filter(side -> isOwn(side, PartyRole.EXECUTING_FIRM)).toList();
-    List<FixFields> own =
-        !named.isEmpty()
-            ? named
-            : sides.stream()
-                .filter(
-                    side ->
-                        parties(side, PartyRole.EXECUTING_FIRM)
-                            .noneMatch(party -> member(party).isPresent()))
-                .filter(side -> !isOwn(side, contraRole))
-                .filter(
-                    side ->
-                        sides.stream().allMatch(other -> other == side || isOwn(other, contraRole)))
-                .toList();
-    if (own.size() != 1) {
+  Side ownSide(List<Side> sides) {
+    List<Side> found = new ArrayList<>(sides);
+    found.removeIf(side -> !members(side.firms).contains(own));
+    if (found.isEmpty()) {
+      found.addAll(sides);
+      found.removeIf(side -> !canBeOwn(side, sides));
+    }
+    if (found.size() != 1) {
       throw refused(
           FileCapture.PARTY_DIFFERS,
           NoSides.FIELD,
           "",
           "this session takes trades of "
-              + session.member()
+              + own
               + " only: name it on exactly one side, in 448 with 452=1");
     }
-    return own.get(0);
+    return found.get(0);
   }
 
-  private boolean isOwn(FixFields side, int role) {
-    return parties(side, role)
-        .anyMatch(party -> member(party).equals(Optional.of(session.member())));
+  /** It names no other member as executing firm, and only the other sides face the bank. */
+  private boolean canBeOwn(Side side, List<Side> sides) {
+    boolean canBe = members(side.firms).isEmpty();
+    for (Side one : sides) {
+      canBe &= members(one.contras).contains(own) == (one.fields != side.fields);
+    }
+    return canBe;
   }
 
   /** The own side names it, or else the other side's executing firm is it, or else a root party. */
-  String counterparty(FixFields report, List<FixFields> sides, FixFields own) {
-    List<String> names = parties(own, contraRole).toList();
+  String counterparty(FixFields report, List<Side> sides, Side ours) {
+    List<String> names = ours.contras;
     if (names.isEmpty()) {
       names =
           sides.stream()
-              .filter(side -> side != own)
-              .flatMap(side -> parties(side, PartyRole.EXECUTING_FIRM))
+              .filter(side -> side.fields != ours.fields)
+              .flatMap(side -> side.firms.stream())
               .toList();
     }
     if (names.isEmpty()) {
-      requireOwnRoot(report);
-      names = rootParties(report, contraRole).toList();
+      names = rootCounterparties(report.split(ROOT_PARTY));
     }
     if (names.isEmpty()) {
       throw refused(
@@ -94,60 +116,53 @@ final class ReportParties {
           "",
           "name the counterparty, with 452=" + contraRole);
     }
-    List<String> members =
-        names.stream().flatMap(name -> member(name).stream()).distinct().toList();
-    if (members.isEmpty()) {
+    Set<String> named = members(names);
+    if (named.isEmpty()) {
       throw refused(
           DeskTables.MEMBER_UNKNOWN,
           PartyID.FIELD,
           names.get(0),
           "no member has this name, BIC, LEI or CompID");
     }
-    if (members.size() > 1) {
-      throw invalid(PartyID.FIELD, String.join(" ", members), "one counterparty");
+    if (named.size() > 1) {
+      throw invalid(PartyID.FIELD, String.join(" ", named), "one counterparty");
     }
-    return members.get(0);
+    return named.iterator().next();
   }
 
-  private void requireOwnRoot(FixFields report) {
-    for (String firm : rootParties(report, PartyRole.EXECUTING_FIRM).toList()) {
-      if (!member(firm).orElse(session.member()).equals(session.member())) {
+  private List<String> rootCounterparties(List<FixFields> roots) {
+    for (String firm : names(roots, ROOT_PARTY, ROOT_ROLE, EXECUTING)) {
+      if (!member(firm).orElse(own).equals(own)) {
         throw refused(
             FileCapture.PARTY_DIFFERS,
             ROOT_PARTY,
             firm,
-            "this session takes trades of " + session.member() + " only");
+            "this session takes trades of " + own + " only");
       }
     }
+    return names(roots, ROOT_PARTY, ROOT_ROLE, contraRole);
   }
 
-  private static Stream<String> rootParties(FixFields report, int role) {
-    return report.split(ROOT_PARTY).stream()
-        .filter(party -> party.first(ROOT_ROLE).equals(Integer.toString(role)))
-        .map(party -> party.first(ROOT_PARTY));
+  private static List<String> names(
+      List<FixFields> parties, int nameTag, int roleTag, String role) {
+    List<String> names = new ArrayList<>();
+    for (FixFields party : parties) {
+      if (party.first(roleTag).equals(role)) {
+        names.add(party.first(nameTag));
+      }
+    }
+    return names;
   }
 
-  private static Stream<String> parties(FixFields side, int role) {
-    return side.group(NoPartyIDs.FIELD, PartyID.FIELD).stream()
-        .filter(party -> party.first(PartyRole.FIELD).equals(Integer.toString(role)))
-        .map(party -> party.text(PartyID.FIELD));
+  private Set<String> members(List<String> names) {
+    Set<String> named = new LinkedHashSet<>();
+    names.forEach(name -> member(name).ifPresent(named::add));
+    return named;
   }
 
-  private Optional<String> member(String party) {
-    return Optional.of(party)
-        .filter(rules.tables().members()::containsKey)
-        .or(() -> bics.member(party))
-        .or(
-            () ->
-                rules.fixSessions().stream()
-                    .filter(one -> one.compId().equals(party))
-                    .map(FixSession::member)
-                    .findFirst())
-        .or(
-            () ->
-                rules.tables().members().values().stream()
-                    .filter(one -> !party.isEmpty() && one.lei().equals(party))
-                    .map(Member::id)
-                    .findFirst());
+  private Optional<String> member(String name) {
+    return members.contains(name)
+        ? Optional.of(name)
+        : bics.member(name).or(() -> Optional.ofNullable(aliases.get(name)));
   }
 }

@@ -16,23 +16,20 @@ import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.VenueIds;
 import io.tallystick.fx.trade.VenueReport;
 import io.tallystick.fx.trade.VenueReport.Resent;
-import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import quickfix.field.Account;
 import quickfix.field.AllocAccount;
 import quickfix.field.ExecID;
 import quickfix.field.ExecType;
 import quickfix.field.IndividualAllocID;
-import quickfix.field.NoSides;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
 import quickfix.field.SettlDate;
@@ -62,13 +59,11 @@ final class ReportReader {
   /** RegulatoryTradeIDType, of FIX 5.0 SP2. All but 0 are ids of other trades or of the venue. */
   private static final int UTI_TYPE = 1906;
 
-  /** Decline, no/was, cancel and break; cancelled, replaced, corrected and busted. */
-  private static final Map<Integer, Set<String>> NOT_NEW =
-      Map.of(
-          TradeReportType.FIELD,
-          Set.of("3", "5", "6", "7"),
-          ExecType.FIELD,
-          Set.of("4", "5", "G", "H"));
+  /** Values of 856: decline, no/was, cancel and break. */
+  private static final Set<String> CHANGE_TYPES = Set.of("3", "5", "6", "7");
+
+  /** Values of 150: cancelled, replaced, corrected and busted. */
+  private static final Set<String> CHANGE_EXEC_TYPES = Set.of("4", "5", "G", "H");
 
   private final FixSession session;
   private final DeskRules rules;
@@ -83,16 +78,11 @@ final class ReportReader {
     this.clock = clock;
     this.parties = new ReportParties(session, rules);
     this.rows = new TradeRow(rules.scales(), new ValueDates(rules.calendars()));
-    this.venueNames =
-        Stream.concat(
-                Stream.of(session.venue(), session.name()),
-                rules.fixSessions().stream()
-                    .filter(
-                        one ->
-                            one.member().equals(session.member())
-                                && one.venue().equals(session.venue()))
-                    .map(FixSession::name))
-            .collect(Collectors.toUnmodifiableSet());
+    Set<String> names = new HashSet<>(List.of(session.venue(), session.name()));
+    rules.fixSessions().stream()
+        .filter(one -> one.member().equals(session.member()) && one.venue().equals(session.venue()))
+        .forEach(one -> names.add(one.name()));
+    this.venueNames = Set.copyOf(names);
   }
 
   /** Fails with the refusal of the report. */
@@ -121,11 +111,12 @@ final class ReportReader {
   }
 
   private TradeMessage trade(FixFields report, Action action, String reference, String replaces) {
-    List<FixFields> sides = report.group(NoSides.FIELD, ReportAmounts.SIDE);
-    FixFields side = parties.ownSide(sides);
+    List<ReportParties.Side> sides = parties.sides(report);
+    ReportParties.Side ours = parties.ownSide(sides);
+    FixFields side = ours.fields();
     Map<String, String> cells = new HashMap<>();
     cells.put("party", session.member());
-    cells.put("counterparty", parties.counterparty(report, sides, side));
+    cells.put("counterparty", parties.counterparty(report, sides, ours));
     ReportAmounts amounts = new ReportAmounts(report, side, rules);
     cells.putAll(amounts.cells(session.dialect().sideOf()));
     cells.put("trade_date", report.date(TradeDate.FIELD).toString());
@@ -183,31 +174,26 @@ final class ReportReader {
   }
 
   private static String joined(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).collect(Collectors.joining(" "));
+    List<String> all = new ArrayList<>(first);
+    all.addAll(second);
+    return String.join(" ", all);
   }
 
   private static String uti(FixFields report) {
-    return report.split(FixDictionary.UTI).stream()
-        .filter(id -> List.of("", "0").contains(id.first(UTI_TYPE)))
-        .map(id -> id.first(FixDictionary.UTI))
-        .findFirst()
-        .orElse("");
+    for (FixFields id : report.split(FixDictionary.UTI)) {
+      if (id.first(UTI_TYPE).isEmpty() || id.first(UTI_TYPE).equals("0")) {
+        return id.first(FixDictionary.UTI);
+      }
+    }
+    return "";
   }
 
   /** Empty unless a cancellation states the amounts as a new trade would. It need not. */
   private Optional<Legs> legs(FixFields report) {
     try {
-      FixFields side = parties.ownSide(report.group(NoSides.FIELD, ReportAmounts.SIDE));
-      Map<String, String> cells =
-          new ReportAmounts(report, side, rules).cells(session.dialect().sideOf());
-      String received = cells.get("side").equals("buy") ? "base" : "quote";
-      String paid = received.equals("base") ? "quote" : "base";
+      FixFields side = parties.ownSide(parties.sides(report)).fields();
       return Optional.of(
-          rows.legs(
-              cells.get(received),
-              new BigDecimal(cells.get(received + "_amount")),
-              cells.get(paid),
-              new BigDecimal(cells.get(paid + "_amount"))));
+          new ReportAmounts(report, side, rules).legs(session.dialect().sideOf(), rows));
     } catch (TallystickException notStated) {
       return Optional.empty();
     }
@@ -226,8 +212,8 @@ final class ReportReader {
         };
     boolean isChange =
         (type.isEmpty() && !report.text(TradeReportRefID.FIELD).isEmpty())
-            || NOT_NEW.entrySet().stream()
-                .anyMatch(tag -> tag.getValue().contains(report.text(tag.getKey())));
+            || CHANGE_TYPES.contains(report.text(TradeReportType.FIELD))
+            || CHANGE_EXEC_TYPES.contains(report.text(ExecType.FIELD));
     if (action == Action.NEW && isChange) {
       throw invalid(
           TradeReportTransType.FIELD,

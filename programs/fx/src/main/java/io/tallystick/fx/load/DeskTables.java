@@ -61,20 +61,9 @@ public record DeskTables(
   /** Implied: rates are in dollars. */
   private static final Rates.Rate DOLLAR = new Rates.Rate("USD", BigDecimal.ONE, 0, Instant.EPOCH);
 
-  private record CurrencyRow(String currency, CutOff cutOff, Instalments instalments) {}
-
   /** Default matching cut-off on the value date. */
   private static final CutOff MATCHING_USUAL =
       new CutOff(LocalTime.of(6, 30), ZoneId.of("Europe/Zurich"));
-
-  /** Tables that match only equal amounts. */
-  public DeskTables(
-      Map<String, Member> members,
-      Map<String, CutOff> cutOffs,
-      Map<String, Instalments> instalments,
-      Rates rates) {
-    this(members, cutOffs, instalments, rates, Tolerance.NONE);
-  }
 
   public Bics bics() {
     return new Bics(members.values());
@@ -82,8 +71,12 @@ public record DeskTables(
 
   /** The currencies in {@code currencies.csv}. */
   public static Set<String> currencyCodes(TableFiles files) throws IOException {
+    return currenciesIn("currencies", files);
+  }
+
+  private static Set<String> currenciesIn(String table, TableFiles files) throws IOException {
     List<Column> columns = List.of(Column.currency("currency"));
-    return new TreeSet<>(files.readSome("currencies", columns, row -> row.required("currency")));
+    return new TreeSet<>(files.readSome(table, columns, row -> row.required("currency")));
   }
 
   /** The matching cut-off from {@code matching.csv}, or the default. */
@@ -103,9 +96,7 @@ public record DeskTables(
 
   /** Currencies in {@code rates.csv} that {@code currencies.csv} does not list. */
   public static Set<String> unusedRates(TableFiles files) throws IOException {
-    List<Column> columns = List.of(Column.currency("currency"));
-    Set<String> unused =
-        new TreeSet<>(files.readSome("rates", columns, row -> row.required("currency")));
+    Set<String> unused = currenciesIn("rates", files);
     unused.removeAll(currencyCodes(files));
     return unused;
   }
@@ -114,15 +105,22 @@ public record DeskTables(
   public static DeskTables read(TableFiles files, Scales scales) throws IOException {
     Map<String, CutOff> cutOffs = new HashMap<>();
     Map<String, Instalments> instalments = new HashMap<>();
-    for (CurrencyRow row : currencies(files)) {
-      cutOffs.put(row.currency, row.cutOff);
-      instalments.put(row.currency, row.instalments);
-    }
+    files.read(
+        "currencies",
+        TableColumns.CURRENCIES,
+        row -> {
+          String currency = row.required("currency");
+          if (cutOffs.containsKey(currency)) {
+            throw Lines.repeated("currency", currency);
+          }
+          cutOffs.put(currency, cutOff(row));
+          instalments.put(
+              currency, Instalments.parse(row.required("instalments")).dueAt(dueTimes(row)));
+          return currency;
+        });
     List<Rates.Rate> rates =
-        new ArrayList<>(
-            rates(files).stream()
-                .filter(rate -> instalments.containsKey(rate.currency()))
-                .toList());
+        new ArrayList<>(files.readSome("rates", TableColumns.RATES, DeskTables::rate));
+    rates.removeIf(rate -> !instalments.containsKey(rate.currency()));
     if (instalments.containsKey(DOLLAR.currency())
         && rates.stream().noneMatch(rate -> rate.currency().equals(DOLLAR.currency()))) {
       rates.add(DOLLAR);
@@ -207,7 +205,8 @@ public record DeskTables(
           String member = row.required("member");
           String currency = row.required("currency");
           if (!members.contains(member)) {
-            throw refused(
+            throw TallystickException.field(
+                ErrorKind.INVALID,
                 MEMBER_UNKNOWN,
                 "member",
                 member,
@@ -222,27 +221,8 @@ public record DeskTables(
     return limits;
   }
 
-  private static List<Rates.Rate> rates(TableFiles files) throws IOException {
-    return files.readSome("rates", TableColumns.RATES, DeskTables::rate);
-  }
-
   static Rates.Rate rate(Row row) {
     return new Rates.Rate(row.required("currency"), usdRate(row), haircutPpm(row), validFrom(row));
-  }
-
-  private static List<CurrencyRow> currencies(TableFiles files) throws IOException {
-    Set<String> seen = new HashSet<>();
-    return files.read(
-        "currencies",
-        TableColumns.CURRENCIES,
-        row -> {
-          String currency = row.required("currency");
-          once(seen.add(currency) ? null : currency, "currency", currency);
-          return new CurrencyRow(
-              currency,
-              cutOff(row),
-              Instalments.parse(row.required("instalments")).dueAt(dueTimes(row)));
-        });
   }
 
   private static List<CutOff> dueTimes(Row row) {
@@ -308,9 +288,5 @@ public record DeskTables(
       throw Lines.repeated(column, key);
     }
     return key;
-  }
-
-  private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, field, value, rule);
   }
 }

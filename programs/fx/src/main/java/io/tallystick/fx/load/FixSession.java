@@ -38,10 +38,6 @@ public record FixSession(
   public record Dialect(SideOf sideOf, int counterpartyRole, boolean isPlain) {
     /** The standard's role of the counterparty. */
     static final int CONTRA_FIRM = 17;
-
-    public Dialect(SideOf sideOf) {
-      this(sideOf, CONTRA_FIRM, false);
-    }
   }
 
   /** The time at which both sides' sequence numbers restart at 1. */
@@ -50,7 +46,13 @@ public record FixSession(
   /** A session without the optional columns. */
   public FixSession(String member, String compId, int port, String certificate, SideOf sideOf) {
     this(
-        member, compId, port, certificate, new Dialect(sideOf), Optional.empty(), Optional.empty());
+        member,
+        compId,
+        port,
+        certificate,
+        new Dialect(sideOf, Dialect.CONTRA_FIRM, false),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** The CompID in upper case, as it is stored with trades. */

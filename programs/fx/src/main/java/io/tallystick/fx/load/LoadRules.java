@@ -1,7 +1,5 @@
 package io.tallystick.fx.load;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.fx.trade.TradeId;
@@ -14,12 +12,6 @@ import java.util.Set;
  * readable.
  */
 public final class LoadRules {
-  /** Code of a rate far from the previous one. */
-  public static final String RATE_JUMPS = "rate_jumps";
-
-  /** Code of a first rate outside the currency's customary range. */
-  public static final String RATE_UNUSUAL = "rate_unusual";
-
   private final TableFiles files;
   private final Set<String> fresh;
 
@@ -55,10 +47,7 @@ public final class LoadRules {
     for (String currency : now.instalments().keySet()) {
       if (before.find(currency, moment).isPresent()
           && now.rates().find(currency, moment).isEmpty()) {
-        throw TallystickException.field(
-            ErrorKind.UNPROCESSABLE,
-            RiskReport.RATE_MISSING,
-            "currency",
+        throw RiskReport.rateMissing(
             currency,
             "no rate in " + files.fileName("rates") + " is valid now: keep the previous rows");
       }

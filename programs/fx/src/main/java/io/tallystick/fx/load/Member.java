@@ -8,12 +8,4 @@ import io.tallystick.fx.risk.Limits;
  * @param bic names it in MT300 and FIX; empty if it has none
  * @param lei its legal entity identifier (ISO 17442), which names it in FIX; empty if it has none
  */
-public record Member(String id, String name, Limits limits, String bic, String lei) {
-  public Member(String id, String name, Limits limits) {
-    this(id, name, limits, "");
-  }
-
-  public Member(String id, String name, Limits limits, String bic) {
-    this(id, name, limits, bic, "");
-  }
-}
+public record Member(String id, String name, Limits limits, String bic, String lei) {}

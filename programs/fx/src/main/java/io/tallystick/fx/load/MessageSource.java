@@ -1,11 +1,14 @@
 package io.tallystick.fx.load;
 
-import io.tallystick.protocol.hash.Sha256;
+import io.tallystick.program.ledger.KeyedIds;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
@@ -14,7 +17,6 @@ import java.util.HexFormat;
  */
 public final class MessageSource {
   private static final int DIGEST_BYTES = 8;
-  private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path file;
   private String digest;
@@ -33,14 +35,10 @@ public final class MessageSource {
   }
 
   private String digest() {
-    try (InputStream in = Files.newInputStream(file)) {
-      Sha256 sha = new Sha256();
-      byte[] bytes = new byte[BUFFER_BYTES];
-      for (int read = in.read(bytes); read >= 0; read = in.read(bytes)) {
-        sha.update(bytes, 0, read);
-      }
-      sha.finish(bytes, 0);
-      return HexFormat.of().formatHex(bytes, 0, DIGEST_BYTES);
+    MessageDigest sha = KeyedIds.sha256();
+    try (InputStream in = new DigestInputStream(Files.newInputStream(file), sha)) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return HexFormat.of().formatHex(sha.digest(), 0, DIGEST_BYTES);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -8,8 +8,10 @@ import io.tallystick.fx.risk.RiskReport;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Validates rates before they take effect. Each refusal names the file and line. */
@@ -57,36 +59,23 @@ final class RateRules {
    * error.
    */
   void requireAll(Set<String> currencies, String currenciesFile) {
-    for (String currency : currencies) {
-      if (!currency.equals(DOLLAR) && lines.stream().noneMatch(line -> has(line, currency))) {
-        throw lines.stream()
-            .filter(line -> !currencies.contains(line.rate.currency()))
-            .findFirst()
-            .map(
-                line ->
-                    TallystickException.field(
-                        ErrorKind.UNPROCESSABLE,
-                        RiskReport.RATE_MISSING,
-                        "currency",
-                        line.rate.currency(),
-                        ("%s: line %d, currency \"%s\": %s does not list this currency, and"
-                                + " %s has no rate")
-                            .formatted(
-                                file, line.number, line.rate.currency(), currenciesFile, currency)))
-            .orElseGet(
-                () ->
-                    TallystickException.field(
-                        ErrorKind.UNPROCESSABLE,
-                        RiskReport.RATE_MISSING,
-                        "currency",
-                        currency,
-                        file + " needs a rate for every currency"));
+    Set<String> missing = new LinkedHashSet<>(currencies);
+    missing.remove(DOLLAR);
+    lines.forEach(line -> missing.remove(line.rate.currency()));
+    if (missing.isEmpty()) {
+      return;
+    }
+    String currency = missing.iterator().next();
+    for (Line line : lines) {
+      String stated = line.rate.currency();
+      if (!currencies.contains(stated)) {
+        throw RiskReport.rateMissing(
+            stated,
+            "%s: line %d, currency \"%s\": %s does not list this currency, and %s has no rate"
+                .formatted(file, line.number, stated, currenciesFile, currency));
       }
     }
-  }
-
-  private static boolean has(Line line, String currency) {
-    return line.rate.currency().equals(currency);
+    throw RiskReport.rateMissing(currency, file + " needs a rate for every currency");
   }
 
   /** Refuses rates far from the previous one or from the customary range. */
@@ -94,22 +83,19 @@ final class RateRules {
     for (Rates.Change change : changes) {
       if (change.isLarge()) {
         throw refused(
-            LoadRules.RATE_JUMPS,
+            "rate_jumps",
             line(change.rate()),
             "the previous rate is %s; if the new one is correct, add --rates-checked"
                 .formatted(change.before().orElseThrow().usdRate().toPlainString()));
       }
-      if (change.before().isEmpty() || change.rate().currency().equals(DOLLAR)) {
-        CustomaryRates.exceeded(change.rate())
-            .ifPresent(
-                range -> {
-                  throw refused(
-                      LoadRules.RATE_UNUSUAL,
-                      line(change.rate()),
-                      ("one %s is usually worth %s dollars;"
-                              + " if the rate is correct, add --rates-checked")
-                          .formatted(change.rate().currency(), range));
-                });
+      boolean isFirst = change.before().isEmpty() || change.rate().currency().equals(DOLLAR);
+      Optional<CustomaryRates.Range> range = CustomaryRates.exceeded(change.rate());
+      if (isFirst && range.isPresent()) {
+        throw refused(
+            "rate_unusual",
+            line(change.rate()),
+            "one %s is usually worth %s dollars; if the rate is correct, add --rates-checked"
+                .formatted(change.rate().currency(), range.get()));
       }
     }
   }

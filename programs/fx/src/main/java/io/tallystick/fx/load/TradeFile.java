@@ -8,13 +8,13 @@ import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
-import io.tallystick.tables.TableSummary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads trades one by one from CSV, a spreadsheet or JSON. Memory use does not depend on the size
@@ -36,12 +36,13 @@ public final class TradeFile implements MessageFile {
   private final boolean json;
   private final MessageSource source;
 
-  /** Why the file can hold only cancellations; null if it has the columns of trades. */
-  private final TallystickException columnsMissing;
+  /** Why the file can hold only cancellations; empty if it has the columns of trades. */
+  private final Optional<TallystickException> columnsMissing;
 
   private long number;
 
-  private TradeFile(Path file, TableReader table, TradeRow rows, TallystickException columnsMissing)
+  private TradeFile(
+      Path file, TableReader table, TradeRow rows, Optional<TallystickException> columnsMissing)
       throws IOException {
     this.table = table;
     this.rows = rows;
@@ -77,13 +78,14 @@ public final class TradeFile implements MessageFile {
             Column.text("action").optional().harmless(),
             Column.name("replaces").optional().harmless());
     try {
-      return new TradeFile(file, table(file, columns, options), rows, null);
+      return new TradeFile(file, table(file, columns, options), rows, Optional.empty());
     } catch (TallystickException incomplete) {
       if (!incomplete.code().equals("columns_invalid") || !Files.isRegularFile(file)) {
         throw incomplete;
       }
       try {
-        return new TradeFile(file, table(file, CANCELLATIONS, options), rows, incomplete);
+        return new TradeFile(
+            file, table(file, CANCELLATIONS, options), rows, Optional.of(incomplete));
       } catch (TallystickException neither) {
         throw incomplete;
       }
@@ -116,11 +118,6 @@ public final class TradeFile implements MessageFile {
     }
   }
 
-  /** The detected format of the file. */
-  public TableSummary summary() {
-    return table.summary();
-  }
-
   @Override
   public TradeMessage next() throws IOException {
     Row row = table.next();
@@ -134,9 +131,9 @@ public final class TradeFile implements MessageFile {
   }
 
   private String cell(Row row, String column) {
-    if (columnsMissing != null
+    if (columnsMissing.isPresent()
         && CANCELLATIONS.stream().noneMatch(known -> known.name().equals(column))) {
-      throw columnsMissing;
+      throw columnsMissing.get();
     }
     return row.text(column);
   }

@@ -63,13 +63,13 @@ public record RiskReport(List<Room> rooms) {
   static Valuation valuation(Map<String, Valuation> valuations, String currency) {
     Valuation valuation = valuations.get(currency);
     if (valuation == null) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          RATE_MISSING,
-          "currency",
-          currency,
-          "it has no rate: load one with rates.csv");
+      throw rateMissing(currency, "it has no rate: load one with rates.csv");
     }
     return valuation;
+  }
+
+  public static TallystickException rateMissing(String currency, String remedy) {
+    return TallystickException.field(
+        ErrorKind.UNPROCESSABLE, RATE_MISSING, "currency", currency, remedy);
   }
 }

@@ -10,13 +10,11 @@ import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.FieldTable;
+import io.tallystick.fx.trade.PlainDates;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +33,7 @@ final class Mt300 {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15},[0-9]{0,14}");
 
   private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
-  private static final Pattern DATE = Pattern.compile("[0-9]{8}");
+
   private static final Pattern STRUCTURED_BIC = Pattern.compile("/ABIC/([A-Z0-9]{8,11})");
 
   static final FieldTable FIELDS = new FieldTable(Mt300.class);
@@ -175,14 +173,7 @@ final class Mt300 {
 
   private String date(String name) {
     String text = required(name);
-    try {
-      if (DATE.matcher(text).matches()) {
-        return LocalDate.parse(text, DateTimeFormatter.BASIC_ISO_DATE).toString();
-      }
-    } catch (DateTimeException noSuchDay) {
-      throw invalid(name, text, "there is no such day");
-    }
-    throw invalid(name, text, "a date such as 20261112");
+    return PlainDates.compact(text, rule -> invalid(name, text, rule)).toString();
   }
 
   /** 87A has the format of 82A. Option J can state a BIC too. */

@@ -18,19 +18,7 @@ public final class CaptureChecks {
   /** Code of amounts that disagree with the rate. */
   public static final String RATE_AMOUNT_MISMATCH = "rate_amount_mismatch";
 
-  /** Code of a value date on which one of the currencies does not settle. */
-  public static final String VALUE_DATE_NOT_GOOD = "value_date_not_good";
-
-  /** Code of a value date before the trade date. */
-  public static final String VALUE_DATE_TOO_EARLY = "value_date_too_early";
-
-  /** Code of an implausibly late value date, such as 2062 for 2026. */
-  public static final String VALUE_DATE_TOO_LATE = "value_date_too_late";
-
   private static final int YEARS_MAX = 20;
-
-  /** Code of a trade captured after the cut-off. */
-  public static final String AFTER_CUT_OFF = "after_cut_off";
 
   private final Scales scales;
   private final ValueDates valueDates;
@@ -89,21 +77,21 @@ public final class CaptureChecks {
     LocalDate date = terms.valueDate();
     if (date.isBefore(terms.tradeDate())) {
       throw refused(
-          VALUE_DATE_TOO_EARLY,
+          "value_date_too_early",
           "value_date",
           date.toString(),
           "not before the trade date " + terms.tradeDate());
     }
     if (date.isAfter(terms.tradeDate().plusYears(YEARS_MAX))) {
       throw refused(
-          VALUE_DATE_TOO_LATE,
+          "value_date_too_late",
           "value_date",
           date.toString(),
           "at most " + YEARS_MAX + " years after the trade date " + terms.tradeDate());
     }
     if (!valueDates.isGood(terms.pair(), date)) {
       throw refused(
-          VALUE_DATE_NOT_GOOD,
+          "value_date_not_good",
           "value_date",
           date.toString(),
           "%s does not settle on %s; the next good date is %s"
@@ -125,7 +113,7 @@ public final class CaptureChecks {
   }
 
   private static TallystickException late(Terms terms, String rule) {
-    return refused(AFTER_CUT_OFF, "value_date", terms.valueDate().toString(), rule);
+    return refused("after_cut_off", "value_date", terms.valueDate().toString(), rule);
   }
 
   private static TallystickException refused(String code, String field, String value, String rule) {

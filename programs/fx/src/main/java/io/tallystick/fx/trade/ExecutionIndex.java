@@ -15,7 +15,9 @@ import java.util.Set;
 public final class ExecutionIndex {
   private final Collection<CapturedTrade> all;
   private final Set<Execution.Kind> indexed = EnumSet.noneOf(Execution.Kind.class);
-  private final Map<Execution, List<TradeId>> trades = new HashMap<>();
+
+  /** By the hash of an execution: the execution itself would take more memory than its trade. */
+  private final Map<Integer, List<CapturedTrade>> trades = new HashMap<>();
 
   /**
    * @param all a live view of the book's trades, in order of capture
@@ -27,18 +29,27 @@ public final class ExecutionIndex {
   /** The trades of an execution, in any state, in order of capture. */
   public List<TradeId> of(Execution execution) {
     if (indexed.add(execution.kind())) {
-      all.forEach(entry -> add(execution.kind(), entry.trade));
+      all.forEach(entry -> add(execution.kind(), entry));
     }
-    return List.copyOf(trades.getOrDefault(execution, List.of()));
+    return trades.getOrDefault(execution.hashCode(), List.of()).stream()
+        .filter(
+            entry ->
+                execution.kind().includes(entry.trade)
+                    && execution.kind().of(entry.trade).equals(execution))
+        .sorted(CapturedTrade.OLDEST_FIRST)
+        .map(entry -> entry.trade.id())
+        // Two of a trade's executions may have the same hash.
+        .distinct()
+        .toList();
   }
 
-  void add(Trade trade) {
-    indexed.forEach(kind -> add(kind, trade));
+  void add(CapturedTrade entry) {
+    indexed.forEach(kind -> add(kind, entry));
   }
 
-  private void add(Execution.Kind kind, Trade trade) {
-    if (kind.includes(trade)) {
-      trades.computeIfAbsent(kind.of(trade), any -> new ArrayList<>(1)).add(trade.id());
+  private void add(Execution.Kind kind, CapturedTrade entry) {
+    if (kind.includes(entry.trade)) {
+      trades.computeIfAbsent(kind.of(entry.trade).hashCode(), any -> new ArrayList<>(1)).add(entry);
     }
   }
 

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -132,18 +131,19 @@ public final class FieldTable {
   }
 
   private Optional<Finding> first(List<Field> message, Action action, boolean isAlways) {
-    List<Map.Entry<Rule, Field>> broken = new ArrayList<>();
+    Optional<Finding> first = Optional.empty();
+    int order = Integer.MAX_VALUE;
     for (Field field : message) {
       for (Rule rule : rules.getOrDefault(field.tag, List.of())) {
-        if (rule.section.isAlways == isAlways
+        if (rule.order < order
+            && rule.section.isAlways == isAlways
             && rule.section.action.orElse(action) == action
             && rule.refuses.test(field.value)) {
-          broken.add(Map.entry(rule, field));
+          order = rule.order;
+          first = Optional.of(new Finding(field, rule.section.code, rule.remedy));
         }
       }
     }
-    return broken.stream()
-        .min(Comparator.comparingInt(one -> one.getKey().order))
-        .map(one -> new Finding(one.getValue(), one.getKey().section.code, one.getKey().remedy));
+    return first;
   }
 }

@@ -6,16 +6,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The places that banks take in a {@link TradeBook}. Each side of a trade takes one. While it is
- * unmatched it also keeps one for its match, which therefore always fits.
+ * The places that banks take in a {@link TradeBook}. While a trade is unmatched, it keeps as many
+ * again for its match, which therefore always fits.
  */
 final class Places {
   private final Map<LocalDate, Map<String, Integer>> byValueDate = new HashMap<>();
 
-  void add(Trade trade, int places) {
+  /** Of one side. Ids and their indexes double its memory. */
+  static int of(Trade trade) {
+    return trade.references().uti().isEmpty() && trade.venueIds().equals(VenueIds.NONE) ? 1 : 2;
+  }
+
+  /**
+   * @param sign 1 to take a trade's places, -1 to free them
+   */
+  void add(Trade trade, int sign) {
     LocalDate valueDate = trade.terms().valueDate();
     Map<String, Integer> byBank = byValueDate.computeIfAbsent(valueDate, any -> new HashMap<>());
-    if (byBank.merge(trade.party(), places, Integer::sum) == 0) {
+    if (byBank.merge(trade.party(), sign * of(trade), Integer::sum) == 0) {
       byBank.remove(trade.party());
       byValueDate.remove(valueDate, Map.of());
     }

@@ -1,7 +1,5 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.fx.currency.CurrencyPair;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,26 +11,14 @@ public final class SharedValues {
   /** Venues are named by banks, so their number has no other bound. */
   private static final int VALUES_MAX = 16_384;
 
-  private final Map<String, String> names = new HashMap<>();
-  private final Map<CurrencyPair, CurrencyPair> pairs = new HashMap<>();
-  private final Map<LocalDate, LocalDate> dates = new HashMap<>();
+  private final Map<Object, Object> known = new HashMap<>();
 
-  String of(String name) {
-    return shared(names, name);
-  }
-
-  CurrencyPair of(CurrencyPair pair) {
-    return shared(pairs, pair);
-  }
-
-  LocalDate of(LocalDate date) {
-    return shared(dates, date);
-  }
-
-  private static <T> T shared(Map<T, T> known, T value) {
+  /** For values of final classes, so that an equal one has the same class. */
+  @SuppressWarnings("unchecked")
+  <T> T of(T value) {
     if (known.size() == VALUES_MAX) {
       known.clear();
     }
-    return known.computeIfAbsent(value, first -> first);
+    return (T) known.computeIfAbsent(value, first -> first);
   }
 }

@@ -32,12 +32,6 @@ public final class TradeBook {
   /** Code of an unknown trade id. */
   public static final String TRADE_NOT_FOUND = "trade_not_found";
 
-  /** Code of two trades whose terms do not match. */
-  public static final String TRADES_DIFFER = "trades_differ";
-
-  /** Code of a UTI that belongs to another trade of the bank. */
-  public static final String UTI_USED = "uti_used";
-
   private final Map<TradeId, CapturedTrade> entries = new LinkedHashMap<>();
 
   private final Places places = new Places();
@@ -133,7 +127,7 @@ public final class TradeBook {
     CapturedTrade entry = new CapturedTrade(trade, captured++);
     entries.put(trade.id(), entry);
     utis.add(trade);
-    executions.add(trade);
+    executions.add(entry);
     places.add(trade, 1);
     return entry;
   }
@@ -225,7 +219,7 @@ public final class TradeBook {
     if (!open || !differences.isEmpty()) {
       throw TallystickException.field(
           ErrorKind.UNPROCESSABLE,
-          TRADES_DIFFER,
+          "trades_differ",
           "trade_id",
           theirs.toString(),
           open

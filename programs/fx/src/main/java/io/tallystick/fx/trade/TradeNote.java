@@ -10,7 +10,6 @@ import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.trade.VenueReport.Resent;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,11 +25,6 @@ public final class TradeNote {
 
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** Where month and day begin in 2026-11-12. */
-  private static final int MONTH = 5;
-
-  private static final int DAY = 8;
-  private static final int RADIX = 10;
   private static final int USUAL_CHARS = 320;
 
   private TradeNote() {}
@@ -113,8 +107,8 @@ public final class TradeNote {
               Long.parseLong(members.get("base_amount")),
               Long.parseLong(members.get("quote_amount")),
               new BigDecimal(members.get("rate")),
-              shared.of(date(members.get("trade_date"))),
-              shared.of(date(members.get("value_date"))));
+              shared.of(PlainDates.iso(members.get("trade_date"))),
+              shared.of(PlainDates.iso(members.get("value_date"))));
       References references =
           new References(members.getOrDefault("uti", ""), members.getOrDefault("broker_ref", ""));
       return new Trade(
@@ -139,17 +133,6 @@ public final class TradeNote {
             members.getOrDefault("source", ""),
             report(members, shared));
     return origin.equals(Origin.NONE) ? Origin.NONE : origin;
-  }
-
-  /** As {@link LocalDate#parse}, which takes several times as long. */
-  private static LocalDate date(String text) throws IOException {
-    LocalDate date =
-        LocalDate.of(
-            Integer.parseInt(text, 0, MONTH - 1, RADIX),
-            Integer.parseInt(text, MONTH, DAY - 1, RADIX),
-            Integer.parseInt(text, DAY, text.length(), RADIX));
-    require(date.toString().equals(text));
-    return date;
   }
 
   private static Map<String, String> members(String note) throws IOException {

@@ -5,9 +5,6 @@ import io.tallystick.base.TallystickException;
 
 /** Refusals that follow from the trades that the desk already has. */
 public final class TradeRefusals {
-  /** Code of a change to a trade in a final state. */
-  public static final String TRADE_ENDED = "trade_ended";
-
   private TradeRefusals() {}
 
   /** An id that belongs to another trade or message. */
@@ -24,7 +21,7 @@ public final class TradeRefusals {
   public static TallystickException utiUsed(Trade trade, TradeId holder) {
     return TallystickException.field(
         ErrorKind.CONFLICT,
-        TradeBook.UTI_USED,
+        "uti_used",
         "uti",
         trade.references().uti(),
         "it belongs to " + holder + ": to replace a trade that has not settled, cancel it first");
@@ -34,7 +31,7 @@ public final class TradeRefusals {
   public static TallystickException ended(TradeView view) {
     return TallystickException.field(
         ErrorKind.CONFLICT,
-        TRADE_ENDED,
+        "trade_ended",
         "replaces",
         view.trade().label(),
         "%s is %s, which is final: %s"

@@ -13,7 +13,10 @@ import java.util.function.Function;
  * fewer {@link Places} than are still free, so no bank can take more than half of them.
  */
 public final class TradeRoom {
-  /** Fits {@code fx serve --fix} into 256 MiB; docs/guides/sizing.md has the calculation. */
+  /**
+   * For each 256 MiB of heap. A place takes 1,300 bytes in {@code fx serve}; docs/guides/sizing.md
+   * has the calculation.
+   */
   private static final int PLACES_OF_STEP = 125_000;
 
   /** 5 % less than 256 MiB, since some collectors report a heap without one of its spaces. */
@@ -23,7 +26,7 @@ public final class TradeRoom {
   private final Map<String, Integer> taken;
   private final Function<Trade, List<CapturedTrade>> candidates;
 
-  /** Unmatched trades whose kept place is given away. */
+  /** Unmatched trades whose kept places are given away. */
   private final Set<CapturedTrade> promised = new HashSet<>();
 
   private int free;
@@ -42,12 +45,13 @@ public final class TradeRoom {
   }
 
   /**
-   * Takes two of the bank's places, or the one kept for a match. Returns false if it has neither.
+   * Takes places of the bank's share, or those kept for a match. Returns false if it has neither.
    */
   public boolean tryTake(Trade trade) {
     if (taken.getOrDefault(trade.party(), 0) < free) {
-      taken.merge(trade.party(), 2, Integer::sum);
-      free -= 2;
+      int withMatch = 2 * Places.of(trade);
+      taken.merge(trade.party(), withMatch, Integer::sum);
+      free -= withMatch;
       return true;
     }
     List<CapturedTrade> open =
@@ -60,7 +64,7 @@ public final class TradeRoom {
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         "open_trades_limit",
-        "%s has used its share of the desk's limit of %d open trades: send this trade again after a value date has closed, or ask the operator to raise the desk's heap"
+        "%s has used its share of the desk's limit of %d places for open trades: send this trade again after a value date has closed, or ask the operator to raise the desk's heap"
             .formatted(trade.party(), placesMax));
   }
 }

@@ -48,9 +48,6 @@ public final class TradeRow {
   /** Code of a malformed cell. */
   public static final String VALUE_INVALID = "value_invalid";
 
-  /** Code of a value date that contradicts the tenor. */
-  public static final String TENOR_DIFFERS = "tenor_differs";
-
   /** Longest reference, in characters: a UTI has 52. */
   public static final int REFERENCE_CHARS_MAX = 64;
 
@@ -196,7 +193,7 @@ public final class TradeRow {
       LocalDate derived = derived(cells, pair, tradeDate, Tenor.parse(tenor));
       if (!derived.equals(date)) {
         throw invalid(
-            TENOR_DIFFERS,
+            "tenor_differs",
             "value_date",
             stated,
             tenor + " means " + derived + ": omit one of them");
@@ -243,7 +240,7 @@ public final class TradeRow {
 
   private static LocalDate date(String text, String field) {
     try {
-      return LocalDate.parse(text);
+      return PlainDates.iso(text);
     } catch (DateTimeException e) {
       throw invalid(VALUE_INVALID, field, text, "a date such as 2026-11-12");
     }

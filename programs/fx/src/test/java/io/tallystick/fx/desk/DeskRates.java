@@ -18,6 +18,7 @@ import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
+import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.booking.Capture;
@@ -165,7 +166,7 @@ final class DeskRates {
   private static DeskRules rules() {
     Map<String, Member> members = new LinkedHashMap<>();
     for (int number = 0; number < MEMBERS; number++) {
-      members.put("M" + number, new Member("M" + number, "", new Limits(Map.of(), 0)));
+      members.put("M" + number, new Member("M" + number, "", new Limits(Map.of(), 0), "", ""));
     }
     CutOff cutOff = new CutOff(LocalTime.of(6, 30), ZoneOffset.UTC);
     Map<String, CutOff> cutOffs = new HashMap<>();
@@ -179,7 +180,7 @@ final class DeskRates {
       rates.add(new Rates.Rate(currency, BigDecimal.ONE, 50_000, Samples.CAPTURE));
     }
     return new DeskRules(
-        new DeskTables(members, cutOffs, instalments, new Rates(rates)),
+        new DeskTables(members, cutOffs, instalments, new Rates(rates), Tolerance.NONE),
         ShippedCalendars.read(),
         new Scales(scales),
         cutOff,

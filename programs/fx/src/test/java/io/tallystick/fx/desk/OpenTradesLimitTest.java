@@ -66,6 +66,7 @@ class OpenTradesLimitTest extends DeskCase {
           """
       a bank gets half   | A new 3 30                                         | limit
       another gets less  | B new 3 30; B new 4 40                             | ok limit
+      ids count double   | B new 3 30 U; B new 1 10; B new 2 20; A new 4 40   | ok ok ok limit
       repeats            | A new 3 30; A new 1 10                             | limit ok
       matching sides     | B new 3 30; B new 4 40; B new 1 10; B new 2 20     | ok limit ok ok
       one match a trade  | B new 3 30; B new 1 10; B new 5 10                 | ok ok limit
@@ -95,7 +96,8 @@ class OpenTradesLimitTest extends DeskCase {
     TradeDesk reopened = limited(ledger);
     List<Trade> later = List.of(Samples.later(Samples.message("A new 6 60").trade(), 1));
     assertThat(reopened.capture(later, now).get(0).refusal())
-        .hasMessageContaining("A has used its share of the desk's limit of 8 open trades");
+        .hasMessageContaining(
+            "A has used its share of the desk's limit of 8 places for open trades");
     now = Samples.CAPTURE.plus(Duration.ofDays(2));
     desk.openDay(Samples.VALUE_DATE);
     desk.closeDay(Samples.VALUE_DATE);

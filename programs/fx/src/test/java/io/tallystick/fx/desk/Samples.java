@@ -15,6 +15,7 @@ import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
+import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
@@ -66,7 +67,8 @@ public final class Samples {
         amounts.put(words[0], Long.parseLong(words[1]));
       }
       long all = amounts.remove("all");
-      members.put(parts[0], new Member(parts[0], "Bank " + parts[0], new Limits(amounts, all)));
+      members.put(
+          parts[0], new Member(parts[0], "Bank " + parts[0], new Limits(amounts, all), "", ""));
     }
     Instalments thirds = Instalments.parse("34/33/33");
     DeskTables tables =
@@ -79,7 +81,8 @@ public final class Samples {
                     new Rates.Rate("EUR", new BigDecimal("1.1000"), 50_000, VALID_FROM),
                     new Rates.Rate("EUR", new BigDecimal("1.0500"), 80_000, EURO_FALLS),
                     new Rates.Rate("JPY", new BigDecimal("0.006700"), 60_000, VALID_FROM),
-                    new Rates.Rate("USD", BigDecimal.ONE, 0, VALID_FROM))));
+                    new Rates.Rate("USD", BigDecimal.ONE, 0, VALID_FROM))),
+            Tolerance.NONE);
     return new DeskRules(
         tables,
         CALENDARS,
@@ -199,7 +202,8 @@ public final class Samples {
             members,
             rules.tables().cutOffs(),
             rules.tables().instalments(),
-            rules.tables().rates());
+            rules.tables().rates(),
+            Tolerance.NONE);
     return new DeskRules(
         tables,
         rules.calendars(),

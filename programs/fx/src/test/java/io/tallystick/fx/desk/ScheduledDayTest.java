@@ -23,6 +23,7 @@ import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
+import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.nostro.money.BankTables;
@@ -83,7 +84,8 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
                 plain.tables().members(),
                 plain.tables().cutOffs(),
                 instalments,
-                plain.tables().rates()),
+                plain.tables().rates(),
+                Tolerance.NONE),
             plain.calendars(),
             plain.scales(),
             plain.matching(),

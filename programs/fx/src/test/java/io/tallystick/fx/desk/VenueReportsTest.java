@@ -194,6 +194,7 @@ class VenueReportsTest extends DeskCase {
     desk = open(ledger, folder.resolve("desk"));
     send("X new 1 300 17=e");
     desk.apply(List.of(Samples.message("B new 1 300")));
+    now = Samples.SETTLE;
     desk.payIn(new Payment("A", "USD", 330, "in", false, "test"));
     desk.payIn(new Payment("B", "EUR", 300, "in", false, "test"));
     desk.openDay(Samples.VALUE_DATE);

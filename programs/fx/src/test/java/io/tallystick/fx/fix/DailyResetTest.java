@@ -34,7 +34,7 @@ class DailyResetTest {
             "BANK",
             1,
             "",
-            new FixSession.Dialect(FixSession.SideOf.BASE),
+            new FixSession.Dialect(FixSession.SideOf.BASE, 17, false),
             Optional.empty(),
             zone.isEmpty()
                 ? Optional.empty()

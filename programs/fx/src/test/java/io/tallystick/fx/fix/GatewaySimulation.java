@@ -109,7 +109,7 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
         name + '.' + bank,
         1,
         "",
-        new FixSession.Dialect(FixSession.SideOf.BASE),
+        new FixSession.Dialect(FixSession.SideOf.BASE, 17, false),
         venue,
         Optional.empty());
   }

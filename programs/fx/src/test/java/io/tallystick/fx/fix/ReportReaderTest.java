@@ -32,7 +32,7 @@ class ReportReaderTest {
 
   private static String read(String fields, FixSession.SideOf sideOf) {
     try {
-      return Samples.text(message(fields, new FixSession.Dialect(sideOf)));
+      return Samples.text(message(fields, new FixSession.Dialect(sideOf, 17, false)));
     } catch (TallystickException refused) {
       return refused.code();
     }
@@ -209,7 +209,7 @@ class ReportReaderTest {
   }
 
   private static TradeMessage message(String fields) {
-    return message(fields, new FixSession.Dialect(FixSession.SideOf.BASE));
+    return message(fields, new FixSession.Dialect(FixSession.SideOf.BASE, 17, false));
   }
 
   /** As the desk sees a report that is no repeat. */

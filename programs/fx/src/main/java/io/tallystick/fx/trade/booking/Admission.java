@@ -22,12 +22,6 @@ public final class Admission {
   /** Code of a currency that {@code currencies.csv} does not list. */
   public static final String CURRENCY_UNKNOWN = "currency_unknown";
 
-  /** Code of references that exceed the length of a note. */
-  public static final String REFERENCE_TOO_LONG = "reference_too_long";
-
-  /** Code of a closed value date. */
-  public static final String VALUE_DATE_CLOSED = "value_date_closed";
-
   private final DeskTables tables;
   private final CaptureChecks checks;
   private final History history;
@@ -77,7 +71,7 @@ public final class Admission {
   public static TallystickException closed(LocalDate valueDate) {
     return TallystickException.field(
         ErrorKind.UNPROCESSABLE,
-        VALUE_DATE_CLOSED,
+        "value_date_closed",
         "value_date",
         valueDate.toString(),
         "this value date is closed: use a later one");
@@ -89,7 +83,7 @@ public final class Admission {
     if (bytes > Posting.NOTE_BYTES_MAX) {
       throw TallystickException.field(
           ErrorKind.UNPROCESSABLE,
-          REFERENCE_TOO_LONG,
+          "reference_too_long",
           "uti",
           trade.references().uti(),
           "UTI and broker's reference are too long together: shorten one");
