@@ -26,7 +26,7 @@ final class CompletionCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    console().out().println(AutoComplete.bash("tallystick", whole.get()));
+    out().println(AutoComplete.bash("tallystick", whole.get()));
     return ExitCode.DONE;
   }
 }

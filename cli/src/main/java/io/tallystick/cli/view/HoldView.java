@@ -7,33 +7,34 @@ import io.tallystick.client.Ledgers;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.TextTable;
 import java.util.List;
+import java.util.function.Function;
 
 /** Shows open holds, and escrows with their terms. */
 public final class HoldView {
   private HoldView() {}
 
-  /** Open escrows, one per line. */
+  /** Escrows, one per line. */
   public static TextTable escrows(List<JsonNode> escrows, Ledgers ledgers) {
-    TextTable table =
-        TextTable.titled("id", "payer", "payee", ">amount", "", "expires", "released by");
-    for (JsonNode row : escrows) {
-      LedgerInfo ledger = ledgers.ofAnswer(row);
-      table.row(
-          reference(row),
-          Json.text(row, "debit_account_id"),
-          Json.text(row, "credit_account_id"),
-          ledger.amount(Json.text(row, "amount")),
-          ledger.code(),
-          Json.text(row, "expires_at"),
-          row.has("agent") ? agent(row) : "secret of " + Json.text(row, "condition"));
-    }
-    return table;
+    return table(
+        escrows,
+        ledgers,
+        "released by",
+        row -> row.has("agent") ? agent(row) : "secret of " + Json.text(row, "condition"));
   }
 
-  /** Open holds of any kind, one per line. */
+  /** Holds, including escrows, one per line. */
   public static TextTable holds(List<JsonNode> holds, Ledgers ledgers) {
-    TextTable table = TextTable.titled("id", "payer", "payee", ">amount", "", "expires", "kind");
-    for (JsonNode row : holds) {
+    return table(
+        holds,
+        ledgers,
+        "kind",
+        row -> row.has("agent") || row.has("condition") ? "escrow" : "hold");
+  }
+
+  private static TextTable table(
+      List<JsonNode> rows, Ledgers ledgers, String lastTitle, Function<JsonNode, String> lastCell) {
+    TextTable table = TextTable.titled("id", "payer", "payee", ">amount", "", "expires", lastTitle);
+    for (JsonNode row : rows) {
       LedgerInfo ledger = ledgers.ofAnswer(row);
       table.row(
           reference(row),
@@ -42,7 +43,7 @@ public final class HoldView {
           ledger.amount(Json.text(row, "amount")),
           ledger.code(),
           Json.text(row, "expires_at", "never"),
-          row.has("agent") || row.has("condition") ? "escrow" : "hold");
+          lastCell.apply(row));
     }
     return table;
   }

@@ -60,8 +60,8 @@ public final class AccountBlockCommand extends BlockingCommand {
     if (output.json) {
       output.print(console(), printed(result, Optional.of(escrows)));
     } else if (!escrows.isEmpty()) {
-      console().out().println("Open escrows; those that it pays can still be released:");
-      table(escrows, Ledgers.read(client.api())).print(console().out());
+      out().println("Open escrows; those that it pays can still be released:");
+      table(escrows, Ledgers.read(client.api())).print(out());
     }
     return result.isBlocked()
         ? ExitCode.DONE

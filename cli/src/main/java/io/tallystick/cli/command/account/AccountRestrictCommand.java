@@ -37,19 +37,15 @@ public final class AccountRestrictCommand extends ClientCommand {
     for (int row = 0; row < names.size(); row++) {
       answer.addObject().put("id", names.get(row)).put("result", results.get(row).result());
     }
-    if (output.json) {
-      output.print(console(), answer);
-    } else {
-      answer.forEach(this::report);
-    }
+    output.print(console(), answer, () -> answer.forEach(this::report));
     return results.stream().allMatch(RowResult::isSettled) ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   private void report(JsonNode row) {
     String account = "account " + Json.text(row, "id");
     switch (Json.text(row, "result")) {
-      case RowResult.CREATED -> console().out().println("restricted: " + account);
-      case RowResult.EXISTS -> console().out().println("already restricted: " + account);
+      case RowResult.CREATED -> out().println("restricted: " + account);
+      case RowResult.EXISTS -> out().println("already restricted: " + account);
       default -> RowAnswer.printRefusal(console(), "the restriction of " + account, row);
     }
   }

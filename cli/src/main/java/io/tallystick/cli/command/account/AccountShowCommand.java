@@ -72,9 +72,7 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
     if (history && at != null) {
       throw usage("--history and --at cannot be used together");
     }
-    if (limit < 1 || limit > LIMIT_MAX) {
-      throw usage("--limit takes 1 to " + LIMIT_MAX);
-    }
+    requireRange("--limit", limit, 1, LIMIT_MAX);
     String path = "/v1/accounts/" + ApiClient.encode(id("account", name));
     if (history) {
       showHistory(api, path);
@@ -90,7 +88,7 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
       String available = Long.toString(AccountView.available(account));
       output.print(console(), ((ObjectNode) account).put("available", available));
     } else {
-      AccountView.facts(account, Ledgers.read(api)).print(console().out());
+      AccountView.facts(account, Ledgers.read(api)).print(out());
     }
   }
 
@@ -122,7 +120,7 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
       answer.putArray("balances").addAll(balances);
       output.print(console(), answer);
     } else {
-      AccountView.history(account, transfers, balances, Ledgers.read(api)).print(console().out());
+      AccountView.history(account, transfers, balances, Ledgers.read(api)).print(out());
     }
   }
 }

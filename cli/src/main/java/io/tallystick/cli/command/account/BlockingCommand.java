@@ -81,13 +81,12 @@ abstract class BlockingCommand extends ClientCommand {
   }
 
   final void print(String state, AccountBlock.Result result) {
-    console()
-        .out()
+    out()
         .println(
             state
                 + ": account "
                 + name
                 + (result.hold().isEmpty() ? "" : ", by the hold " + result.hold()));
-    result.remarks().forEach(remark -> console().out().println(TerminalText.of(remark)));
+    result.remarks().forEach(remark -> out().println(TerminalText.of(remark)));
   }
 }

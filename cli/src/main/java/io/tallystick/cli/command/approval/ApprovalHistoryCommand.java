@@ -51,9 +51,9 @@ public final class ApprovalHistoryCommand extends ClientCommand {
       ProposedPolicy.addToAll(ended);
       output.print(console(), all);
     } else if (ended.isEmpty()) {
-      console().out().println("No request has ended.");
+      out().println("No request has ended.");
     } else {
-      new ApprovalView(api).history(ended, console().out());
+      new ApprovalView(api).history(ended, out());
     }
     return ExitCode.DONE;
   }

@@ -74,13 +74,13 @@ public final class ApprovalListCommand extends ClientCommand {
     } else if (waiting.isEmpty()) {
       nothing();
     } else {
-      new ApprovalView(api).list(waiting, console().out());
+      new ApprovalView(api).list(waiting, out());
     }
     return ExitCode.DONE;
   }
 
   private void nothing() {
-    console().out().println("Nothing waits for approvals.");
+    out().println("Nothing waits for approvals.");
   }
 
   private int all(ApiClient api, String approver) {
@@ -105,13 +105,12 @@ public final class ApprovalListCommand extends ClientCommand {
     } else if (accounts.isEmpty() && unanswered.isEmpty() && !all.has(others)) {
       nothing();
     } else {
-      new ApprovalView(api).accounts(accounts, console().out());
+      new ApprovalView(api).accounts(accounts, out());
     }
     if (unanswered.isEmpty() && !all.has(others)) {
       return ExitCode.DONE;
     }
-    console()
-        .err()
+    err()
         .println(
             "Not listed, since they did not respond in time: "
                 + (unanswered.isEmpty() ? "other accounts" : unanswered)

@@ -100,7 +100,7 @@ public class ApproveCommand extends ClientCommand {
       RowAnswer.printRefusal(
           console(), Json.text(answer, "kind", "transfer") + " " + what + ", approved,", answer);
     } else {
-      view.get().answer(answer, console().out());
+      view.get().answer(answer, out());
     }
     return refused
         ? ExitCode.REFUSED
@@ -120,8 +120,8 @@ public class ApproveCommand extends ClientCommand {
       Optional<ApprovalView> view) {
     ApprovalStatement statement = ApprovalStatement.of(waiting);
     if (view.isPresent()) {
-      view.get().request(waiting, console().out());
-      console().out().println();
+      view.get().request(waiting, out());
+      out().println();
     }
     JsonNode answer = send(api, account, statement.id(), key, key.sign(signed(statement.bytes())));
     if (view.isEmpty()) {

@@ -84,10 +84,10 @@ public final class PolicySetCommand extends ClientCommand {
     }
     PolicyView view = new PolicyView(Ledgers.readIfSeen(api));
     if (answer.has("state")) {
-      console().out().println("The policy change is waiting for approvals:");
-      view.waiting(answer).print(console().out());
+      out().println("The policy change is waiting for approvals:");
+      view.waiting(answer).print(out());
     } else {
-      view.print(answer, console().out());
+      view.print(answer, out());
     }
     return waiting.exitCode(answer.has("state"));
   }

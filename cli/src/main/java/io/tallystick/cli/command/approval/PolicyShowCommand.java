@@ -27,11 +27,8 @@ public final class PolicyShowCommand extends ClientCommand {
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
     JsonNode policy = api.get("/v1/accounts/" + ApiClient.encode(id("account", name)) + "/policy");
-    if (output.json) {
-      output.print(console(), policy);
-    } else {
-      new PolicyView(Ledgers.readIfSeen(api)).print(policy, console().out());
-    }
+    output.print(
+        console(), policy, () -> new PolicyView(Ledgers.readIfSeen(api)).print(policy, out()));
     return ExitCode.DONE;
   }
 }

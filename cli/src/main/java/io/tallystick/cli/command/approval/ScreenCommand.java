@@ -108,7 +108,7 @@ public final class ScreenCommand extends ClientCommand {
       return anyLeft ? ExitCode.REFUSED : ExitCode.DONE;
     }
     // Without its log, nobody would learn why a request waits.
-    while (!Thread.currentThread().isInterrupted() && !console().out().checkError()) {
+    while (!Thread.currentThread().isInterrupted() && !out().checkError()) {
       roundOrWait(screener);
       LockSupport.parkNanos(BETWEEN_ROUNDS.toNanos());
     }
@@ -128,10 +128,8 @@ public final class ScreenCommand extends ClientCommand {
 
   private void log(Screener.Decision decision) {
     anyLeft |= !decision.isApproved();
-    console()
-        .out()
-        .println(output.json ? json(decision).toString() : TerminalText.of(text(decision)));
-    console().out().flush();
+    out().println(output.json ? json(decision).toString() : TerminalText.of(text(decision)));
+    out().flush();
   }
 
   private static String text(Screener.Decision decision) {

@@ -84,18 +84,18 @@ public final class ClusterDemoCommand extends ClusterWork {
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {
     if (!control.exists()) {
-      plan.cassandra.omitChildWithoutJava(console().err());
+      plan.cassandra.omitChildWithoutJava(err());
     }
     ClusterPlan asked = plan.plan();
     DemoPlan demo = load.plan(this, DemoPlan.TRANSFERS_MAX, BODY_ROWS);
     boolean runs = control.exists() && control.file().anyNodeRuns();
     if (runs) {
-      console().err().println("using the cluster running in " + control.folder().root());
+      err().println("using the cluster running in " + control.folder().root());
       return show(control, probe, demo);
     }
     ClusterStart start = new ClusterStart(control, probe);
     start.prepare(asked);
-    console().err().println("starting  data in " + control.folder().root());
+    err().println("starting  data in " + control.folder().root());
     try (ClusterRun run = new ClusterRun(control, console())) {
       try (ProgressLine progress = progress()) {
         run.start(() -> start.run(on(progress)));
@@ -112,10 +112,10 @@ public final class ClusterDemoCommand extends ClusterWork {
     DemoOutcome outcome =
         new ClusterDemo(new Actions(control, probe), demo, times, console()).run();
     if (!output.json) {
-      console().out().println();
-      outcome.chart().forEach(console().out()::println);
-      console().out().println();
-      console().out().flush();
+      out().println();
+      outcome.chart().forEach(out()::println);
+      out().println();
+      out().flush();
     }
     Map<Integer, VerifyReport> reports = verify(control, outcome.end());
     NodeHistories histories = new NodeHistories(outcome.end(), List.copyOf(reports.values()));
@@ -167,7 +167,7 @@ public final class ClusterDemoCommand extends ClusterWork {
 
   private void print(
       DemoOutcome outcome, Map<Integer, VerifyReport> reports, NodeHistories histories) {
-    PrintWriter out = console().out();
+    PrintWriter out = out();
     TextTable table = TextTable.titled(">node", ">height", ">records", "head", "verified");
     reports.forEach(
         (node, report) ->

@@ -23,7 +23,7 @@ public final class ClusterKeepCassandraCommand extends ClusterWork {
   }
 
   private void tell(String text) {
-    console().err().println("Cassandra: " + text);
-    console().err().flush();
+    err().println("Cassandra: " + text);
+    err().flush();
   }
 }

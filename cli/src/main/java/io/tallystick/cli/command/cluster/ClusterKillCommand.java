@@ -23,7 +23,7 @@ public final class ClusterKillCommand extends ClusterWork {
   protected int run(ClusterControl control, ClusterProbe probe) {
     int number = node.value();
     long pid = control.killNode(number);
-    console().out().println("Killed node " + number + " (process " + pid + ").");
+    out().println("Killed node " + number + " (process " + pid + ").");
     return ExitCode.DONE;
   }
 }

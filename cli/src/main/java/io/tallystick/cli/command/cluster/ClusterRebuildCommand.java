@@ -69,7 +69,7 @@ public final class ClusterRebuildCommand extends ClusterWork {
                   Optional.of(control.folder().settings()),
                   consent));
         });
-    console().err().println("Next: ./tallystick cluster start" + dataShown());
+    err().println("Next: ./tallystick cluster start" + dataShown());
     return ExitCode.DONE;
   }
 

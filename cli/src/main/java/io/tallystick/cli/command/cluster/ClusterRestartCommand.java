@@ -30,8 +30,7 @@ public final class ClusterRestartCommand extends ClusterWork {
     try (ProgressLine progress = progress()) {
       new NodeRestart(control, probe).run(number, on(progress));
     }
-    console()
-        .out()
+    out()
         .println(
             "Node "
                 + number

@@ -28,9 +28,7 @@ public final class ClusterRollingRestartCommand extends ClusterWork {
     try (ProgressLine progress = progress()) {
       new RollingRestart(control, probe).run(on(progress), progress::note);
     }
-    console()
-        .out()
-        .println("All nodes restarted (" + Quantities.duration(System.nanoTime() - start) + ").");
+    out().println("All nodes restarted (" + Quantities.duration(System.nanoTime() - start) + ").");
     return ExitCode.DONE;
   }
 }

@@ -55,7 +55,7 @@ public final class ClusterStartCommand extends ClusterWork {
     ClusterPlan asked = plan.plan();
     ClusterStart start = new ClusterStart(control, probe);
     start.prepare(asked);
-    console().err().println("starting  data in " + control.folder().root());
+    err().println("starting  data in " + control.folder().root());
     long startNanos = System.nanoTime();
     try (ClusterRun run = new ClusterRun(control, console())) {
       ClusterView view;
@@ -67,7 +67,7 @@ public final class ClusterStartCommand extends ClusterWork {
         run.letGo();
         return ExitCode.DONE;
       }
-      ClusterWatch watch = new ClusterWatch(control, console().err()::println);
+      ClusterWatch watch = new ClusterWatch(control, err()::println);
       return run.start(
           () -> {
             watch.untilAllEnd();
@@ -78,7 +78,7 @@ public final class ClusterStartCommand extends ClusterWork {
   }
 
   private void print(ClusterControl control, ClusterView view, long startNanos) {
-    PrintWriter out = console().out();
+    PrintWriter out = out();
     if (output.json) {
       output.print(
           console(), new ClusterStatusText(control.folder(), control.file(), view).toJson());

@@ -38,7 +38,7 @@ public final class ClusterStatusCommand extends ClusterWork {
     if (output.json) {
       output.print(console(), text.toJson());
     } else {
-      text.print(console().out());
+      text.print(out());
     }
     return view.exitCode();
   }

@@ -22,10 +22,10 @@ public final class ClusterStopCommand extends ClusterWork {
     new ClusterStop(control)
         .run(
             text -> {
-              console().err().println(text);
-              console().err().flush();
+              err().println(text);
+              err().flush();
             });
-    console().out().println(ran ? "Stopped." : "The cluster is not running.");
+    out().println(ran ? "Stopped." : "The cluster is not running.");
     return ExitCode.DONE;
   }
 }

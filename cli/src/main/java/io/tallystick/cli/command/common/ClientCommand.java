@@ -86,7 +86,7 @@ public abstract class ClientCommand extends ConsoleCommand implements FailureRep
     if (output.json) {
       output.print(console(), row);
     } else if (RowAnswer.isDone(row)) {
-      console().out().println(done.apply(Json.text(row, "result")));
+      out().println(done.apply(Json.text(row, "result")));
     } else {
       RowAnswer.printRefusal(console(), what, row);
     }
@@ -138,7 +138,7 @@ public abstract class ClientCommand extends ConsoleCommand implements FailureRep
 
   /** Prints a remark beside the results; it may contain text from users. */
   public final void note(String text) {
-    console().err().println(TerminalText.of(text));
+    err().println(TerminalText.of(text));
   }
 
   /** Returns the text if it is 32 bytes as hex digits; the error does not repeat a secret. */

@@ -2,6 +2,7 @@ package io.tallystick.cli.command.common;
 
 import io.tallystick.options.Console;
 import io.tallystick.options.HelpOption;
+import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,6 +22,23 @@ public abstract class ConsoleCommand implements Callable<Integer> {
 
   public final Console console() {
     return console;
+  }
+
+  /** For results. */
+  public final PrintWriter out() {
+    return console.out();
+  }
+
+  /** For progress, warnings and refusals. */
+  public final PrintWriter err() {
+    return console.err();
+  }
+
+  /** Fails with a usage error unless an option's value is in an inclusive range. */
+  public final void requireRange(String option, long value, long low, long high) {
+    if (value < low || value > high) {
+      throw usage(option + " takes " + low + " to " + high);
+    }
   }
 
   public final ParameterException usage(String message) {

@@ -26,16 +26,9 @@ public final class DemoOptions {
    * @param bodyRows transfers in one request
    */
   public DemoPlan plan(ConsoleCommand command, long transfers, int bodyRows) {
-    if (accounts < DemoPlan.ACCOUNTS_MIN || accounts > DemoPlan.ACCOUNTS_MAX) {
-      throw command.usage(
-          "--accounts takes " + DemoPlan.ACCOUNTS_MIN + " to " + DemoPlan.ACCOUNTS_MAX);
-    }
-    if (transfers < 1 || transfers > DemoPlan.TRANSFERS_MAX) {
-      throw command.usage("--transfers takes 1 to " + DemoPlan.TRANSFERS_MAX);
-    }
-    if (connections < 1 || connections > Byte.MAX_VALUE) {
-      throw command.usage("--connections takes 1 to " + Byte.MAX_VALUE);
-    }
+    command.requireRange("--accounts", accounts, DemoPlan.ACCOUNTS_MIN, DemoPlan.ACCOUNTS_MAX);
+    command.requireRange("--transfers", transfers, 1, DemoPlan.TRANSFERS_MAX);
+    command.requireRange("--connections", connections, 1, Byte.MAX_VALUE);
     long run = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     return new DemoPlan(accounts, transfers, connections, run, bodyRows);
   }

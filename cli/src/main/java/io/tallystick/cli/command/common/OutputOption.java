@@ -15,6 +15,15 @@ public final class OutputOption {
     console.out().println(Json.pretty(answer));
   }
 
+  /** Prints the answer with {@code --json}, and otherwise runs what prints it as text. */
+  public void print(Console console, JsonNode answer, Runnable asText) {
+    if (json) {
+      print(console, answer);
+    } else {
+      asText.run();
+    }
+  }
+
   public void print(Console console, Record answer) {
     console.out().println(JsonText.pretty(answer));
   }

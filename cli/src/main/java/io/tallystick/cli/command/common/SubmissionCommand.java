@@ -60,15 +60,11 @@ public abstract class SubmissionCommand extends ClientCommand {
     Row row = new Row(chosen, fields(api), Optional.ofNullable(note));
     if (id == null) {
       // Printed first, also with --json: after a crash it is the only record of the id.
-      console().err().println("id " + chosen);
+      err().println("id " + chosen);
     }
     JsonNode answer = submit(api, row);
     String what = subject() + " " + chosen;
-    if (output.json) {
-      output.print(console(), answer);
-    } else {
-      RowAnswer.print(console(), api, what, effect(), answer);
-    }
+    output.print(console(), answer, () -> RowAnswer.print(console(), api, what, effect(), answer));
     RowAnswer.requireWritten(console(), what, "the command with --id " + chosen, answer);
     return RowAnswer.exitCode(answer, waiting);
   }

@@ -79,10 +79,8 @@ abstract class EscrowEndCommand extends ClientCommand {
     } else if (ended.isDone()) {
       printDone(client, holds, ended);
     } else {
-      console()
-          .err()
-          .println("tallystick: nothing was " + done() + ": " + ended.result() + ended.cause());
-      console().err().println(Refusals.words(ended.result()));
+      err().println("tallystick: nothing was " + done() + ": " + ended.result() + ended.cause());
+      err().println(Refusals.words(ended.result()));
     }
     if (ended.waiting().isPresent()) {
       return failIfWaiting.exitCode(true);
@@ -117,15 +115,14 @@ abstract class EscrowEndCommand extends ClientCommand {
       String line =
           "%s: %s of escrow %s %s by transfer %s"
               .formatted(ended.result(), amount, escrows.get(i), done(), end.id());
-      console().out().println(TerminalText.of(line));
+      out().println(TerminalText.of(line));
     }
   }
 
   private void printWaiting(WaitingApproval waiting) {
-    console().out().println("Nothing is " + done() + " yet: the request is waiting for approvals.");
+    out().println("Nothing is " + done() + " yet: the request is waiting for approvals.");
     for (WaitingApproval.At at : waiting.accounts()) {
-      console()
-          .out()
+      out()
           .printf(
               "%d of %d: ./tallystick approval approve %s %s --key KEY%n",
               at.approved(), at.needed(), TerminalText.of(at.account()), waiting.id());

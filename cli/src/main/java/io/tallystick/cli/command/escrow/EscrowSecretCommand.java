@@ -39,8 +39,8 @@ public final class EscrowSecretCommand extends ConsoleCommand {
               .put("condition", condition)
               .put("fulfilment", fulfilment));
     } else {
-      console().out().println("condition   " + condition);
-      console().out().println("fulfilment  " + fulfilment);
+      out().println("condition   " + condition);
+      out().println("fulfilment  " + fulfilment);
     }
     return ExitCode.DONE;
   }

@@ -99,8 +99,7 @@ public final class ExportCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), summary.toJson());
     } else {
-      console()
-          .out()
+      out()
           .printf(
               "exported %s accounts and %s transfers up to height %s in %s%n",
               Quantities.count(summary.accounts()),
@@ -108,8 +107,7 @@ public final class ExportCommand extends ClientCommand {
               Quantities.count(summary.height()),
               Quantities.duration(summary.elapsedNanos()));
       if (summary.guarded() > 0) {
-        console()
-            .out()
+        out()
             .printf(
                 "guarded accounts: %s; to import their debits, use import --unguarded%n",
                 Quantities.count(summary.guarded()));

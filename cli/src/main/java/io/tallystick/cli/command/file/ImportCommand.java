@@ -114,10 +114,10 @@ public final class ImportCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), summary.toJson());
     } else {
-      summary.toTable().print(console().out());
-      console().out().println("took " + Quantities.duration(summary.elapsedNanos()));
+      summary.toTable().print(out());
+      out().println("took " + Quantities.duration(summary.elapsedNanos()));
       if (summary.anyRejected()) {
-        console().out().println("rejected rows are in " + rejects);
+        out().println("rejected rows are in " + rejects);
       }
     }
     return summary.anyRejected() ? ExitCode.REFUSED : ExitCode.DONE;

@@ -35,11 +35,10 @@ public final class HoldShowCommand extends ClientCommand {
           "hold_not_found",
           "Transfer " + hold + " is not a hold: see ./tallystick transfer show.");
     }
-    if (output.json) {
-      output.print(console(), transfer);
-    } else {
-      TransferView.facts(hold, transfer, Ledgers.read(api)).print(console().out());
-    }
+    output.print(
+        console(),
+        transfer,
+        () -> TransferView.facts(hold, transfer, Ledgers.read(api)).print(out()));
     return ExitCode.DONE;
   }
 }

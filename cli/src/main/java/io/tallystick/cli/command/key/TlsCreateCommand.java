@@ -78,15 +78,13 @@ public final class TlsCreateCommand extends ConsoleCommand {
       made.forEach(path -> folders.add(path.toString()));
       output.print(console(), json);
     } else {
-      console().out().println("CA       " + folder.resolve("ca.crt"));
+      out().println("CA       " + folder.resolve("ca.crt"));
       for (Path path : made) {
-        console()
-            .out()
+        out()
             .println(
                 String.format("%-8s %s", path.getFileName(), path.resolve("tls.crt and tls.key")));
       }
-      console()
-          .out()
+      out()
           .println(
               "They are valid for "
                   + DevCertificates.VALID.toDays()

@@ -74,7 +74,7 @@ public final class TlsIssueCommand extends ConsoleCommand {
           .fact("certificate", certificate.toString())
           .fact("key id", KeyIds.text(key.id()))
           .fact("valid for", DevCertificates.VALID.toDays() + " days")
-          .print(console().out());
+          .print(out());
     }
     return ExitCode.DONE;
   }

@@ -115,10 +115,9 @@ public final class HolderListCommand extends ClientCommand {
             amount(register, holder.balance()),
             amount(register, holder.holds()));
       }
-      table.print(console().out());
+      table.print(out());
     }
-    console()
-        .out()
+    out()
         .printf(
             "%s accounts hold the supply of %s at %s%n",
             Quantities.count(register.holders().size()),

@@ -88,8 +88,7 @@ public final class LedgerCreateCommand extends ClientCommand {
       output.print(console(), answer);
     } else if (RowAnswer.isDone(answer)) {
       LedgerInfo ledger = LedgerInfo.of(answer);
-      console()
-          .out()
+      out()
           .printf(
               "%s: ledger %s, number %d, %d decimal places%n",
               Json.text(answer, "result"), ledger.code(), ledger.unsignedNumber(), ledger.scale());

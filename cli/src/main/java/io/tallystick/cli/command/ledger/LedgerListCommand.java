@@ -24,11 +24,9 @@ public final class LedgerListCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), answer);
     } else if (ledgers.isEmpty()) {
-      console()
-          .out()
-          .println("No ledgers are declared. To declare one: ./tallystick ledger create CODE");
+      out().println("No ledgers are declared. To declare one: ./tallystick ledger create CODE");
     } else {
-      LedgerTotals.table(ledgers).print(console().out());
+      LedgerTotals.table(ledgers).print(out());
     }
     return ExitCode.DONE;
   }

@@ -100,8 +100,7 @@ public final class LedgerSupplyCommand extends ClientCommand {
           json.put("timestamp", Long.toString(timestampNs))
               .put("time", Times.formatNanos(timestampNs)));
     } else {
-      console()
-          .out()
+      out()
           .println(
               "supply "
                   + info.amountWithCode(Long.toString(supply))

@@ -53,9 +53,7 @@ public final class BatchCommand extends ClientCommand {
     if (height < 1) {
       throw usage("heights start at 1");
     }
-    if (records < 0 || records > RECORDS_MAX) {
-      throw usage("--records takes 0 to " + RECORDS_MAX);
-    }
+    requireRange("--records", records, 0, RECORDS_MAX);
     JsonNode batch = api.get("/v1/batches/" + height);
     List<JsonNode> rows = records == 0 ? List.of() : records(api);
     if (output.json) {
@@ -64,10 +62,10 @@ public final class BatchCommand extends ClientCommand {
       answer.putArray("records").addAll(rows);
       output.print(console(), records == 0 ? batch : answer);
     } else {
-      header(batch).print(console().out());
+      header(batch).print(out());
       if (records > 0) {
-        console().out().println();
-        table(rows, Ledgers.read(api)).print(console().out());
+        out().println();
+        table(rows, Ledgers.read(api)).print(out());
       }
     }
     return ExitCode.DONE;

@@ -64,9 +64,9 @@ public final class LogKeyCreateCommand extends ConsoleCommand {
       keys.forEach(key -> listed.add(key.toString()));
       output.print(console(), json);
     } else {
-      keys.forEach(console().out()::println);
-      console().out().flush();
-      console().err().println(next(folder, before, name));
+      keys.forEach(out()::println);
+      out().flush();
+      err().println(next(folder, before, name));
     }
     return ExitCode.DONE;
   }

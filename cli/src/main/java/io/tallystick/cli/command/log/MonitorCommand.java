@@ -135,7 +135,7 @@ public final class MonitorCommand extends ClientCommand {
     } else {
       print(found);
     }
-    console().out().flush();
+    out().flush();
   }
 
   private void print(Findings found) {
@@ -150,9 +150,8 @@ public final class MonitorCommand extends ClientCommand {
             + Quantities.count(found.records())
             + " new records");
     table.fact("head", found.head().map(head -> head.height() + ":" + head.hash()).orElse(""));
-    table.print(console().out());
-    console()
-        .out()
+    table.print(out());
+    out()
         .println(
             found
                 .fault()

@@ -84,7 +84,7 @@ public final class VerifyCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), VerifyView.toJson(report));
     } else {
-      VerifyView.printArchive(report, archive, console().out());
+      VerifyView.printArchive(report, archive, out());
     }
     return report.intact() ? ExitCode.DONE : ExitCode.REFUSED;
   }
@@ -110,8 +110,7 @@ public final class VerifyCommand extends ClientCommand {
             ? StatedHead.ask(api, server.hasUrl(), launcher.get().group(data.folder()))
             : StatedHead.NOT_ASKED;
     if (stated.head().isPresent()) {
-      console()
-          .err()
+      err()
           .println(
               "A server is running at " + api.base() + ": its newest batch must be in the data.");
     }
@@ -124,8 +123,8 @@ public final class VerifyCommand extends ClientCommand {
       json.put("compared_with_server", stated.head().isPresent());
       output.print(console(), json.put("warning", stated.problem().orElse(null)));
     } else {
-      VerifyView.print(report, options, console().out());
-      stated.problem().ifPresent(problem -> console().out().println("warning: " + problem));
+      VerifyView.print(report, options, out());
+      stated.problem().ifPresent(problem -> out().println("warning: " + problem));
     }
     if (!report.intact()) {
       return ExitCode.REFUSED;

@@ -120,9 +120,9 @@ public final class WitnessCommand extends ConsoleCommand {
     HttpServer server = HttpServer.create(address(), 0);
     server.createContext("/", exchange -> answer(exchange, witness));
     server.start();
-    console().out().println("witness key: " + own.verifier());
-    console().out().println("Signs checkpoints at http://" + listen + WitnessPaths.ADD);
-    console().out().flush();
+    out().println("witness key: " + own.verifier());
+    out().println("Signs checkpoints at http://" + listen + WitnessPaths.ADD);
+    out().flush();
     new CountDownLatch(1).await();
     return ExitCode.DONE;
   }

@@ -72,7 +72,7 @@ public final class DemoCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
-    node.cassandra.omitChildWithoutJava(console().err());
+    node.cassandra.omitChildWithoutJava(err());
     NodeOptions options = node.options(clean).with(Map.of("start.warm-up", "off"));
     DemoPlan plan = load.plan(this, transfers, Body.ROWS_MAX);
     if (clean && options.cassandra().mode() == CassandraChoice.Mode.EXTERNAL) {
@@ -81,7 +81,7 @@ public final class DemoCommand extends ConsoleCommand {
               + " never deleted");
     }
     NodeLauncher nodes = launcher.get();
-    console().err().println("starting  data in " + options.data());
+    err().println("starting  data in " + options.data());
     try (NodeRun run = NodeRun.start(nodes, options, console());
         LedgerClient client = LedgerClient.connect(ClientOptions.of(run.node().url()))) {
       DemoRun demo = new DemoRun(client, plan, console(), System::nanoTime);
@@ -89,7 +89,7 @@ public final class DemoCommand extends ConsoleCommand {
       if (!good) {
         return ExitCode.REFUSED;
       }
-      console().out().flush();
+      out().flush();
       return run.serve();
     }
   }
@@ -129,7 +129,7 @@ public final class DemoCommand extends ConsoleCommand {
 
   private void print(
       VerifyReport report, VerifyOptions options, Receipt receipt, DemoRun demo, ApiClient api) {
-    PrintWriter out = console().out();
+    PrintWriter out = out();
     out.println();
     VerifyView.print(report, options, out);
     out.println();

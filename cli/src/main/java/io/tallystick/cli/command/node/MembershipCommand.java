@@ -3,12 +3,15 @@ package io.tallystick.cli.command.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.cli.cluster.Members;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.ApiClient;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Retries;
 import io.tallystick.options.Console;
+import io.tallystick.options.ExitCode;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
@@ -31,6 +34,18 @@ abstract class MembershipCommand extends ClientCommand {
     super(console);
   }
 
+  /** Requests the change, and waits for it. */
+  abstract void carryOut(ApiClient api);
+
+  @Override
+  protected final int run(LedgerClient client) {
+    if (waitSeconds < 0 || waitSeconds > 86_400) {
+      throw usage("--wait " + waitSeconds + ": must be 0 to 86400 seconds");
+    }
+    carryOut(client.api());
+    return ExitCode.DONE;
+  }
+
   /**
    * Waits until the members match, then prints them.
    *
@@ -51,15 +66,12 @@ abstract class MembershipCommand extends ClientCommand {
         }
         Members now = members;
         progress.update(() -> doing + ": " + now.words());
-        pause();
+        Waiting.pause(LOOK_MS);
         members = read(api, retries);
       }
     }
-    if (output.json) {
-      output.print(console(), members.json());
-    } else {
-      members.print(console().out());
-    }
+    Members reached = members;
+    output.print(console(), reached.json(), () -> reached.print(out()));
   }
 
   /**
@@ -83,21 +95,5 @@ abstract class MembershipCommand extends ClientCommand {
   static Members read(ApiClient api, Retries retries) {
     JsonNode json = retries.run(() -> api.get("/v1/cluster"));
     return new Members(json);
-  }
-
-  final void requireWait() {
-    if (waitSeconds < 0 || waitSeconds > 86_400) {
-      throw usage("--wait " + waitSeconds + ": must be 0 to 86400 seconds");
-    }
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(LOOK_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "Interrupted while waiting.", e);
-    }
   }
 }

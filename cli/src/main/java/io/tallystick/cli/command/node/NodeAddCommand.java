@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.cluster.Members;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.LedgerClient;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.node.NodePeers;
 import io.tallystick.options.Console;
-import io.tallystick.options.ExitCode;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -37,9 +35,7 @@ public final class NodeAddCommand extends MembershipCommand {
   }
 
   @Override
-  protected int run(LedgerClient client) {
-    ApiClient api = client.api();
-    requireWait();
+  void carryOut(ApiClient api) {
     Map.Entry<Integer, NodeAddress> added = added();
     int node = added.getKey();
     change(
@@ -53,7 +49,6 @@ public final class NodeAddCommand extends MembershipCommand {
                     .put("address", added.getValue().toString())
                     .put("version", version)));
     awaitMembers(api, "node " + node + " is catching up", (Members members) -> members.votes(node));
-    return ExitCode.DONE;
   }
 
   private Map.Entry<Integer, NodeAddress> added() {

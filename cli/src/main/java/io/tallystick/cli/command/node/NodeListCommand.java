@@ -20,11 +20,7 @@ public final class NodeListCommand extends ClientCommand {
   @Override
   protected int run(LedgerClient client) {
     Members members = new Members(client.api().get("/v1/cluster"));
-    if (output.json) {
-      output.print(console(), members.json());
-    } else {
-      members.print(console().out());
-    }
+    output.print(console(), members.json(), () -> members.print(out()));
     return ExitCode.DONE;
   }
 }

@@ -2,9 +2,7 @@ package io.tallystick.cli.command.node;
 
 import io.tallystick.cli.command.common.NodeNumber;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Console;
-import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,12 +22,9 @@ public final class NodeRemoveCommand extends MembershipCommand {
   }
 
   @Override
-  protected int run(LedgerClient client) {
-    ApiClient api = client.api();
-    requireWait();
+  void carryOut(ApiClient api) {
     int number = node.value();
     change(api, version -> api.delete("/v1/cluster/members/" + number + "?version=" + version));
     awaitMembers(api, "removing node " + number, members -> !members.has(number));
-    return ExitCode.DONE;
   }
 }

@@ -3,9 +3,7 @@ package io.tallystick.cli.command.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.NodeNumber;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Console;
-import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,9 +22,7 @@ public final class NodeTransferCommand extends MembershipCommand {
   }
 
   @Override
-  protected int run(LedgerClient client) {
-    ApiClient api = client.api();
-    requireWait();
+  void carryOut(ApiClient api) {
     int number = node.value();
     change(
         api,
@@ -35,6 +31,5 @@ public final class NodeTransferCommand extends MembershipCommand {
                 "/v1/cluster/leader",
                 JsonNodeFactory.instance.objectNode().put("node", number).put("version", version)));
     awaitMembers(api, "node " + number + " is taking over", members -> members.leader() == number);
-    return ExitCode.DONE;
   }
 }

@@ -81,19 +81,15 @@ public final class SimulateCommand extends ConsoleCommand {
     long first = seed == null ? 1 : seed;
     long count = seeds != null ? seeds : seed != null ? 1 : 100;
     int workers = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
-    if (count < 1 || count > SEEDS_MAX) {
-      throw usage("--seeds takes 1 to " + SEEDS_MAX);
-    }
-    if (workers < 1 || workers > Byte.MAX_VALUE) {
-      throw usage("--threads takes 1 to " + Byte.MAX_VALUE);
-    }
+    requireRange("--seeds", count, 1, SEEDS_MAX);
+    requireRange("--threads", workers, 1, Byte.MAX_VALUE);
     long start = System.nanoTime();
     SimulationTotals totals = run(first, count, (int) Math.min(workers, count));
     SimulationView view = new SimulationView(totals, System.nanoTime() - start);
     if (output.json) {
       output.print(console(), view.json(first));
     } else {
-      view.print(console().out(), first, count);
+      view.print(out(), first, count);
     }
     return totals.found() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
   }

@@ -80,8 +80,7 @@ public final class StartCommand extends ConsoleCommand implements FailureReport 
     NodeOptions options = withArchive(ledgerNodes.over(security.over(node.options(place, config))));
     boolean gateway = options.place().role() == NodeRole.GATEWAY;
     if (!gateway && options.cassandra().mode() == CassandraChoice.Mode.NONE) {
-      console()
-          .err()
+      err()
           .println(
               "Without Cassandra: the local store is the only copy; verify and rebuild have"
                   + " nothing to compare it with.");
@@ -96,16 +95,15 @@ public final class StartCommand extends ConsoleCommand implements FailureReport 
                 .put("url", run.node().url().toString())
                 .put("data", options.data().toString()));
       } else {
-        console()
-            .out()
+        out()
             .printf(
                 "Listening on %s (%s, started in %s). Ctrl-C stops it.%n",
                 run.node().url(),
                 gateway ? "a gateway, nothing on disk" : "data in " + options.data(),
                 Quantities.duration(System.nanoTime() - start));
-        console().out().println("Console: " + run.node().url() + "/console/");
+        out().println("Console: " + run.node().url() + "/console/");
       }
-      console().out().flush();
+      out().flush();
       return run.serve();
     }
   }

@@ -38,11 +38,7 @@ public final class StatusCommand extends ClientCommand {
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
     JsonNode status = api.get("/v1/status");
-    if (output.json) {
-      output.print(console(), status);
-    } else {
-      table(api, status).print(console().out());
-    }
+    output.print(console(), status, () -> table(api, status).print(out()));
     return ExitCode.DONE;
   }
 

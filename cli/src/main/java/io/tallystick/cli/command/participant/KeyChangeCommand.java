@@ -30,11 +30,11 @@ abstract class KeyChangeCommand extends ClientCommand {
       output.print(console(), answer);
     } else if (RowAnswer.isDone(answer)) {
       String how = Json.text(answer, "result").equals("exists") ? " before" : "";
-      console().out().println(done + how + ": key " + Json.text(answer, "id") + " of " + code);
+      out().println(done + how + ": key " + Json.text(answer, "id") + " of " + code);
     } else {
       RowAnswer.printRefusal(console(), "changing a key of " + code, answer);
       if (Json.text(answer, "result").equals(KeyResult.LAST_OPERATOR_KEY.wireName())) {
-        console().err().println(WITHOUT_OPERATOR);
+        err().println(WITHOUT_OPERATOR);
       }
     }
     return RowAnswer.exitCode(answer);

@@ -33,9 +33,9 @@ public final class ParticipantKeyListCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), answer);
     } else if (answer.path("keys").isEmpty()) {
-      console().out().println("The participant has no keys.");
+      out().println("The participant has no keys.");
     } else {
-      MemberView.keys(answer.path("keys")).print(console().out());
+      MemberView.keys(answer.path("keys")).print(out());
     }
     return ExitCode.DONE;
   }

@@ -32,9 +32,9 @@ public final class ParticipantListCommand extends ClientCommand {
       answer.putArray("participants").addAll(rows);
       output.print(console(), answer);
     } else if (rows.isEmpty()) {
-      console().out().println("There are no participants.");
+      out().println("There are no participants.");
     } else {
-      MemberView.participants(rows).print(console().out());
+      MemberView.participants(rows).print(out());
     }
     return ExitCode.DONE;
   }

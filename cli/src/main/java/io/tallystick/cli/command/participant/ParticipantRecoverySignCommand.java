@@ -70,7 +70,7 @@ public final class ParticipantRecoverySignCommand extends ConsoleCommand {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("key_id", KeyIds.text(officer.id()))
         .put("signature", Base64.getEncoder().encodeToString(signature));
-    console().out().println(Json.pretty(json));
+    out().println(Json.pretty(json));
     return ExitCode.DONE;
   }
 }

@@ -37,13 +37,13 @@ public final class ParticipantShowCommand extends ClientCommand {
       output.print(console(), answer);
       return ExitCode.DONE;
     }
-    MemberView.facts(answer).print(console().out());
-    console().out().println();
-    MemberView.keys(answer.path("keys")).print(console().out());
+    MemberView.facts(answer).print(out());
+    out().println();
+    MemberView.keys(answer.path("keys")).print(out());
     List<Position> positions = Position.allOf(answer);
     if (!positions.isEmpty()) {
-      console().out().println();
-      MemberView.positions(positions).print(console().out());
+      out().println();
+      MemberView.positions(positions).print(out());
     }
     return ExitCode.DONE;
   }

@@ -34,7 +34,7 @@ public final class ReceiptPageCommand extends ConsoleCommand {
   @Override
   public Integer call() throws IOException {
     Files.writeString(file, ReceiptPage.html());
-    console().out().println("Open " + file.toAbsolutePath() + " in a browser.");
+    out().println("Open " + file.toAbsolutePath() + " in a browser.");
     return ExitCode.DONE;
   }
 }

@@ -88,7 +88,7 @@ public final class ReceiptVerifyCommand extends ConsoleCommand {
     if (output.json) {
       output.print(console(), signers.addTo(supply.toJson()));
     } else {
-      signers.addTo(supply.facts()).print(console().out());
+      signers.addTo(supply.facts()).print(out());
     }
     return ExitCode.DONE;
   }
@@ -99,10 +99,9 @@ public final class ReceiptVerifyCommand extends ConsoleCommand {
       var json = receipt.toJson();
       output.print(console(), document == null ? json : json.put("document", isAbout));
     } else {
-      receipt.facts().print(console().out());
+      receipt.facts().print(out());
       if (document != null) {
-        console()
-            .out()
+        out()
             .println("document: " + (isAbout ? "referenced by the payment" : "DIFFERENT DOCUMENT"));
       }
     }

@@ -44,7 +44,7 @@ public final class ArchiveCreateCommand extends ConsoleCommand {
     if (output.json) {
       output.print(console(), JsonNodeFactory.instance.objectNode().put("folder", path.toString()));
     } else {
-      console().out().println("A node with --archive " + path + " now begins a new archive there.");
+      out().println("A node with --archive " + path + " now begins a new archive there.");
     }
     return ExitCode.DONE;
   }

@@ -32,14 +32,14 @@ public final class PayOutResumeCommand extends ClientCommand {
     if (state.holdsPayOuts()) {
       state.confirm(client);
     }
-    shortage.ifPresent(warning -> console().err().println("WARNING: " + warning));
+    shortage.ifPresent(warning -> err().println("WARNING: " + warning));
     if (output.json) {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
       json.put("restore_epoch", state.epoch()).put("was_held", state.holdsPayOuts());
       shortage.ifPresent(json.putArray("warnings")::add);
       output.print(console(), json);
     } else {
-      console().out().println(sentence(state));
+      out().println(sentence(state));
     }
     return ExitCode.DONE;
   }

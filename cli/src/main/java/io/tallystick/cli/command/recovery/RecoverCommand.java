@@ -125,7 +125,7 @@ public final class RecoverCommand extends ConsoleCommand {
     if (output.json) {
       output.print(console(), RecoveryView.toJson(report));
     } else {
-      RecoveryView.print(report, console().out());
+      RecoveryView.print(report, out());
     }
     return report.obstacles().isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
   }

@@ -92,7 +92,7 @@ public final class RestoreCommand extends ConsoleCommand {
     if (output.json) {
       output.print(console(), RestoreView.toJson(report));
     } else {
-      RestoreView.print(report, options, console().out());
+      RestoreView.print(report, options, out());
     }
     RebuildCommand.warn(console(), report.history());
     return report.isWritten() ? ExitCode.DONE : ExitCode.REFUSED;

@@ -94,17 +94,16 @@ public final class NetCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), net.toJson());
     } else if (csv) {
-      TableWriter writer = TableWriter.of(console().out(), writing.spreadsheet);
+      TableWriter writer = TableWriter.of(out(), writing.spreadsheet);
       net.writeTo(writer);
       writer.flush();
     } else if (net.isEmpty()) {
-      console().out().println("No transfers with a value date.");
+      out().println("No transfers with a value date.");
     } else {
-      net.toTable().print(console().out());
+      net.toTable().print(out());
     }
     if (net.undated() > 0) {
-      console()
-          .err()
+      err()
           .printf(
               "left out for lack of a value date: %s (%s%s); --undated settled counts them by"
                   + " settlement day%n",

@@ -60,7 +60,7 @@ abstract class SubmittedTransferCommand extends ClientCommand {
       String what = original == null ? "transfer " + id : "reversal of transfer " + original;
       String reason =
           state.isSettled() || state.result().isEmpty() ? "" : " (" + state.result() + ")";
-      console().out().println(state.state() + ": " + what + reason + consequence(state));
+      out().println(state.state() + ": " + what + reason + consequence(state));
     }
     return exitCode(state);
   }

@@ -80,7 +80,7 @@ public final class TraceCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), view.toJson());
     } else {
-      view.print(console().out());
+      view.print(out());
     }
     if (report != null) {
       note("report in " + TraceReport.write(view, report));

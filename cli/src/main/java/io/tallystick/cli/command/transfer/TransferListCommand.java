@@ -58,14 +58,13 @@ public final class TransferListCommand extends ClientCommand {
       answer.putArray("transfers").addAll(transfers);
       output.print(console(), answer);
     } else if (transfers.isEmpty()) {
-      console().out().println("No matching transfers.");
+      out().println("No matching transfers.");
     } else {
-      TransferView.list(transfers, Ledgers.read(api)).print(console().out());
+      TransferView.list(transfers, Ledgers.read(api)).print(out());
     }
     long unnamed = transfers.stream().filter(row -> !row.has("key")).count();
     if (search.signedBy != null && unnamed > 0) {
-      console()
-          .err()
+      err()
           .printf(
               "%s of them name no key: any key of the participant may have submitted those%n",
               Quantities.count(unnamed));

@@ -35,11 +35,8 @@ public final class TransferReverseCommand extends ClientCommand {
     ApiClient api = client.api();
     JsonNode answer = new Reversals(api, id("transfer", id)).reverse();
     String reversal = "reversal " + Json.text(answer, "id") + " of transfer " + id;
-    if (output.json) {
-      output.print(console(), answer);
-    } else {
-      RowAnswer.print(console(), api, reversal, "settled", answer);
-    }
+    output.print(
+        console(), answer, () -> RowAnswer.print(console(), api, reversal, "settled", answer));
     RowAnswer.requireWritten(console(), reversal, "the command", answer);
     return RowAnswer.exitCode(answer, waiting);
   }

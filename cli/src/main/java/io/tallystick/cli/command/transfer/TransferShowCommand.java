@@ -71,11 +71,7 @@ public final class TransferShowCommand extends ClientCommand implements Lookup {
       print(api, transfer, receipt);
       return receipt.holds() ? ExitCode.DONE : ExitCode.REFUSED;
     }
-    if (output.json) {
-      output.print(console(), transfer);
-    } else {
-      printFacts(api, transfer);
-    }
+    output.print(console(), transfer, () -> printFacts(api, transfer));
     return ExitCode.DONE;
   }
 
@@ -84,18 +80,18 @@ public final class TransferShowCommand extends ClientCommand implements Lookup {
       output.print(console(), new Proved(transfer, receipt.toJson()));
     } else {
       printFacts(api, transfer);
-      console().out().println();
-      receipt.facts().print(console().out());
+      out().println();
+      receipt.facts().print(out());
     }
   }
 
   private void printFacts(ApiClient api, JsonNode transfer) {
-    TransferView.facts(id, transfer, Ledgers.read(api)).print(console().out());
+    TransferView.facts(id, transfer, Ledgers.read(api)).print(out());
   }
 
   private void writeReceipt(LedgerClient client) throws IOException {
     Files.writeString(receiptFile, Toolkit.on(client).receipt(id).write());
     LogState.of(client.api()).receiptWarning().ifPresent(this::note);
-    console().err().println("receipt in " + receiptFile);
+    err().println("receipt in " + receiptFile);
   }
 }

@@ -133,7 +133,7 @@ public final class TransferSplitCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), new PlanView(plan).toJson());
     } else {
-      new PlanView(plan).print(console().out());
+      new PlanView(plan).print(out());
     }
     return ExitCode.DONE;
   }
@@ -152,7 +152,7 @@ public final class TransferSplitCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), view.toJson());
     } else {
-      view.print(console().out());
+      view.print(out());
     }
     if (!outcome.waitingId().isEmpty()) {
       return waiting.exitCode(true, ExitCode.WAITS);
@@ -164,9 +164,7 @@ public final class TransferSplitCommand extends ClientCommand {
   }
 
   private SplitPlan plan(LedgerClient client) throws IOException {
-    if (code < 1 || code > CODE_MAX) {
-      throw usage("--code takes 1 to " + CODE_MAX);
-    }
+    requireRange("--code", code, 1, CODE_MAX);
     List<Share> shares = shares(client);
     LedgerInfo info = Ledgers.read(client.api()).get(ledger);
     long total = minorUnits("--amount", amount, info);

@@ -66,9 +66,9 @@ public final class TransferSumCommand extends ClientCommand {
     if (output.json) {
       output.print(console(), json(sums));
     } else if (sums.isEmpty()) {
-      console().out().println("No matching transfers.");
+      out().println("No matching transfers.");
     } else {
-      table(sums, Ledgers.read(api)).print(console().out());
+      table(sums, Ledgers.read(api)).print(out());
     }
     return ExitCode.DONE;
   }

@@ -72,7 +72,7 @@ final class AuditCommands {
             : "Unbacked credits: "
                 + all.size()
                 + ". Other commands count them, and can pay them out. Find the key with"
-                + " ./tallystick transfer show ID, and reverse each with ./tallystick cards resolve ID");
+                + " ./tallystick transfer show ID, and reverse each with ./tallystick cards posting resolve ID");
   }
 
   @Command(
