@@ -73,7 +73,7 @@ final class DemoCommand extends ServerDemo {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "data/cards-demo",
+      defaultValue = "data",
       description = "The server's folder; files are in DIR/cards (default: ${DEFAULT-VALUE}).")
   Path data;
 

@@ -65,7 +65,7 @@ final class DemoCommand extends ServerDemo {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "data/fx-demo",
+      defaultValue = "data",
       description = "The server's folder; the desk's is DIR/fx (default: ${DEFAULT-VALUE}).")
   Path data;
 
