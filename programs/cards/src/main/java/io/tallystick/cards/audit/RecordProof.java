@@ -70,11 +70,9 @@ public record RecordProof(Settled first, boolean isRetry) {
         || amount(RecordNote.field(note, Field.AMOUNT)) != row.movement().amount()) {
       return Optional.empty();
     }
+    String arn = RecordNote.keyArn(note);
     return Optional.of(
-        attempt ->
-            RecordNote.isReversal(note)
-                ? RecordTransfers.reversalId(RecordNote.reversedArn(note), attempt, 0, ids)
-                : RecordTransfers.originalId(RecordNote.field(note, Field.ARN), attempt, 0, ids));
+        attempt -> RecordTransfers.id(arn, RecordNote.isReversal(note), attempt, 0, ids));
   }
 
   private static Optional<IntFunction<Id>> ofStep(Settled row, Ids ids) {

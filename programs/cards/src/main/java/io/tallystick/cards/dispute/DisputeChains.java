@@ -68,8 +68,7 @@ public final class DisputeChains {
       // Both legs, since a refusal of either has moved the reversal to its next attempt.
       for (int leg = 0; leg < RecordTransfers.LEGS; leg++) {
         rows.add(
-            mark(
-                RecordTransfers.reversalId(step.record().arn(), sale.reversalAttempt(), leg, ids)));
+            mark(RecordTransfers.id(step.record().arn(), true, sale.reversalAttempt(), leg, ids)));
       }
     }
     return Ops.chain(rows);

@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -47,9 +46,8 @@ public final class DisputeReads {
    * @throws TallystickException {@code original_not_found}
    */
   public Sale sale(String arn) {
-    return new Originals(ledger)
-        .find(arn)
-        .map(original -> new Sales(ledger).read(Map.of(arn, original)).get(arn))
+    return Optional.ofNullable(
+            new Sales(ledger).read(new Originals(ledger).find(List.of(arn))).get(arn))
         .orElseThrow(
             () ->
                 TallystickException.of(

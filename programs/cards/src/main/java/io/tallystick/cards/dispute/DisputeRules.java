@@ -12,7 +12,6 @@ import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.table.ReasonRow;
 import io.tallystick.cards.table.Reasons;
 import io.tallystick.cards.table.Tables;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Optional;
@@ -53,16 +52,17 @@ public final class DisputeRules {
           "nothing that concerns the sender was cleared under this ARN");
     }
     Sale sale = found.get();
-    CaseState before = sale.cases().get(record.reference());
-    String reason = before == null ? record.reason() : before.step().reason();
+    Optional<CaseState> before = Optional.ofNullable(sale.cases().get(record.reference()));
+    String reason = before.map(state -> state.step().reason()).orElse(record.reason());
     Optional<ReasonRow> row = reasons.find(reason, record.stage(), sale.currency());
     return refuseSale(record, sale)
-        .or(() -> refuseOrder(record, sale, before))
-        .or(() -> refuseReason(record, before, row))
-        .or(() -> refuseLate(record, sale, before, row))
-        .or(() -> refuseAmount(record, sale, before))
+        .or(
+            () ->
+                before.isEmpty()
+                    ? refuseFirst(record, sale, row)
+                    : refuseNext(record, before.get(), row))
         .map(Judged.class::cast)
-        .orElseGet(() -> step(record, sale, before, reason, row, refunded));
+        .orElseGet(() -> step(record, sale, before.map(CaseState::step), row, refunded));
   }
 
   private boolean isParty(Original sale) {
@@ -93,77 +93,84 @@ public final class DisputeRules {
         : Optional.empty();
   }
 
-  private Optional<Rejection> refuseOrder(DisputeRecord record, Sale sale, CaseState before) {
-    if (before == null) {
-      if (record.stage() != Stage.CHARGEBACK || !sale.original().issuer().equals(file.member())) {
-        return outOfOrder(record, "a case begins with the issuer's chargeback");
-      }
-      if (CardNumbers.hasIssued(record.reference(), cards)) {
-        return rejected(
-            record,
-            "case",
-            "card_number_repeated",
-            "a case may not be a card number: choose another reference");
-      }
-      return sale.cases().size() < CASES_MAX
-          ? Optional.empty()
-          : rejected(
-              record, "case", "too_many_cases", "a sale has at most " + CASES_MAX + " cases");
+  /** Judges the record that begins a case. */
+  private Optional<Rejection> refuseFirst(
+      DisputeRecord record, Sale sale, Optional<ReasonRow> row) {
+    if (record.stage() != Stage.CHARGEBACK || !sale.original().issuer().equals(file.member())) {
+      return outOfOrder(record, "a case begins with the issuer's chargeback");
     }
-    Stage reached = before.step().stage();
-    if (reached == Stage.ACCEPTANCE || reached == Stage.DECISION) {
-      return outOfOrder(record, "the case has ended with its " + reached.wireName());
+    if (CardNumbers.hasIssued(record.reference(), cards)) {
+      return rejected(
+          record,
+          "case",
+          "card_number_repeated",
+          "a case may not be a card number: choose another reference");
     }
-    Stage next = reached.next().orElse(Stage.DECISION);
-    boolean isNext = record.stage() == next && before.waitsFor().equals(file.member());
-    return isNext || record.stage() == Stage.ACCEPTANCE
-        ? Optional.empty()
-        : outOfOrder(
-            record, "the next stage is the " + next.wireName() + " of " + before.waitsFor());
+    if (sale.cases().size() >= CASES_MAX) {
+      return rejected(
+          record, "case", "too_many_cases", "a sale has at most " + CASES_MAX + " cases");
+    }
+    if (row.isEmpty()) {
+      return reasonUnknown(record);
+    }
+    LocalDate last = CaseState.day(sale.charge().principal().time()).plusDays(row.get().days());
+    return refuseLate(record, last).or(() -> refuseAmount(record, sale.remainder()));
   }
 
-  private static Optional<Rejection> refuseReason(
+  /** Judges a record by the latest state of its case. */
+  private Optional<Rejection> refuseNext(
       DisputeRecord record, CaseState before, Optional<ReasonRow> row) {
-    if (before != null
-        && !record.reason().isEmpty()
-        && !record.reason().equalsIgnoreCase(before.step().reason())) {
+    DisputeStep latest = before.step();
+    boolean concedes = record.stage() == Stage.ACCEPTANCE;
+    if (latest.stage() == Stage.ACCEPTANCE || latest.stage() == Stage.DECISION) {
+      return ended(record, latest);
+    }
+    Stage next = latest.stage().next().orElse(Stage.DECISION);
+    if (!concedes && !(record.stage() == next && before.waitsFor().equals(file.member()))) {
+      return outOfOrder(
+          record, "the next stage is the " + next.wireName() + " of " + before.waitsFor());
+    }
+    if (!record.reason().isEmpty() && !record.reason().equalsIgnoreCase(latest.reason())) {
       return rejected(
           record,
           "reason",
           "reason_unknown",
-          "empty, or the reason of the case: " + before.step().reason());
+          "empty, or the reason of the case: " + latest.reason());
     }
     // A stage that the case was promised remains possible if its row is removed.
-    boolean isKnown =
-        before == null ? row.isPresent() : before.isInArbitration() || before.lastDay().isPresent();
-    if (isKnown) {
-      return Optional.empty();
+    if (!before.isInArbitration() && before.lastDay().isEmpty()) {
+      return concedes ? ended(record, latest) : reasonUnknown(record);
     }
-    return before != null && record.stage() == Stage.ACCEPTANCE
-        ? outOfOrder(record, "the case has ended with its " + before.step().stage().wireName())
-        : rejected(
-            record,
-            "reason",
-            "reason_unknown",
-            "no " + record.stage().wireName() + " in " + record.currency() + " has this reason");
-  }
-
-  private Optional<Rejection> refuseLate(
-      DisputeRecord record, Sale sale, CaseState before, Optional<ReasonRow> row) {
-    Instant from = before == null ? sale.charge().principal().time() : before.booked();
-    Optional<LocalDate> ofCase = before == null ? Optional.empty() : before.lastDay();
     Optional<LocalDate> ofRow =
-        row.filter(any -> before == null || record.stage() == Stage.ACCEPTANCE)
-            .map(one -> CaseState.day(from).plusDays(one.days()));
-    return Stream.concat(ofCase.stream(), ofRow.stream())
+        row.filter(any -> concedes).map(one -> CaseState.day(before.booked()).plusDays(one.days()));
+    return Stream.concat(before.lastDay().stream(), ofRow.stream())
         .min(Comparator.naturalOrder())
-        .filter(day::isAfter)
-        .map(last -> record.rejected("stage", "too_late", "the last day was " + last));
+        .flatMap(last -> refuseLate(record, last))
+        .or(() -> refuseAmount(record, latest.record().amount()));
   }
 
-  private static Optional<Rejection> refuseAmount(
-      DisputeRecord record, Sale sale, CaseState before) {
-    long most = before == null ? sale.remainder() : before.step().record().amount();
+  private static Optional<Rejection> ended(DisputeRecord record, DisputeStep latest) {
+    return outOfOrder(record, "the case has ended with its " + latest.stage().wireName());
+  }
+
+  private static Optional<Rejection> reasonUnknown(DisputeRecord record) {
+    return rejected(
+        record,
+        "reason",
+        "reason_unknown",
+        "no " + record.stage().wireName() + " in " + record.currency() + " has this reason");
+  }
+
+  private Optional<Rejection> refuseLate(DisputeRecord record, LocalDate last) {
+    return day.isAfter(last)
+        ? rejected(record, "stage", "too_late", "the last day was " + last)
+        : Optional.empty();
+  }
+
+  /**
+   * @param most minor units that the record can contest
+   */
+  private static Optional<Rejection> refuseAmount(DisputeRecord record, long most) {
     if (record.amount() > most) {
       return rejected(
           record, "amount", "amount_exceeds_original", "the remainder is " + most + " minor units");
@@ -180,18 +187,18 @@ public final class DisputeRules {
   private DisputeStep step(
       DisputeRecord record,
       Sale sale,
-      CaseState before,
-      String reason,
+      Optional<DisputeStep> before,
       Optional<ReasonRow> row,
       long refunded) {
     Original original = sale.original();
+    String reason = before.map(DisputeStep::reason).orElse(record.reason());
     long toIssuer =
         switch (record.stage()) {
           case CHARGEBACK -> record.amount();
           case REPRESENTMENT -> -record.amount();
           case PRE_ARBITRATION, ARBITRATION -> 0;
           case ACCEPTANCE, DECISION ->
-              award(before.step(), original.acquirer().equals(file.member()));
+              award(before.orElseThrow(), original.acquirer().equals(file.member()));
         };
     int days =
         record
@@ -208,13 +215,13 @@ public final class DisputeRules {
         original.issuer(),
         original.acquirer(),
         reason,
-        before == null ? record.amount() : before.step().chargeback(),
+        before.map(DisputeStep::chargeback).orElse(record.amount()),
         sale.withIssuer(record.reference()) + toIssuer,
         sale.interchangeFor(toIssuer),
         row.map(ReasonRow::fee).orElse(0L),
         days,
         0,
-        before == null ? refunded : before.step().refunded());
+        before.map(DisputeStep::refunded).orElse(refunded));
   }
 
   /** Amount moved to the issuer when a case ends; negative if it moves to the acquirer. */

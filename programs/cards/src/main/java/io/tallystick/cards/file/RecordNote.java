@@ -24,6 +24,11 @@ public final class RecordNote {
     return original.isEmpty() ? field(note, Field.ARN) : original;
   }
 
+  /** See {@link Presentment#keyArn}. */
+  public static String keyArn(String note) {
+    return isReversal(note) ? reversedArn(note) : field(note, Field.ARN);
+  }
+
   /** A field of the record in a note. */
   public static String field(String note, Field field) {
     int from = start(note, field);

@@ -53,11 +53,6 @@ public final class Exchange {
     this.clock = clock;
   }
 
-  /** Names of the members' folders. */
-  public List<String> members() throws IOException {
-    return MemberFolders.members(in);
-  }
-
   /** Creates the folders that are missing. */
   public void open(Iterable<String> members) throws IOException {
     MemberFolders.create(in, members);
@@ -72,18 +67,10 @@ public final class Exchange {
    * Clears a member's files that have arrived, in the order of their sequence.
    *
    * @param each receives the result of each file immediately
+   * @param until no file starts after this time, except the first, so that members can take turns
+   * @return whether files remain that can be cleared now
    * @throws TallystickException {@code member_folder_unusable}, or the failure that interrupted an
    *     accepted file, which is cleared again next time
-   */
-  public void clearArrived(String member, Consumer<ClearedFile> each) {
-    clearArrived(member, Instant.MAX, each);
-  }
-
-  /**
-   * The same for a limited time, so that members can take turns.
-   *
-   * @param until no file starts after this time, except the first
-   * @return whether files remain that can be cleared now
    */
   public boolean clearArrived(String member, Instant until, Consumer<ClearedFile> each) {
     try {

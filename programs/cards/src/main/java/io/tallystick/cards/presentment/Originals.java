@@ -62,10 +62,7 @@ public final class Originals {
     List<Id> legs = new ArrayList<>();
     for (String arn : open) {
       for (int leg = 0; leg < RecordTransfers.LEGS; leg++) {
-        legs.add(
-            ofReversals
-                ? RecordTransfers.reversalId(arn, attempt, leg, ids)
-                : RecordTransfers.originalId(arn, attempt, leg, ids));
+        legs.add(RecordTransfers.id(arn, ofReversals, attempt, leg, ids));
       }
     }
     List<Lookup> found = ledger.findAll(legs);
@@ -93,9 +90,5 @@ public final class Originals {
               false));
     }
     return refused;
-  }
-
-  public Optional<Original> find(String arn) {
-    return Optional.ofNullable(find(List.of(arn)).get(arn));
   }
 }

@@ -6,6 +6,7 @@ import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.Transaction;
+import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
@@ -34,9 +35,6 @@ public record RecordTransfers(
   /** Number of transfers per record. */
   public static final int LEGS = 2;
 
-  private static final String FIRST = "first";
-  private static final String REVERSAL = "first-reversal";
-
   @Override
   public int line() {
     return presentment.line();
@@ -45,27 +43,22 @@ public record RecordTransfers(
   /** The transfers with the ids of an attempt, counted from 0. */
   public List<Posting> postings(TakenFile file, Ids ids, int attempt) {
     String arn = presentment.keyArn();
-    String cycle = presentment.reversal() ? REVERSAL : FIRST;
+    boolean isReversal = presentment.reversal();
+    UserData data = file.userData(line());
     return List.of(
         new Posting(
-            ids.presentment(arn, cycle, attempt, 0),
+            id(arn, isReversal, attempt, 0, ids),
             presentment.kind().code(),
             principal,
             true,
-            file.userData(presentment.line()),
+            data,
             presentment.note()),
-        Posting.of(ids.presentment(arn, cycle, attempt, 1), Code.INTERCHANGE, interchange)
-            .with(file.userData(presentment.line())));
+        Posting.of(id(arn, isReversal, attempt, 1, ids), Code.INTERCHANGE, interchange).with(data));
   }
 
-  /** The id of a leg of a reversal's original. */
-  public static Id originalId(String arn, int attempt, int leg, Ids ids) {
-    return ids.presentment(arn, FIRST, attempt, leg);
-  }
-
-  /** The id of a leg of the reversal of a record. */
-  public static Id reversalId(String arn, int attempt, int leg, Ids ids) {
-    return ids.presentment(arn, REVERSAL, attempt, leg);
+  /** The id of a leg of the record with an ARN, or of that record's reversal. */
+  public static Id id(String arn, boolean isReversal, int attempt, int leg, Ids ids) {
+    return ids.presentment(arn, isReversal ? "first-reversal" : "first", attempt, leg);
   }
 
   /** Interchange from the sender's point of view: negative if the sender pays it. */

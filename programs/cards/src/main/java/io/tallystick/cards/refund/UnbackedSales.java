@@ -1,7 +1,6 @@
 package io.tallystick.cards.refund;
 
 import io.tallystick.cards.card.RecordRows;
-import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
@@ -85,7 +84,7 @@ public final class UnbackedSales {
     Sums all =
         sums.computeIfAbsent(
                 Accounts.position(member, currency),
-                position -> new Projection<>(ledger, new Records(position, currency)))
+                position -> new Records(position, currency).projection())
             .catchUp(ledger.newestNs());
     return new Unsettled(
         Sums.total(all.unbacked, isUnsettled),
@@ -114,6 +113,16 @@ public final class UnbackedSales {
       return byWindow.keySet().stream().filter(isUnsettled::test).mapToLong(byWindow::get).sum();
     }
 
+    static Sums read(DataInput in) throws IOException {
+      Sums read = new Sums();
+      for (Map<Integer, Long> byWindow : List.of(read.unbacked, read.toKeptCards)) {
+        for (int left = in.readInt(); left > 0; left--) {
+          byWindow.put(in.readInt(), in.readLong());
+        }
+      }
+      return read;
+    }
+
     @Override
     public void write(DataOutput out) throws IOException {
       for (Map<Integer, Long> byWindow : List.of(unbacked, toKeptCards)) {
@@ -126,8 +135,8 @@ public final class UnbackedSales {
     }
   }
 
-  /** Its feed has the records that the owner of a position has sent. */
-  private final class Records implements Projection.Definition<Sums> {
+  /** The records that the owner of a position has sent. */
+  private final class Records implements Feed {
     private final String position;
     private final String currency;
 
@@ -136,52 +145,34 @@ public final class UnbackedSales {
       this.currency = currency;
     }
 
-    @Override
-    public String name() {
-      return "unbacked-sales-1/" + position;
+    Projection<Sums> projection() {
+      return new Projection<>(
+          ledger,
+          Projection.Definition.of("unbacked-sales-1/" + position, this, Sums::new, Sums::read));
     }
 
     @Override
-    public Sums empty() {
-      return new Sums();
-    }
-
-    @Override
-    public Sums read(DataInput in) throws IOException {
-      Sums read = empty();
-      for (Map<Integer, Long> byWindow : List.of(read.unbacked, read.toKeptCards)) {
-        for (int left = in.readInt(); left > 0; left--) {
-          byWindow.put(in.readInt(), in.readLong());
-        }
-      }
-      return read;
-    }
-
-    @Override
-    public Feed feed() {
-      return (any, fromNs, toNs, each) -> {
-        long sinceNs =
-            Math.max(fromNs, new WindowReads(ledger).beganNs(windows.state().oldest(currency)));
-        Deque<Settled> principal = new ArrayDeque<>();
-        List<Original> part = new ArrayList<>();
-        ledger.transfersOf(
-            position,
-            sinceNs,
-            toNs,
-            row -> {
-              if (isSent(row)) {
-                principal.push(row);
-              } else if (row.code() == Code.INTERCHANGE && !principal.isEmpty()) {
-                part.add(new Original(principal.pop(), row));
-              }
-              if (part.size() == Originals.TOGETHER_MAX) {
-                pass(part, each);
-                part.clear();
-              }
-            });
-        pass(part, each);
-        return new Feed.Progress(toNs, 0);
-      };
+    public Progress read(Ledger any, long fromNs, long toNs, Consumer<Settled> each) {
+      long beganNs = new WindowReads(ledger).beganNs(windows.state().oldest(currency));
+      Deque<Settled> principal = new ArrayDeque<>();
+      List<Original> part = new ArrayList<>();
+      ledger.transfersOf(
+          position,
+          Math.max(fromNs, beganNs),
+          toNs,
+          row -> {
+            if (isSent(row)) {
+              principal.push(row);
+            } else if (row.code() == Code.INTERCHANGE && !principal.isEmpty()) {
+              part.add(new Original(principal.pop(), row));
+            }
+            if (part.size() == Originals.TOGETHER_MAX) {
+              pass(part, each);
+              part.clear();
+            }
+          });
+      pass(part, each);
+      return new Progress(toNs, 0);
     }
 
     private boolean isSent(Settled row) {
@@ -203,11 +194,9 @@ public final class UnbackedSales {
       for (Original record : records) {
         String note = record.principal().note();
         if (RecordNote.isReversal(note)) {
-          onCards.add(RecordRows.id(RecordNote.reversedArn(note), true, ids));
-          onCards.add(RecordRows.id(RecordNote.reversedArn(note), false, ids));
-        } else {
-          onCards.add(RecordRows.id(RecordNote.field(note, Field.ARN), false, ids));
+          onCards.add(RecordRows.id(RecordNote.keyArn(note), true, ids));
         }
+        onCards.add(RecordRows.id(RecordNote.keyArn(note), false, ids));
       }
       Iterator<Lookup> found = ledger.findAll(onCards).iterator();
       if (!records.isEmpty()) {

@@ -174,7 +174,7 @@ class AuditTest {
     // With the id of its ARN, but in a file that has ended.
     submit(
         List.of(
-            Posting.of(RecordTransfers.originalId(arn, 0, 0, ids), copy.code(), copy.movement())
+            Posting.of(RecordTransfers.id(arn, false, 0, 0, ids), copy.code(), copy.movement())
                 .with(sale.data())
                 .with(sale.note().replace(Disputes.arn(1), arn))));
 

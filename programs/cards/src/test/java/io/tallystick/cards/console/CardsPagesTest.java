@@ -102,7 +102,8 @@ class CardsPagesTest {
     Files.writeString(in.resolve("1.tcf"), damaged);
     Exchange exchange =
         new Exchange(in.getParent(), place.out(), new FileClearing(ledger, keys, 1), clock);
-    exchange.clearArrived("ALPHA", result -> assertThat(result.refused()).isNotEmpty());
+    exchange.clearArrived(
+        "ALPHA", Instant.MAX, result -> assertThat(result.refused()).isNotEmpty());
     // The in-memory ledger has a clock of its own.
     Files.setLastModifiedTime(
         place.out().resolve(".refusals/ALPHA/ALPHA-1.refused"), FileTime.from(clock.instant()));

@@ -116,7 +116,7 @@ class DisputeOnceTest {
   @ParameterizedTest
   @CsvSource({"0,true", "1,true", "0,false", "1,false"})
   void usedUpIdsOfTheReversalAreSkipped(int leg, boolean isReversedFirst) {
-    Id id = RecordTransfers.reversalId(Disputes.arn(1), 0, leg, new Ids());
+    Id id = RecordTransfers.id(Disputes.arn(1), true, 0, leg, new Ids());
     ledger
         .submit(List.of(Posting.of(id, Code.INTERCHANGE, new Movement("x", "y", 1, "EUR"))))
         .join();

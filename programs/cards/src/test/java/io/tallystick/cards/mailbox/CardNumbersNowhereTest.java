@@ -57,7 +57,7 @@ class CardNumbersNowhereTest {
             clearing,
             () -> Instant.now().plus(Exchange.ARRIVAL_MAX).plusSeconds(1));
     List<ClearedFile> cleared = new ArrayList<>();
-    exchange.clearArrived("A", cleared::add);
+    exchange.clearArrived("A", Instant.MAX, cleared::add);
     assertThat(cleared).hasSize(FILES);
     assertThat(cleared).filteredOn(file -> file.refused().isEmpty()).hasSize(1);
     assertThat(cleared.toString()).doesNotContain(number());
@@ -71,7 +71,7 @@ class CardNumbersNowhereTest {
       assertThat(occurrences(dump, number())).isZero();
     }
     // Keeps the searched data reachable, so that it is in the dump.
-    exchange.clearArrived("A", cleared::add);
+    exchange.clearArrived("A", Instant.MAX, cleared::add);
     assertThat(cleared).hasSize(FILES);
     assertThat(ledger.size()).isPositive();
   }

@@ -15,6 +15,7 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -62,8 +63,8 @@ class ExchangeTest {
     Exchange exchange =
         new Exchange(folder.resolve("in"), folder.resolve("out"), clearing, () -> now);
     List<ClearedFile> cleared = new ArrayList<>();
-    for (String member : exchange.members()) {
-      exchange.clearArrived(member, cleared::add);
+    for (String member : MemberFolders.members(folder.resolve("in"))) {
+      exchange.clearArrived(member, Instant.MAX, cleared::add);
     }
     return cleared;
   }

@@ -123,7 +123,7 @@ class MemberFolderTest {
     Files.write(at("in/A/x"), FIRST);
     Files.delete(at("in/B"));
     membersLink("in/B", "in/A");
-    assertThatThrownBy(() -> exchange(ledger).clearArrived("B", file -> {}))
+    assertThatThrownBy(() -> exchange(ledger).clearArrived("B", Instant.MAX, file -> {}))
         .hasMessageContaining("must not be a link");
     assertThat(at("in/A/x")).exists();
   }
