@@ -12,9 +12,9 @@ import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.cli.WarmUp;
 import io.tallystick.program.health.HealthOption;
-import io.tallystick.program.health.HealthPort;
 import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.ledger.Ledger;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -64,7 +64,7 @@ final class AcceptorCommand extends LedgerCommand {
     CardKeys keys = cardKeys.keys(context, ledger);
     ServerLog log = new ServerLog(context, "cards", isJson());
     ProgramHealth health = new ProgramHealth("acceptor", log.counts(), context.clock());
-    try (HealthPort probes = healthOption.open(health, ledger, log)) {
+    try (Closeable probes = healthOption.open(health, ledger, log)) {
       return serve(ledger, keys, settings, log, health);
     }
   }

@@ -12,8 +12,6 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.program.console.ConsoleAddress;
-import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.ServerDemo;
 import io.tallystick.program.ledger.Ledger;
@@ -140,13 +138,7 @@ final class DemoCommand extends ServerDemo {
     day.begin();
     LivingPurchases purchases = new LivingPurchases(ledger, keys, clock, new Random(seed));
     CardsPages pages = new CardsPages(ledger, new CardBank(), place().folder(), clock);
-    return new LivingDemo(
-            ConsoleServer.start(
-                ConsoleAddress.loopback(0),
-                pages.console(CardsCommandLine.inside(context)),
-                options,
-                ended -> {}),
-            this::tell)
+    return new LivingDemo(pages.console(CardsCommandLine.inside(context)), options, this::tell)
         .every(PAUSE, day::step)
         .every(Duration.ofMillis(1), purchases::step)
         .closing(purchases::close)

@@ -29,14 +29,13 @@ import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.ConsoleOption;
-import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.health.HealthOption;
-import io.tallystick.program.health.HealthPort;
 import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.inbox.FolderLock;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +107,8 @@ final class ServeCommand extends LedgerCommand {
         "watching " + in + "; results go to " + out,
         log.event("started").put("folder", folder.toString()));
     // Windows advance while a large file is cleared.
-    try (HealthPort probes = healthOption.open(health, ledger, log);
-        ConsoleServer browsers =
+    try (Closeable probes = healthOption.open(health, ledger, log);
+        Closeable browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
         FolderLock lock = new FolderLock(in);
         Scheduler tasks = context.schedulers().create(5, log::failure)) {

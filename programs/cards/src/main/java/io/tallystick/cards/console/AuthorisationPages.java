@@ -11,12 +11,14 @@ import io.tallystick.cards.card.References;
 import io.tallystick.cards.card.ResponseCode;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
+import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.dispute.Sale;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
@@ -32,7 +34,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The latest card messages, and each authorisation from its request to its last dispute. */
-record AuthorisationPages(ClearingDay day) {
+record AuthorisationPages(ClearingDay day) implements ConsolePages.Section {
   private static final int LATEST_ROWS = 200;
 
   /** Events whose names in the command's output would be ambiguous in a list. */
@@ -49,6 +51,11 @@ record AuthorisationPages(ClearingDay day) {
           "repaid", "Paid from the balance");
 
   private record Message(Settled row, MessageNote note) {
+    static Stream<Message> among(List<Settled> rows) {
+      return rows.stream()
+          .flatMap(row -> MessageNote.of(row).map(note -> new Message(row, note)).stream());
+    }
+
     ResponseCode response() {
       return MessageRows.response(note, row.data().data64(), row.movement().amount()).code();
     }
@@ -56,7 +63,8 @@ record AuthorisationPages(ClearingDay day) {
 
   private record Step(Instant time, Cell what, Cell amount, Cell detail) {}
 
-  PageContent latest() {
+  @Override
+  public PageContent all() {
     List<Settled> rows =
         Stream.of(Code.HOLD, Code.MESSAGE)
             .flatMap(code -> day.ledger().latest(Query.of(code), LATEST_ROWS).stream())
@@ -73,11 +81,7 @@ record AuthorisationPages(ClearingDay day) {
 
   /** The messages among some transfers. */
   Table<?> messages(String title, List<Settled> rows) {
-    List<Message> messages =
-        rows.stream()
-            .flatMap(row -> MessageNote.of(row).map(note -> new Message(row, note)).stream())
-            .toList();
-    return new Table<>("messages", title, messages)
+    return new Table<>("messages", title, Message.among(rows).toList())
         .text(
             "Network id",
             one -> Links.authorisation(one.row().data().data64()).over("RRN " + one.note().rrn()))
@@ -103,14 +107,14 @@ record AuthorisationPages(ClearingDay day) {
         .state("State", AuthorisationPages::badge);
   }
 
-  PageContent one(String id) {
+  @Override
+  public PageContent one(String id) {
     if (!References.isNetworkId(id) || Long.parseLong(id) == 0) {
       throw ConsolePage.notFound("authorisation with this network id");
     }
     CardHistories.Trace trace = new CardHistories(day.ledger()).trace(Long.parseLong(id));
     Message first =
-        trace.transfers().stream()
-            .flatMap(row -> MessageNote.of(row).map(note -> new Message(row, note)).stream())
+        Message.among(trace.transfers())
             .findFirst()
             .orElseThrow(() -> ConsolePage.notFound("authorisation with this network id"));
     List<Sale> sales =
@@ -131,12 +135,9 @@ record AuthorisationPages(ClearingDay day) {
       // Different cards can share a network id.
       page.rowIfAny(table(held));
     }
+    List<CaseState> cases = sales.stream().flatMap(one -> one.cases().values().stream()).toList();
     return page.row(steps(trace.transfers(), sales))
-        .rowIfAny(
-            new DisputePages(day)
-                .table(
-                    "Disputes",
-                    sales.stream().flatMap(sale -> sale.cases().values().stream()).toList()))
+        .rowIfAny(new DisputePages(day).table("Disputes", cases))
         .row(request(first.note()));
   }
 
@@ -165,17 +166,13 @@ record AuthorisationPages(ClearingDay day) {
     transfers.forEach(row -> AuthorisationEvent.of(row).forEach(event -> steps.add(step(event))));
     for (Sale sale : sales) {
       sale.steps().forEach(state -> steps.add(step(state)));
-      day.ledger()
-          .find(RecordRows.id(SalePage.arn(sale), true, new Ids()))
-          .map(
-              undone ->
-                  new Step(
-                      undone.time(),
-                      Cell.text("Presentment reversed")
-                          .to(Address.of(Links.SALES, SalePage.arn(sale))),
-                      Cell.money(undone.movement().amount(), sale.currency()),
-                      Cell.EMPTY))
-          .ifPresent(steps::add);
+      String arn = SalePage.arn(sale);
+      Cell what = Cell.text("Presentment reversed").to(Address.of(Links.SALES, arn));
+      for (Settled undone :
+          day.ledger().find(RecordRows.id(arn, true, new Ids())).stream().toList()) {
+        Cell amount = Cell.money(undone.movement().amount(), sale.currency());
+        steps.add(new Step(undone.time(), what, amount, Cell.EMPTY));
+      }
     }
     steps.sort(Comparator.comparing(Step::time));
     return new Table<>("steps", "History", steps)
@@ -204,19 +201,13 @@ record AuthorisationPages(ClearingDay day) {
   }
 
   private static Step step(CaseState state) {
-    var record = state.step().record();
+    DisputeStep step = state.step();
+    var record = step.record();
     return new Step(
         state.booked(),
-        Cell.text(Cell.words(state.step().stage().wireName()))
-            .to(Address.of(Links.SALES, record.arn())),
+        Cell.text(Cell.words(step.stage().wireName())).to(Address.of(Links.SALES, record.arn())),
         Cell.money(record.amount(), record.currency()),
-        Cell.text(
-            "Case "
-                + record.reference()
-                + ", "
-                + state.step().reason()
-                + ", "
-                + state.step().party()));
+        Cell.text("Case " + record.reference() + ", " + step.reason() + ", " + step.party()));
   }
 
   /** A reversal states the amount that remains; readers expect the one that it released. */

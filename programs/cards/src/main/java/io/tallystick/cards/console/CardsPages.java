@@ -12,6 +12,7 @@ import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Downloads;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.PageContent;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The pages of card clearing for a browser. Not thread-safe. */
@@ -36,12 +36,9 @@ public final class CardsPages {
   private final InstantSource clock;
   private final Catalogue catalogue;
   private final CardBank bank;
-  private final Path out;
+
   private final Path orders;
-  private final WindowLog windows;
-  private final FileLog files;
-  private final OpenCases cases;
-  private final PayOutPlan payOuts;
+  private final ClearingDay.Kept kept;
   private final AuthorisationCounts authorisations;
   private final ReferenceSearch references;
   private Tables tables;
@@ -57,86 +54,57 @@ public final class CardsPages {
     this.bank = bank;
     this.clock = clock;
     this.catalogue = new Catalogue(ledger);
-    this.out = folder.resolve("out");
+
     this.orders = BankFolder.orders(folder.resolve("bank"));
-    this.windows = new WindowLog(ledger);
-    this.files = new FileLog(ledger, out);
-    this.payOuts = new PayOutPlan(ledger, bank, new DuePayOuts(ledger));
-    this.cases = new OpenCases(ledger);
+    Path out = folder.resolve("out");
+    PayOutPlan payOuts = new PayOutPlan(ledger, bank, new DuePayOuts(ledger));
+    this.kept =
+        new ClearingDay.Kept(
+            out, new WindowLog(ledger), new FileLog(ledger, out), new OpenCases(ledger), payOuts);
     this.authorisations = new AuthorisationCounts(ledger);
     this.references = new ReferenceSearch(ledger, ReferenceSearch.STEP_ROWS);
   }
 
   /** The pages with their actions and downloads. */
   public ProgramConsole console(ProgramCommands.Runner commands) {
-    return new ProgramConsole(
-        TITLE,
-        all(),
-        new ProgramCommands(Code::isOurs, ledger.snapshotFolder(), commands),
-        new Downloads(out));
+    ProgramCommands inside = new ProgramCommands(Code::isOurs, ledger.snapshotFolder(), commands);
+    return new ProgramConsole(TITLE, all(), inside, new Downloads(kept.out()));
   }
 
   /** All pages, the one with open tasks first. */
   public List<ConsolePage> all() {
+    ConsolePages<ClearingDay> pages = new ConsolePages<>(this::read);
     return List.of(
-        page("now", "Now", (day, id) -> new TodayPage(day, authorisations).read()),
-        page(
-            Links.AUTHORISATIONS,
-            "Authorisations",
-            (day, id) ->
-                id.isEmpty()
-                    ? new AuthorisationPages(day).latest()
-                    : new AuthorisationPages(day).one(id)),
-        page(Links.CARDS, "", (day, id) -> new CardPage(day).read(id)),
-        page(
-            Links.WINDOWS,
-            "Windows",
-            (day, id) -> id.isEmpty() ? new WindowPages(day).all() : new WindowPages(day).one(id)),
-        page(
-            Links.FILES,
-            "Files",
-            (day, id) -> id.isEmpty() ? new FilePages(day).all() : new FilePages(day).one(id)),
-        page(Links.REJECTS, "Rejects", (day, id) -> new FilePages(day).rejects()),
-        page(
-            Links.DISPUTES,
-            "Disputes",
-            (day, id) -> id.isEmpty() ? new DisputePages(day).all() : new SalePage(day).read(id)),
-        page(
-            Links.MEMBERS,
-            "Members",
-            (day, id) -> id.isEmpty() ? new MemberPages(day).all() : new MemberPages(day).one(id)),
-        page(TreasuryPages.NAME, "Treasury", CardsPages::treasury),
-        page(
-            RequestRemark.PAGE,
-            "",
-            (day, id) ->
-                PageContent.ofRequests("cards", day.clock(), new ClearingActions(day).remarks())),
-        page(Links.SALES, "", (day, id) -> new SalePage(day).read(id)),
-        new ConsolePage(
+        pages.list("now", "Now", day -> new TodayPage(day, authorisations).read()),
+        pages.both(Links.AUTHORISATIONS, "Authorisations", AuthorisationPages::new),
+        pages.of(Links.CARDS, "", (day, at) -> new CardPage(day).read(at.id())),
+        pages.both(Links.WINDOWS, "Windows", WindowPages::new),
+        pages.both(Links.FILES, "Files", FilePages::new),
+        pages.list(Links.REJECTS, "Rejects", day -> new FilePages(day).rejects()),
+        pages.both(Links.DISPUTES, "Disputes", DisputePages::new),
+        pages.both(Links.MEMBERS, "Members", MemberPages::new),
+        pages.both(TreasuryPages.NAME, "Treasury", CardsPages::treasury),
+        pages.list(RequestRemark.PAGE, "", CardsPages::requests),
+        pages.of(Links.SALES, "", (day, at) -> new SalePage(day).read(at.id())),
+        pages.of(
             Links.SEARCH,
             "",
-            address -> read(day -> new SearchPage(day, references).read(address.parameter("q")))));
+            (day, at) -> new SearchPage(day, references).read(at.parameter("q"))));
   }
 
-  private static PageContent treasury(ClearingDay day, String id) {
-    TreasuryPages pages = new TreasuryPages(day.nostros(), day.clock(), Links.MEMBERS);
-    return id.isEmpty() ? pages.all() : pages.one(id);
+  static TreasuryPages treasury(ClearingDay day) {
+    return new TreasuryPages(day.nostros(), day.clock(), Links.MEMBERS);
   }
 
-  private ConsolePage page(
-      String name, String title, BiFunction<ClearingDay, String, PageContent> content) {
-    return new ConsolePage(name, title, address -> read(day -> content.apply(day, address.id())));
+  private static PageContent requests(ClearingDay day) {
+    return PageContent.ofRequests("cards", day.clock(), new ClearingActions(day).remarks());
   }
 
   private PageContent read(Function<ClearingDay, PageContent> content) {
     if (catalogue.inForce(TableName.MEMBERS, Long.MAX_VALUE).isEmpty()) {
+      String remedy = "Load the members with cards table import.";
       return new PageContent(TITLE, new PageClock(clock.instant(), ZoneId.of("UTC")))
-          .tasks(
-              List.of(
-                  new Task(
-                      Tone.WARN,
-                      "No reference data is loaded",
-                      "Load the members with cards table import.")));
+          .tasks(List.of(new Task(Tone.WARN, "No reference data is loaded", remedy)));
     }
     Tables latest = catalogue.asOf(Long.MAX_VALUE);
     if (!latest.equals(tables)) {
@@ -145,11 +113,9 @@ public final class CardsPages {
       tables = latest;
     }
     long newestNs = ledger.newestNs();
-    windows.readTo(newestNs);
-    files.readTo(newestNs);
+    kept.windows().readTo(newestNs);
+    kept.files().readTo(newestNs);
     PageClock now = new PageClock(clock.instant(), tables.zone());
-    return content.apply(
-        new ClearingDay(
-            ledger, newestNs, now, tables, out, windows, files, cases, nostros, payOuts));
+    return content.apply(new ClearingDay(ledger, newestNs, now, tables, nostros, kept));
   }
 }

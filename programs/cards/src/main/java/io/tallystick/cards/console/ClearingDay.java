@@ -15,19 +15,36 @@ import java.util.List;
  * The sources of one reading of a page.
  *
  * @param newestNs windows and files are read up to this time
- * @param out contains a folder for each member
  */
 record ClearingDay(
     Ledger ledger,
     long newestNs,
     PageClock clock,
     Tables tables,
-    Path out,
-    WindowLog windows,
-    FileLog files,
-    OpenCases cases,
     NostroAccounts nostros,
-    PayOutPlan payOuts) {
+    Kept kept) {
+  /**
+   * What all readings share.
+   *
+   * @param out contains a folder for each member
+   */
+  record Kept(Path out, WindowLog windows, FileLog files, OpenCases cases, PayOutPlan payOuts) {}
+
+  Path out() {
+    return kept.out;
+  }
+
+  WindowLog windows() {
+    return kept.windows;
+  }
+
+  FileLog files() {
+    return kept.files;
+  }
+
+  PayOutPlan payOuts() {
+    return kept.payOuts;
+  }
 
   /** Whether the network has accounts in a currency. */
   boolean networkClears(String currency) {
@@ -41,6 +58,6 @@ record ClearingDay(
 
   /** By deadline. */
   List<CaseState> openCases() {
-    return cases.on(disputeDay(), newestNs);
+    return kept.cases.on(disputeDay(), newestNs);
   }
 }

@@ -5,20 +5,25 @@ import io.tallystick.cards.dispute.DisputeStep;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.mailbox.RefusalNotices;
-import io.tallystick.cards.payment.CardPayments;
+import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.window.Funds;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
 import io.tallystick.cards.window.WindowState;
 import io.tallystick.nostro.console.BankTasks;
 import io.tallystick.nostro.money.Debts;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.Downloads;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
 /**
@@ -43,14 +48,8 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
     // The nostro accounts know only the debts of members that have paid through them.
     List<Debts.Debt> others =
         new ArrayList<>(day.nostros().debts(List.copyOf(day.tables().members().keySet())));
-    tasks.addAll(
-        new BankTasks(day.nostros())
-            .all(
-                Links.MEMBERS,
-                (task, debt) -> {
-                  others.remove(debt);
-                  addPayIn(task, debt);
-                }));
+    BiConsumer<Task, Debts.Debt> listed = (task, debt) -> others.remove(debt);
+    tasks.addAll(new BankTasks(day.nostros()).all(Links.MEMBERS, listed.andThen(this::addPayIn)));
     tasks.addAll(debts(others));
     return tasks;
   }
@@ -65,10 +64,7 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
   }
 
   private void addPayIn(Task task, Debts.Debt debt) {
-    actions.addPayIn(
-        task,
-        new CardPayments.Payment(debt.member(), debt.currency(), debt.amount(), "debt"),
-        actions.takeWaiting(debt.member(), debt.currency(), debt.amount()));
+    actions.addPayIn(task, new Payment(debt.member(), debt.currency(), debt.amount(), "debt"));
     members().addRemedies(task, debt);
   }
 
@@ -95,35 +91,20 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
 
   private Task shortfall(WindowLog.Window window, Shortfall one) {
     String currency = window.currency();
-    long waiting = actions.takeWaiting(one.member(), currency, one.missing());
+    Payment due = new Payment(one.member(), currency, one.missing(), "window-" + window.number());
+    long waiting = actions.takeWaiting(due);
     boolean isHeld = window.state() == WindowState.HELD;
     String deadline =
-        window
-            .deadline()
-            .map(
-                at ->
-                    " Funding deadline: "
-                        + day.clock().text(at)
-                        + ", "
-                        + day.clock().left(at)
-                        + '.')
-            .orElse("");
+        window.deadline().map(at -> " Funding deadline: " + day.clock().due(at) + '.').orElse("");
+    String state = isHeld ? "held" : "being funded";
     Task task =
         new Task(
                 waiting == one.missing() ? Tone.INFO : isHeld ? Tone.BAD : Tone.WARN,
-                one.member() + " is short by " + Cell.money(one.missing(), currency).phrase(),
+                one.member() + " is short by " + Money.named(one.missing(), currency),
                 "Window %d is %s: %s.%s"
-                    .formatted(
-                        window.number(),
-                        isHeld ? "held" : "being funded",
-                        one.text(currency),
-                        deadline))
-            .see("Window " + window.number(), Address.of(Links.WINDOWS, window.number()));
-    actions.addPayIn(
-        task,
-        new CardPayments.Payment(
-            one.member(), currency, one.missing(), "window-" + window.number()),
-        waiting);
+                    .formatted(window.number(), state, one.text(currency), deadline))
+            .see(Links.window(window.number()));
+    actions.addPayIn(task, due, waiting);
     if (isHeld && waiting < one.missing()) {
       if (one.draw() > 0) {
         task.or("If it does not pay", ClearingActions.draw(window, one));
@@ -151,51 +132,49 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
       task.or("If the network bears the risk", ClearingActions.cover(window));
       return;
     }
-    String reference = "cover-" + window.number();
+    long missing = lacking.get(0).missing();
     actions.addNetworkPayIn(
-        task,
-        new CardPayments.Payment(
-            MemberName.NETWORK, currency, lacking.get(0).missing(), reference));
+        task, new Payment(MemberName.NETWORK, currency, missing, "cover-" + window.number()));
   }
 
   /** A server settles it in its next round, unless the ledger refuses. */
   private static Task funded(WindowLog.Window window) {
-    String number = Integer.toString(window.number());
+    String reason = window.latest().change().reason();
     return new Task(
             Tone.WARN,
-            "Window " + number + " is funded, but still held",
-            "No member is short in "
-                + window.currency()
-                + " now. On record: "
-                + window.latest().change().reason()
-                + '.')
-        .see("Window " + number, Address.of(Links.WINDOWS, number))
+            "Window " + window.number() + " is funded, but still held",
+            "No member is short in " + window.currency() + " now. On record: " + reason + '.')
+        .see(Links.window(window.number()))
         .step("Once that cause has ended", ClearingActions.settle(window))
         .or("If the creditors can wait", ClearingActions.carry(window));
   }
 
   /** A member's refused file, until a file of that number is accepted. */
   List<Task> refusal(String member) {
-    return RefusalNotices.latest(day.out(), member)
-        .filter(
-            notice ->
-                day.files()
-                    .find(member + '/' + notice.sequence())
-                    .filter(file -> file.taken().time().isAfter(notice.written()))
-                    .isEmpty())
-        .map(
-            notice ->
-                new Task(
-                        Tone.BAD,
-                        (notice.sequence() == 0 ? "A file" : "File " + notice.sequence())
-                            + " of "
-                            + member
-                            + " was refused",
-                        "At %s, with \"%s\". Nothing of it is cleared until %s sends a correct file."
-                            .formatted(day.clock().text(notice.written()), notice.text(), member))
-                    .see(member, Address.of(Links.MEMBERS, member)))
-        .stream()
-        .toList();
+    try {
+      return RefusalNotices.latest(day.out(), member).stream()
+          .filter(notice -> !isReplaced(notice))
+          .map(this::refusal)
+          .toList();
+    } catch (IOException e) {
+      String what = "Refused files of " + member + " are unknown";
+      return List.of(new Task(Tone.WARN, what, Downloads.unreadable(e)));
+    }
+  }
+
+  private boolean isReplaced(RefusalNotices.Notice notice) {
+    Optional<AcceptedFile> file = day.files().find(notice.member() + '/' + notice.sequence());
+    return file.filter(one -> one.taken().time().isAfter(notice.written())).isPresent();
+  }
+
+  private Task refusal(RefusalNotices.Notice notice) {
+    String member = notice.member();
+    String file = notice.sequence() == 0 ? "A file" : "File " + notice.sequence();
+    String why =
+        "At %s, with \"%s\". Nothing of it is cleared until %s sends a correct file."
+            .formatted(day.clock().text(notice.written()), notice.text(), member);
+    return new Task(Tone.BAD, file + " of " + member + " was refused", why)
+        .see(Links.member(member));
   }
 
   List<Task> arbitrations() {
@@ -215,14 +194,11 @@ record ClearingTasks(ClearingDay day, ClearingActions actions) {
 
   Task decision(CaseState filed) {
     DisputeStep step = filed.step();
-    String amount = Cell.money(step.record().amount(), step.record().currency()).phrase();
+    String amount = Money.named(step.record().amount(), step.record().currency());
+    String name = step.record().arn() + '|' + step.record().reference() + '|';
     boolean isWaiting =
         day.ledger().awaitingApproval().stream()
-            .anyMatch(
-                row ->
-                    row.code() == Code.ARBITRATION
-                        && row.note()
-                            .contains(step.record().arn() + '|' + step.record().reference() + '|'));
+            .anyMatch(row -> row.code() == Code.ARBITRATION && row.note().contains(name));
     Task task =
         new Task(
                 isWaiting ? Tone.INFO : Tone.WARN,

@@ -2,9 +2,11 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeStep;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Tone;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Open disputes by deadline. */
-record DisputePages(ClearingDay day) {
+record DisputePages(ClearingDay day) implements ConsolePages.Section {
   private static final List<Period> PERIODS =
       List.of(
           new Period("Today", 0, 0, Tone.BAD),
@@ -24,7 +26,13 @@ record DisputePages(ClearingDay day) {
 
   private record Period(String name, long fromDays, long toDays, Tone tone) {}
 
-  PageContent all() {
+  @Override
+  public PageContent one(String arn) {
+    return new SalePage(day).read(arn);
+  }
+
+  @Override
+  public PageContent all() {
     return new PageContent("Disputes", day.clock())
         .tasks(new ClearingTasks(day).arbitrations())
         .row(deadlines())
@@ -57,7 +65,7 @@ record DisputePages(ClearingDay day) {
   private static String refunded(DisputeStep step) {
     return step.refunded() == 0
         ? ""
-        : Cell.money(step.refunded(), step.record().currency()).phrase() + " was refunded";
+        : Money.named(step.refunded(), step.record().currency()) + " was refunded";
   }
 
   private Cell stage(CaseState state) {
@@ -73,16 +81,13 @@ record DisputePages(ClearingDay day) {
   }
 
   private Cell lastDay(CaseState state) {
-    return daysLeft(state)
-        .map(
-            days ->
-                Cell.text(state.lastDay().orElseThrow())
-                    .over(
-                        days < 0
-                            ? "passed"
-                            : days == 0 ? "today" : "in " + Cell.counted(days, "day"))
-                    .in(days == 0 ? Tone.BAD : Tone.PLAIN))
-        .orElse(Cell.EMPTY);
+    if (state.lastDay().isEmpty()) {
+      return Cell.EMPTY;
+    }
+    long days = daysLeft(state).orElseThrow();
+    return Cell.text(state.lastDay().get())
+        .over(days < 0 ? "passed" : days == 0 ? "today" : "in " + Cell.counted(days, "day"))
+        .in(days == 0 ? Tone.BAD : Tone.PLAIN);
   }
 
   Bars deadlines() {
@@ -96,11 +101,8 @@ record DisputePages(ClearingDay day) {
       return bars;
     }
     long decisions = open.stream().filter(CaseState::isInArbitration).count();
-    bars.bar(
-        Cell.text("To decide").to(Address.of(Links.DISPUTES, "cases.state", "Arbitration")),
-        Cell.count(decisions),
-        decisions,
-        Tone.WARN);
+    String arbitrations = Address.of(Links.DISPUTES, "cases.state", "Arbitration");
+    bars.count(Cell.text("To decide").to(arbitrations), decisions, Tone.WARN);
     for (Period period : PERIODS) {
       long count =
           open.stream()
@@ -108,8 +110,7 @@ record DisputePages(ClearingDay day) {
               .flatMap(one -> daysLeft(one).stream())
               .filter(days -> days >= period.fromDays() && days <= period.toDays())
               .count();
-      bars.bar(
-          Cell.text(period.name()).to(Links.DISPUTES), Cell.count(count), count, period.tone());
+      bars.count(Cell.text(period.name()).to(Links.DISPUTES), count, period.tone());
     }
     return bars;
   }

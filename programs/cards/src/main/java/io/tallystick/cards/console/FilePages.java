@@ -6,6 +6,7 @@ import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
@@ -16,18 +17,17 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** Accepted files, and their rejected records. */
-record FilePages(ClearingDay day) {
+record FilePages(ClearingDay day) implements ConsolePages.Section {
   /** Result files are read whole, so the list of rejects and the search have a limit. */
   static final int REJECT_DAYS = 7;
 
   private static final int BARS_MAX = 8;
 
-  PageContent all() {
+  @Override
+  public PageContent all() {
     PageContent page = new PageContent("Files", day.clock());
-    day.tables()
-        .members()
-        .keySet()
-        .forEach(member -> page.tasks(new ClearingTasks(day).refusal(member)));
+    ClearingTasks tasks = new ClearingTasks(day);
+    day.tables().members().keySet().forEach(member -> page.tasks(tasks.refusal(member)));
     return page.row(table("Accepted files", day.files().all()));
   }
 
@@ -70,39 +70,18 @@ record FilePages(ClearingDay day) {
     return Cell.badge(file.state().name(), tone);
   }
 
-  PageContent one(String name) {
+  @Override
+  public PageContent one(String name) {
     AcceptedFile file =
         day.files().find(name).orElseThrow(() -> ConsolePage.notFound("accepted file " + name));
     List<AcceptedFile> alone = List.of(file);
-    Cell unknown = Cell.text("Unknown");
     boolean isFinished = file.result().isPresent();
+    Bars unknown = new Bars("Rejects by reason", "", "Unknown: the file has no result.");
     PageContent page =
         new PageContent("File " + name, day.clock())
             .state(state(file))
-            .row(
-                Facts.tiles()
-                    .add("Records", Cell.count(file.records()))
-                    .add(
-                        "Cleared",
-                        file.result().map(one -> Cell.count(one.accepted())).orElse(unknown))
-                    .add(
-                        "Rejected",
-                        file.result().map(one -> rejected(one.rejected())).orElse(unknown)))
-            .row(
-                Facts.list("Details")
-                    .add("Member", Links.member(file.member()))
-                    .add("Accepted", day.clock().at(file.taken().time()))
-                    .add(
-                        "Accepted in",
-                        Links.window(
-                            new WindowClock(day.ledger()).windowOf(file.taken().timestampNs())))
-                    .add(
-                        "Ended",
-                        file.end().map(end -> day.clock().at(end.time())).orElse(Cell.EMPTY))
-                    .add("On the ledger", Links.transfer(file.taken())),
-                isFinished
-                    ? reasons(alone, "")
-                    : new Bars("Rejects by reason", "", "Unknown: the file has no result."))
+            .row(tiles(file))
+            .row(details(file), isFinished ? reasons(alone, "") : unknown)
             .rowIfAny(
                 new Table<>("cleared", "Cleared amounts", file.cleared())
                     .text("Currency", total -> Cell.text(total.currency()))
@@ -110,6 +89,24 @@ record FilePages(ClearingDay day) {
                     .number("Debits", total -> Cell.money(total.debits(), total.currency()))
                     .number("Credits", total -> Cell.money(total.credits(), total.currency())));
     return isFinished ? page.row(rejects(alone)) : page;
+  }
+
+  private static Facts tiles(AcceptedFile file) {
+    Cell unknown = Cell.text("Unknown");
+    return Facts.tiles()
+        .add("Records", Cell.count(file.records()))
+        .add("Cleared", file.result().map(one -> Cell.count(one.accepted())).orElse(unknown))
+        .add("Rejected", file.result().map(one -> rejected(one.rejected())).orElse(unknown));
+  }
+
+  private Facts details(AcceptedFile file) {
+    int window = new WindowClock(day.ledger()).windowOf(file.taken().timestampNs());
+    return Facts.list("Details")
+        .add("Member", Links.member(file.member()))
+        .add("Accepted", day.clock().at(file.taken().time()))
+        .add("Accepted in", Links.window(window))
+        .add("Ended", file.end().map(end -> day.clock().at(end.time())).orElse(Cell.EMPTY))
+        .add("On the ledger", Links.transfer(file.taken()));
   }
 
   /** The files whose rejects are listed and searched. */
@@ -129,19 +126,14 @@ record FilePages(ClearingDay day) {
   private Table<FileLog.Reject> rejects(List<AcceptedFile> files) {
     List<FileLog.Reject> rejects = day.files().rejects(files);
     long all = files.stream().mapToLong(AcceptedFile::rejected).sum();
+    String part =
+        "Lists %s of %s; the members' result files have all."
+            .formatted(Cell.count(rejects.size()).text(), Cell.counted(all, "reject"));
+    String absent =
+        "The result files are not in " + day.out() + ", or the server's user cannot read them.";
     return rejectTable(rejects)
-        .orElse(
-            all == 0
-                ? "No record was rejected."
-                : "The result files are not in this server's folder.")
-        .note(
-            all == rejects.size()
-                ? ""
-                : "Lists "
-                    + Cell.count(rejects.size()).text()
-                    + " of "
-                    + Cell.counted(all, "reject")
-                    + "; the members' result files have all.");
+        .orElse(all == 0 ? "No record was rejected." : absent)
+        .note(all == rejects.size() ? "" : part);
   }
 
   Table<FileLog.Reject> rejectTable(List<FileLog.Reject> rejects) {
@@ -163,15 +155,10 @@ record FilePages(ClearingDay day) {
     String page = files.size() == 1 ? Address.of(Links.FILES, files.get(0).name()) : Links.REJECTS;
     for (Map.Entry<String, Long> reason : reasons.subList(0, Math.min(BARS_MAX, reasons.size()))) {
       String words = Cell.words(reason.getKey());
-      bars.bar(
-          Cell.text(words).to(Address.of(page, "rejects.state", words)),
-          Cell.count(reason.getValue()),
-          reason.getValue(),
-          Tone.PLAIN);
+      Cell label = Cell.text(words).to(Address.of(page, "rejects.state", words));
+      bars.count(label, reason.getValue(), Tone.PLAIN);
     }
     long others = reasons.stream().skip(BARS_MAX).mapToLong(Map.Entry::getValue).sum();
-    return others == 0
-        ? bars
-        : bars.bar(Cell.text("Other reasons").to(page), Cell.count(others), others, Tone.PLAIN);
+    return others == 0 ? bars : bars.count(Cell.text("Other reasons").to(page), others, Tone.PLAIN);
   }
 }

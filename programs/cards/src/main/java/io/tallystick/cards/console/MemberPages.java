@@ -2,10 +2,13 @@ package io.tallystick.cards.console;
 
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.table.Member;
+import io.tallystick.cards.window.Shortfall;
 import io.tallystick.nostro.money.Debts;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Downloads;
 import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageContent;
@@ -15,9 +18,10 @@ import java.nio.file.Files;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Members: positions against caps, and each one's funding, files, statements and disputes. */
-record MemberPages(ClearingDay day) {
+record MemberPages(ClearingDay day) implements ConsolePages.Section {
   private static final int BARS_MAX = 8;
   private static final int ROWS = 10;
 
@@ -38,7 +42,8 @@ record MemberPages(ClearingDay day) {
     return one.cap().map(cap -> Cell.meter(one.used(), cap.cap()).in(tone)).orElse(Cell.EMPTY);
   }
 
-  PageContent all() {
+  @Override
+  public PageContent all() {
     return new PageContent("Members", day.clock()).row(positions("Positions and funds"));
   }
 
@@ -83,7 +88,7 @@ record MemberPages(ClearingDay day) {
       long cap = one.cap().orElseThrow().cap();
       bars.share(
           Links.member(one.member().code()),
-          Cell.text(capUsed(one).text() + " of " + Cell.money(cap, one.currency()).phrase()),
+          Cell.text(capUsed(one).text() + " of " + Money.named(cap, one.currency())),
           one.used(),
           cap,
           capUsed(one).tone());
@@ -91,7 +96,8 @@ record MemberPages(ClearingDay day) {
     return bars;
   }
 
-  PageContent one(String code) {
+  @Override
+  public PageContent one(String code) {
     Member member = day.tables().members().get(code);
     if (member == null) {
       throw ConsolePage.notFound("member " + code);
@@ -121,8 +127,7 @@ record MemberPages(ClearingDay day) {
 
   private static Facts tiles(MemberPosition one, List<Debts.Debt> debts) {
     String currency = one.currency();
-    String cap =
-        one.cap().map(limit -> "Of " + Cell.money(limit.cap(), currency).phrase()).orElse("");
+    String cap = one.cap().map(limit -> "Of " + Money.named(limit.cap(), currency)).orElse("");
     long debt =
         debts.stream()
             .filter(owed -> owed.currency().equals(currency))
@@ -156,16 +161,14 @@ record MemberPages(ClearingDay day) {
 
   private Cell statement(String code, WindowLog.Window window) {
     String name = code + '-' + window.currency() + '-' + window.number() + ".csv";
-    return Files.exists(day.out().resolve(code).resolve(name))
-        ? new Downloads(day.out()).link(code, name)
-        : Cell.text("Not in the folder");
+    // If the folder cannot be read, the link leads to the cause.
+    return Files.notExists(day.out().resolve(code).resolve(name))
+        ? Cell.text("Not in the folder")
+        : new Downloads(day.out()).link(code, name);
   }
 
   private static Cell missing(String code, WindowLog.Window window) {
-    return window.shortfalls().stream()
-        .filter(one -> one.member().equals(code))
-        .map(one -> Cell.money(one.missing(), window.currency()).in(Tone.BAD))
-        .findFirst()
-        .orElse(Cell.EMPTY);
+    Stream<Shortfall> own = window.shortfalls().stream().filter(one -> one.member().equals(code));
+    return WindowPages.missing(window.currency(), own.findFirst());
   }
 }

@@ -13,7 +13,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.console.Address;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PayInTasks;
 import io.tallystick.program.console.Task;
@@ -61,24 +61,20 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
   }
 
   private List<Task> suspensions(Collection<Member> members) {
-    return Suspensions.at(day.ledger(), members.stream().map(Member::code).toList(), Ledger.NOW)
-        .stream()
+    List<String> codes = members.stream().map(Member::code).toList();
+    return Suspensions.at(day.ledger(), codes, Ledger.NOW).stream()
         .sorted()
-        .map(
-            code ->
-                new Task(
-                        Tone.WARN,
-                        code + " is suspended",
-                        "It gets no new authorisations and no pay-outs.")
-                    .see(code, Address.of(Links.MEMBERS, code))
-                    .step(
-                        "Once its default has ended",
-                        suspension(
-                            "Reinstate",
-                            code,
-                            "no longer in default",
-                            "gets authorisations and pay-outs again.")))
+        .map(MemberTasks::suspended)
         .toList();
+  }
+
+  private static Task suspended(String member) {
+    String effect = "gets authorisations and pay-outs again.";
+    Action reinstate = suspension("Reinstate", member, "no longer in default", effect);
+    return new Task(
+            Tone.WARN, member + " is suspended", "It gets no new authorisations and no pay-outs.")
+        .see(Links.member(member))
+        .step("Once its default has ended", reinstate);
   }
 
   private boolean canBeSuspended(String member) {
@@ -94,19 +90,14 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
   }
 
   private static Action suspend(String member) {
-    return suspension(
-            "Suspend",
-            member,
-            "in default",
-            "gets no new authorisations and no pay-outs. Approved sales and disputes go on.")
-        .drastic();
+    String effect =
+        "gets no new authorisations and no pay-outs. Approved sales and disputes go on.";
+    return suspension("Suspend", member, "in default", effect).drastic();
   }
 
   private static Action suspension(String verb, String member, String reason, String effect) {
-    return new Action(
-            verb + " the member",
-            member + ' ' + effect,
-            List.of("cards", "member", verb.toLowerCase(Locale.ROOT), member))
+    List<String> words = command(verb.toLowerCase(Locale.ROOT), member);
+    return new Action(verb + " the member", member + ' ' + effect, words)
         .asks(Field.text("reason", "Reason", reason).as("--reason"))
         .concerns(Accounts.suspended(member))
         .previewed();
@@ -123,20 +114,14 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
     long drawn = Math.min(debt.amount(), funds.collateral().available());
     String owes = Accounts.debt(member, currency);
     // Grows with each repayment, so that every step has a reference of its own.
-    String reference = "debt-" + balance(owes).creditsPosted();
+    String reference = "debt-" + day.ledger().balance(owes).creditsPosted();
     if (drawn > 0) {
-      Action draw =
-          new Action(
-              "Draw collateral",
-              "Repays the debt of " + member + " from its collateral.",
-              List.of("cards", "member", "draw", member));
+      String effect = "Repays the debt of " + member + " from its collateral.";
+      Action draw = new Action("Draw collateral", effect, command("draw", member));
       task.or("If it does not pay", withAmount(draw, drawn, currency, reference).concerns(owes));
     } else if (day.networkClears(currency)) {
-      Action writeOff =
-          new Action(
-              "Write off the debt",
-              "The network bears the debt of " + member + " for good.",
-              List.of("cards", "member", "write-off", member));
+      String effect = "The network bears the debt of " + member + " for good.";
+      Action writeOff = new Action("Write off the debt", effect, command("write-off", member));
       task.or(
           "If it will never pay",
           withAmount(writeOff, debt.amount(), currency, reference).concerns(owes).drastic());
@@ -148,17 +133,17 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
     String code = member.code();
     List<Task> tasks = new ArrayList<>();
     for (String currency : member.currencies()) {
-      Balances held = balance(Accounts.collateral(code, currency));
+      Balances held = day.ledger().balance(Accounts.collateral(code, currency));
       if (held.available() > 0) {
         CollateralReturns returns = new CollateralReturns(day.ledger());
         CollateralReturns.Needs use = returns.needs(code, currency, day.clock().now());
         Task task =
             new Task(
                     Tone.INFO,
-                    code + " has collateral of " + Cell.money(held.net(), currency).phrase(),
+                    code + " has collateral of " + Money.named(held.net(), currency),
                     "%s is free: %s."
-                        .formatted(Cell.money(use.free(), currency).phrase(), use.text(currency)))
-                .see(code, Address.of(Links.MEMBERS, code));
+                        .formatted(Money.named(use.free(), currency), use.text(currency)))
+                .see(Links.member(code));
         if (returns.isWaiting(code, currency)) {
           task.awaitsApproval("A return");
         } else if (use.free() > 0
@@ -181,13 +166,10 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
         hasNostro
             ? BankFolder.orders(day.out().resolveSibling("bank"))
             : day.out().resolveSibling("payments");
+    String effect =
+        "Pays collateral out to %s. The approver sees the sales that can still be charged back.";
     Action action =
-        new Action(
-            "Return collateral",
-            "Pays collateral out to "
-                + member
-                + ". The approver sees the sales that can still be charged back.",
-            List.of("cards", "member", "pay-out", member));
+        new Action("Return collateral", effect.formatted(member), command("pay-out", member));
     CollateralReturns returns = new CollateralReturns(day.ledger());
     return withAmount(action, free, currency, returns.unusedReference(member, currency))
         .then(List.of("--collateral", "--out", folder.toString()))
@@ -199,29 +181,26 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
     return PayInTasks.withAmount(action, Cell.money(amount, currency), reference).previewed();
   }
 
-  private Balances balance(String account) {
-    return day.ledger().balances(List.of(account), Ledger.NOW).get(account);
+  private static List<String> command(String verb, String member) {
+    return List.of("cards", "member", verb, member);
   }
 
   private static Task approved(CardPayments.Payment payment) {
     return new Task(
             Tone.INFO,
             "%s of collateral is to be returned to %s"
-                .formatted(
-                    Cell.money(payment.amount(), payment.currency()).phrase(), payment.member()),
+                .formatted(Money.named(payment.amount(), payment.currency()), payment.member()),
             "It is paid once nothing needs it, the member may be paid, and any order is approved.")
-        .see(payment.member(), Address.of(Links.MEMBERS, payment.member()));
+        .see(Links.member(payment.member()));
   }
 
   private static Task withheld(PayOutPlan.Line line) {
     String member = line.account().member();
     return new Task(
             Tone.INFO,
-            Cell.money(line.rest(), line.account().currency()).phrase()
-                + " is withheld from "
-                + member,
+            Money.named(line.rest(), line.account().currency()) + " is withheld from " + member,
             line.reason() + ". What is left then is paid out automatically.")
-        .see(member, Address.of(Links.MEMBERS, member));
+        .see(Links.member(member));
   }
 
   /**
@@ -236,7 +215,7 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
       tasks.add(
           new Task(
               Tone.BAD,
-              "Transfer " + Cell.money(drawn, currency).phrase() + " of drawn collateral",
+              "Transfer " + Money.named(drawn, currency) + " of drawn collateral",
               "Pay-outs wait for it. Have the bank transfer it from the collateral account to the settlement account, and match both entries with the draw."));
     }
     if (plan.missing() > drawn) {
@@ -249,13 +228,11 @@ record MemberTasks(ClearingDay day, ClearingActions actions) {
     Task task =
         new Task(
             Tone.BAD,
-            "The bank lacks " + Cell.money(missing, currency).phrase() + " for pay-outs",
+            "The bank lacks " + Money.named(missing, currency) + " for pay-outs",
             "Creditors share what is there, and get the rest once the network has paid this in.");
     if (day.networkClears(currency)) {
       actions.addPayIn(
-          task,
-          new CardPayments.Payment(MemberName.NETWORK, currency, missing, "cash"),
-          actions.takeWaiting(MemberName.NETWORK, currency, missing));
+          task, new CardPayments.Payment(MemberName.NETWORK, currency, missing, "cash"));
     }
     return task;
   }

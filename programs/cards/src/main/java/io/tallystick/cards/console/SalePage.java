@@ -11,6 +11,7 @@ import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.presentment.Original;
 import io.tallystick.cards.window.WindowClock;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Facts;
@@ -38,8 +39,7 @@ record SalePage(ClearingDay day) {
             .orElse(Cell.badge(window == day.windows().open() ? "open" : "closed", Tone.INFO));
     Collection<CaseState> cases = sale.cases().values();
     String kind = Cell.words(original.kind().name());
-    return new PageContent(
-            kind + " of " + Cell.money(sale.amount(), sale.currency()).phrase(), day.clock())
+    return new PageContent(kind + " of " + Money.named(sale.amount(), sale.currency()), day.clock())
         .subtitle("ARN " + arn)
         .state(state(sale))
         .tasks(
@@ -56,11 +56,7 @@ record SalePage(ClearingDay day) {
                 .add("Window", Links.window(window))
                 .add("State of the window", windowState),
             purchase(arn, original.principal().note()))
-        .row(
-            legs(
-                List.of(
-                    new Leg(kind, original.principal()),
-                    new Leg("Interchange", original.interchange()))))
+        .row(legs(kind, original))
         .rowIfAny(new DisputePages(day).table("Disputes", cases))
         .rowIfAny(steps(sale));
   }
@@ -101,15 +97,8 @@ record SalePage(ClearingDay day) {
     Function<Field, Cell> field = one -> Cell.text(RecordNote.field(note, one));
     String token = RecordNote.field(note, Field.CARD);
     return Facts.list("Transaction")
-        .add(
-            "Merchant",
-            Cell.text(
-                (field.apply(Field.NAME).text() + ' ' + field.apply(Field.MERCHANT).text())
-                    .strip()))
-        .add(
-            "Place",
-            Cell.text(
-                (field.apply(Field.CITY).text() + ' ' + field.apply(Field.COUNTRY).text()).strip()))
+        .add("Merchant", joined(note, Field.NAME, Field.MERCHANT))
+        .add("Place", joined(note, Field.CITY, Field.COUNTRY))
         .add("Category (MCC)", field.apply(Field.MCC))
         .add("Date", field.apply(Field.DATE))
         .add("Card", Cell.text(CardPage.masked(token)).to(Address.of(Links.CARDS, token)))
@@ -119,7 +108,15 @@ record SalePage(ClearingDay day) {
         .add("RRN", field.apply(Field.RRN));
   }
 
-  private static Table<Leg> legs(List<Leg> legs) {
+  private static Cell joined(String note, Field first, Field second) {
+    return Cell.text(
+        (RecordNote.field(note, first) + ' ' + RecordNote.field(note, second)).strip());
+  }
+
+  private static Table<Leg> legs(String kind, Original original) {
+    List<Leg> legs =
+        List.of(
+            new Leg(kind, original.principal()), new Leg("Interchange", original.interchange()));
     return new Table<>("legs", "Amount and fees", legs)
         .note("Scheme fees are charged on the totals of the file.")
         .text("Leg", leg -> Cell.text(leg.what()))

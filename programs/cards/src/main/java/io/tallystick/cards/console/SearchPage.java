@@ -6,19 +6,21 @@ import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.CardState;
 import io.tallystick.cards.card.CardStates;
 import io.tallystick.cards.card.References;
+import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
+import io.tallystick.cards.table.Member;
 import io.tallystick.iso8583.Luhn;
-import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.SearchText;
 import io.tallystick.program.console.Table;
 import io.tallystick.program.ledger.Settled;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,44 +54,38 @@ record SearchPage(ClearingDay day, ReferenceSearch references) {
     boolean isArn = arn.matches("[0-9]{6,}");
     boolean isToken = CardTokenForm.read(query).isPresent();
     ReferenceSearch.Found found = found(isArn ? arn : query, isToken);
-    FilePages files = new FilePages(day);
-    TreasuryPages treasury = new TreasuryPages(day.nostros(), day.clock(), Links.MEMBERS);
+    List<Member> members =
+        day.tables().members().values().stream()
+            .filter(one -> text.isIn(one.code(), one.name(), one.bic()))
+            .toList();
+    List<Settled> records = new ArrayList<>(isArn ? sale(arn) : List.of());
+    records.addAll(found.records());
+    List<CaseState> cases =
+        day.openCases().stream().filter(one -> text.isIn(one.step().caseName())).toList();
     page.results(
         HINT,
         cards(isToken ? new CardStates(day.ledger()).find(query).stream().toList() : List.of()),
         new AuthorisationPages(day).messages("Card messages", found.messages()),
-        new MemberPages(day)
-            .positions(
-                "Members",
-                day.tables().members().values().stream()
-                    .filter(one -> text.isIn(one.code(), one.name(), one.bic()))
-                    .toList()),
-        records(
-            Stream.concat(isArn ? sale(arn).stream() : Stream.empty(), found.records().stream())
-                .toList()),
-        files.rejectTable(
-            isArn
-                ? day.files().rejects(files.recent()).stream()
-                    .filter(one -> one.rejection().arn().contains(arn))
-                    .toList()
-                : List.of()),
-        new DisputePages(day)
-            .table(
-                "Open disputes",
-                day.openCases().stream().filter(one -> text.isIn(one.step().caseName())).toList()),
+        new MemberPages(day).positions("Members", members),
+        records(records),
+        new FilePages(day).rejectTable(isArn ? rejects(arn) : List.of()),
+        new DisputePages(day).table("Open disputes", cases),
         new WindowPages(day).table("Windows", windows(query)),
-        files
-            .table(
-                "Files",
-                Stream.concat(
-                        day.files().all().stream().filter(one -> text.isIn(one.name())),
-                        day.files().find(query.toUpperCase(Locale.ROOT)).stream())
-                    .distinct()
-                    .toList())
-            .rowsPerPage(10),
-        treasury.findOrders(text),
-        treasury.findItems(text));
+        new FilePages(day).table("Files", files(text, query)).rowsPerPage(10),
+        CardsPages.treasury(day).findOrders(text),
+        CardsPages.treasury(day).findItems(text));
     return extent(found).map(page::subtitle).orElse(page);
+  }
+
+  private List<FileLog.Reject> rejects(String arn) {
+    List<FileLog.Reject> recent = day.files().rejects(new FilePages(day).recent());
+    return recent.stream().filter(one -> one.rejection().arn().contains(arn)).toList();
+  }
+
+  private List<AcceptedFile> files(SearchText text, String query) {
+    Stream<AcceptedFile> recent = day.files().all().stream().filter(one -> text.isIn(one.name()));
+    Optional<AcceptedFile> named = day.files().find(query.toUpperCase(Locale.ROOT));
+    return Stream.concat(recent, named.stream()).distinct().toList();
   }
 
   private ReferenceSearch.Found found(String text, boolean isToken) {
@@ -116,13 +112,8 @@ record SearchPage(ClearingDay day, ReferenceSearch references) {
       return Optional.of(
           "The search stopped at " + ReferenceSearch.MATCHES_MAX + " messages and records.");
     }
-    return found
-        .reached()
-        .map(
-            at ->
-                "Searched back to "
-                    + day.clock().text(at)
-                    + ". The search goes on while this page is open.");
+    String searched = "Searched back to %s. The search goes on while this page is open.";
+    return found.reached().map(at -> searched.formatted(day.clock().text(at)));
   }
 
   private static Table<CardState> cards(List<CardState> cards) {

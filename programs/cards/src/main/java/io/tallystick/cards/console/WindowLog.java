@@ -1,8 +1,10 @@
 package io.tallystick.cards.console;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.SettlementDay;
+import io.tallystick.cards.table.Tables;
 import io.tallystick.cards.window.Nets;
 import io.tallystick.cards.window.Shortfall;
 import io.tallystick.cards.window.StateChange;
@@ -23,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -46,9 +47,8 @@ final class WindowLog {
   /** One currency of a closed window. Its nets and deadline never change, and are read once. */
   final class Window {
     private final List<Step> steps = new ArrayList<>();
-    private final Supplier<Settled> mark = () -> mark(number());
-    private Nets nets;
-    private List<Instant> deadline;
+    private final Lazy<Nets> nets = new Lazy<>(() -> reads.nets(number(), currency()));
+    private final Lazy<Optional<Instant>> deadline = new Lazy<>(this::readDeadline);
 
     List<Step> steps() {
       return steps;
@@ -71,28 +71,21 @@ final class WindowLog {
     }
 
     Instant closed() {
-      return mark.get().time();
+      return mark(number()).time();
     }
 
     Nets nets() {
-      if (nets == null) {
-        nets = reads.nets(number(), currency());
-      }
-      return nets;
+      return nets.get();
     }
 
     /** When funding ends; empty if the operator decides. */
     Optional<Instant> deadline() {
-      if (deadline == null) {
-        deadline =
-            catalogue
-                .asOf(mark.get().timestampNs())
-                .settlementDay(currency(), closed())
-                .map(SettlementDay::fundingUntil)
-                .stream()
-                .toList();
-      }
-      return deadline.stream().findFirst();
+      return deadline.get();
+    }
+
+    private Optional<Instant> readDeadline() {
+      Tables tables = catalogue.asOf(mark(number()).timestampNs());
+      return tables.settlementDay(currency(), closed()).map(SettlementDay::fundingUntil);
     }
 
     /** Members that are short now; empty unless funding has begun and has not ended. */

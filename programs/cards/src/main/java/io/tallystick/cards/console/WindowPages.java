@@ -7,6 +7,7 @@ import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.PageContent;
@@ -25,11 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Windows: their list, their time line, and each one's nets and funding. */
-record WindowPages(ClearingDay day) {
+record WindowPages(ClearingDay day) implements ConsolePages.Section {
   private static final int LANES_MAX = 6;
   private static final int BARS_MAX = 12;
 
-  PageContent all() {
+  @Override
+  public PageContent all() {
     PageClock clock = day.clock();
     return new PageContent("Windows", clock)
         .row(timeline(clock.today().atStartOfDay(clock.zone()).toInstant()))
@@ -104,17 +106,13 @@ record WindowPages(ClearingDay day) {
           .deadline(state.text(), window.latest().time(), state.tone());
     } else {
       line.period(state.text(), window.closed(), now, state.tone());
-      window
-          .deadline()
-          .filter(now::isBefore)
-          .ifPresent(
-              at ->
-                  line.period(
-                      state.text() + "; " + day.clock().left(at) + " to fund it",
-                      now,
-                      at,
-                      state.tone()));
-      window.deadline().ifPresent(at -> line.deadline("Deadline", at, state.tone()));
+      for (Instant at : window.deadline().stream().toList()) {
+        if (now.isBefore(at)) {
+          String left = state.text() + "; " + day.clock().left(at) + " to fund it";
+          line.period(left, now, at, state.tone());
+        }
+        line.deadline("Deadline", at, state.tone());
+      }
     }
   }
 
@@ -129,11 +127,9 @@ record WindowPages(ClearingDay day) {
   private static Bars nets(WindowLog.Window window) {
     SortedMap<String, Long> nets = window.nets().byMember();
     String part = nets.size() > BARS_MAX ? ", the largest " + BARS_MAX + " of " + nets.size() : "";
+    String note = "Window " + window.number() + ' ' + window.currency() + part;
     Bars bars =
-        new Bars(
-                "Nets by member",
-                "Window " + window.number() + ' ' + window.currency() + part,
-                "No member pays or receives.")
+        new Bars("Nets by member", note, "No member pays or receives.")
             .negativeMeans("pays")
             .means(Tone.BAD, "pays, and is short")
             .means(Tone.PLAIN, "receives");
@@ -153,7 +149,8 @@ record WindowPages(ClearingDay day) {
     return bars;
   }
 
-  PageContent one(String id) {
+  @Override
+  public PageContent one(String id) {
     int number = id.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(id) : 0;
     if (number == 0 || number > day.windows().open()) {
       throw ConsolePage.notFound("window " + id);
@@ -223,14 +220,16 @@ record WindowPages(ClearingDay day) {
               "Collateral",
               member -> Cell.money(funds.get(member).collateral().available(), currency))
           .number(
-              "Missing",
-              member ->
-                  shortfalls.containsKey(member)
-                      ? Cell.money(shortfalls.get(member).missing(), currency).in(Tone.BAD)
-                      : Cell.EMPTY);
+              "Missing", member -> missing(currency, Optional.ofNullable(shortfalls.get(member))));
     }
     return table.state(
         "Funding", member -> funding(window, member, shortfalls.containsKey(member)));
+  }
+
+  static Cell missing(String currency, Optional<Shortfall> shortfall) {
+    return shortfall
+        .map(one -> Cell.money(one.missing(), currency).in(Tone.BAD))
+        .orElse(Cell.EMPTY);
   }
 
   private static Cell funding(WindowLog.Window window, String member, boolean isShort) {

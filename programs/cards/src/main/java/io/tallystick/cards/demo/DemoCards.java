@@ -8,7 +8,6 @@ import io.tallystick.cards.drive.Driver;
 import io.tallystick.cards.drive.Schedule;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileWriter;
 import io.tallystick.cards.file.RecordDraft;
 import io.tallystick.cards.file.SealedCard;
@@ -19,10 +18,10 @@ import io.tallystick.cards.token.CardKeys;
 import io.tallystick.cards.token.CardTokens;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.program.demo.Screen;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.traffic.card.CardTraffic;
 import io.tallystick.traffic.card.TestCard;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,10 +32,8 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** One member's prepaid cards, used at another member's merchants through a real acceptor. */
@@ -60,11 +57,11 @@ final class DemoCards implements Acceptor.Events {
   private final Ledger ledger;
   private final CardKeys keys;
   private final InstantSource clock;
-  private final Consumer<String> screen;
+  private final Screen screen;
   private final List<TestCard> cards = new ArrayList<>();
   private final List<CardTraffic.Purchase> approved = new ArrayList<>();
 
-  DemoCards(Ledger ledger, CardKeys keys, InstantSource clock, Consumer<String> screen) {
+  DemoCards(Ledger ledger, CardKeys keys, InstantSource clock, Screen screen) {
     this.ledger = ledger;
     this.keys = keys;
     this.clock = clock;
@@ -84,19 +81,12 @@ final class DemoCards implements Acceptor.Events {
       cards.add(testCard);
       byte[] digits = testCard.number().getBytes(StandardCharsets.US_ASCII);
       SealedCard card = tokens.seal(digits, 0, digits.length);
+      long funding = at % FUNDING_STEPS * FUNDING_STEP;
       entries.add(
-          new CardEntry(
-              at + 1,
-              card,
-              false,
-              DemoNetwork.CURRENCY,
-              expiry,
-              at % FUNDING_STEPS * FUNDING_STEP,
-              "demo"));
+          new CardEntry(at + 1, card, false, DemoNetwork.CURRENCY, expiry, funding, "demo"));
     }
     int opened = new CardLoading(ledger, progress -> {}).load(entries, DemoRun.WHO).opened();
-    screen.accept(
-        String.format(Locale.ROOT, "%,d cards of %s are open and funded", opened, ISSUER.code()));
+    screen.tell("%,d cards of %s are open and funded", opened, ISSUER.code());
     return cards;
   }
 
@@ -107,12 +97,7 @@ final class DemoCards implements Acceptor.Events {
   void authorise(int requestsMax, RandomGenerator random) {
     int rate = Math.min(RATE_MAX, requestsMax);
     Schedule schedule = new Schedule(LINKS, rate, 0, Math.min(SECONDS_MAX, requestsMax / rate));
-    screen.accept(
-        String.format(
-            Locale.ROOT,
-            "%s sends %,d ISO 8583 requests",
-            ACQUIRER.code(),
-            rate * schedule.seconds()));
+    screen.tell("%s sends %,d ISO 8583 requests", ACQUIRER.code(), rate * schedule.seconds());
     CardDirectory directory = CardDirectory.read(ledger, clock, this);
     CardTraffic traffic =
         new CardTraffic(cards, ACQUIRER.bin(), random, clock.instant(), approved::add);
@@ -130,9 +115,7 @@ final class DemoCards implements Acceptor.Events {
   /** Writes a presentment for each purchase that was not reversed; returns their number. */
   int present(Path file, int sequence, long firstArn) throws IOException {
     approved.removeIf(purchase -> purchase.authorised() == 0);
-    FileHeader header = new FileHeader(ACQUIRER.code(), sequence, clock.instant());
-    try (FileWriter writer =
-        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+    try (FileWriter writer = DemoFiles.open(file, ACQUIRER, sequence, clock.instant())) {
       for (int at = 0; at < approved.size(); at++) {
         writer.add(record(approved.get(at), firstArn + at));
       }

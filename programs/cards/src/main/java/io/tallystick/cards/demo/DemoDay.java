@@ -20,7 +20,6 @@ import io.tallystick.cards.window.WindowDesk;
 import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowRound;
 import io.tallystick.nostro.desk.PayOut;
-import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.currency.SettlementZones;
@@ -35,7 +34,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,8 +63,8 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   private final List<Integer> windows = new ArrayList<>();
   private Instant now;
 
-  /** The bank's bookings since its last statement; null if there are none. */
-  private BankDay bank;
+  /** The bank's bookings since its last statement, if there are any. */
+  private Optional<BankDay> bank = Optional.empty();
 
   /**
    * A day that also funds the windows that an earlier one left unsettled.
@@ -93,31 +91,27 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
     this.payOuts = new AutomaticPayOuts(ledger, program, place.folder(), clock, this);
     this.now = clock.instant().truncatedTo(ChronoUnit.HOURS);
     closing.netEarlier();
-    reads
-        .statesFrom(Math.max(1, reads.latestClosed() - EARLIER_WINDOWS))
-        .forEach(
-            (window, states) -> {
-              if (states.containsKey(CURRENCY) && !states.get(CURRENCY).state().isLast()) {
-                windows.add(0, window);
-              }
-            });
+    var earlier = reads.statesFrom(Math.max(1, reads.latestClosed() - EARLIER_WINDOWS));
+    earlier.forEach(
+        (window, states) -> {
+          if (states.containsKey(CURRENCY) && !states.get(CURRENCY).state().isLast()) {
+            windows.add(0, window);
+          }
+        });
   }
 
   private BankDay bank() {
-    if (bank == null) {
-      LocalDate today = LocalDate.ofInstant(clock.instant(), SettlementZones.of(CURRENCY));
-      bank = new BankDay(ledger, program, place.folder().resolve("bank"), today, clock);
-    }
-    return bank;
+    LocalDate today = LocalDate.ofInstant(clock.instant(), SettlementZones.of(CURRENCY));
+    Path files = place.folder().resolve("bank");
+    bank = bank.or(() -> Optional.of(new BankDay(ledger, program, files, today, clock)));
+    return bank.orElseThrow();
   }
 
   /** The bank sends a statement of its bookings, if it has any. */
   private void sendStatement() throws IOException {
-    if (bank != null) {
-      for (Reconciliation account : bank.close()) {
-        screen.accept(bank.summary(account));
-      }
-      bank = null;
+    if (bank.isPresent()) {
+      bank().close().forEach(account -> screen.accept(bank().summary(account)));
+      bank = Optional.empty();
     }
   }
 
@@ -192,14 +186,10 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
         catalogue.asOf(Long.MAX_VALUE).settlementDay(CURRENCY, closed).orElseThrow().fundingUntil();
     screen.accept(now + ": funding ends");
     for (Shortfall shortfall : advance()) {
-      bank()
-          .receive(
-              shortfall.member(),
-              CURRENCY,
-              shortfall.missing(),
-              shortfall.member() + "/rest-" + last);
+      String member = shortfall.member();
+      bank().receive(member, CURRENCY, shortfall.missing(), member + "/rest-" + last);
       bank().report();
-      screen.accept("  " + shortfall.member() + " pays in the rest");
+      screen.accept("  " + member + " pays in the rest");
     }
     advance();
     sendStatement();
@@ -240,13 +230,9 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
 
   private void showNets(int window) {
     tell(reads.netted(window, CURRENCY));
-    reads
-        .nets(window, CURRENCY)
-        .byMember()
-        .forEach(
-            (member, net) ->
-                screen.accept(
-                    String.format(Locale.ROOT, "  %-8s%16s", member, Money.format(net, CURRENCY))));
+    for (var net : reads.nets(window, CURRENCY).byMember().entrySet()) {
+      screen.accept("  %-8s%16s".formatted(net.getKey(), Money.format(net.getValue(), CURRENCY)));
+    }
   }
 
   private void tell(StateChange state) {
@@ -273,13 +259,8 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
   @Override
   public void ordered(Payment payment, Path file) {
     bank().execute(new PayOut(payment.member(), CURRENCY, payment.amount(), payment.reference()));
-    screen.accept(
-        "  "
-            + payment.member()
-            + " is paid "
-            + Money.format(payment.amount(), CURRENCY)
-            + " as "
-            + payment.reference());
+    String amount = Money.format(payment.amount(), CURRENCY);
+    screen.accept("  " + payment.member() + " is paid " + amount + " as " + payment.reference());
   }
 
   @Override

@@ -63,9 +63,7 @@ final class DemoFiles {
    */
   void write(Path file, Bank sender, int sequence, long firstNumber, int records)
       throws IOException {
-    FileHeader header = new FileHeader(sender.code(), sequence, created);
-    try (FileWriter writer =
-        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+    try (FileWriter writer = open(file, sender, sequence, created)) {
       for (int at = 0; at < records; at++) {
         writer.add(record(sender, firstNumber + at));
       }
@@ -75,22 +73,23 @@ final class DemoFiles {
   /** Writes a file with one valid sale, in minor units. */
   void writeSale(Path file, Bank sender, int sequence, long number, Bank issuer, long amount)
       throws IOException {
-    FileHeader header = new FileHeader(sender.code(), sequence, created);
-    try (FileWriter writer =
-        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+    try (FileWriter writer = open(file, sender, sequence, created)) {
       writer.add(valid(sender, number, issuer, "sale").set(Field.AMOUNT, Long.toString(amount)));
     }
   }
 
   void writeDisputes(Path file, Bank sender, int sequence, List<DisputeRecord> records)
       throws IOException {
-    FileHeader header = new FileHeader(sender.code(), sequence, created);
-    try (FileWriter writer =
-        new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header)) {
+    try (FileWriter writer = open(file, sender, sequence, created)) {
       for (DisputeRecord record : records) {
         writer.add(record);
       }
     }
+  }
+
+  static FileWriter open(Path file, Bank sender, int sequence, Instant created) throws IOException {
+    FileHeader header = new FileHeader(sender.code(), sequence, created);
+    return new FileWriter(new BufferedOutputStream(Files.newOutputStream(file)), header);
   }
 
   String arn(Bank sender, long number) {

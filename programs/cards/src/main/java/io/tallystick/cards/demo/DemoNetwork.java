@@ -17,17 +17,18 @@ final class DemoNetwork {
    * A member.
    *
    * @param code short name
+   * @param bic as in the table of members
    * @param bin of its cards and, as an acquirer, of its ARNs; 6 digits
    * @param country of its cards and merchants
    */
-  record Bank(String code, String bin, String country) {}
+  record Bank(String code, String bic, String bin, String country) {}
 
   static final List<Bank> BANKS =
       List.of(
-          new Bank("ALPHA", "411111", "AT"),
-          new Bank("BRAVO", "422222", "DE"),
-          new Bank("CEDAR", "555555", "AT"),
-          new Bank("DELTA", "510510", "FR"));
+          new Bank("ALPHA", "ALPHATWW", "411111", "AT"),
+          new Bank("BRAVO", "BRAVDEFF", "422222", "DE"),
+          new Bank("CEDAR", "CEDAATWW", "555555", "AT"),
+          new Bank("DELTA", "DELTFRPP", "510510", "FR"));
 
   private static final Map<TableName, String> TABLES =
       Map.of(
@@ -76,9 +77,6 @@ final class DemoNetwork {
           EUR,1,14:00,yes
           """);
 
-  /** Index of the BIC in a row of members. */
-  private static final int BIC = 2;
-
   private DemoNetwork() {}
 
   /**
@@ -89,17 +87,9 @@ final class DemoNetwork {
   static void writeBankTables(Path folder, LocalDate from) throws IOException {
     StringBuilder instructions = new StringBuilder("member,currency,bic,account\n");
     instructions.append("NETWORK,EUR,NETWATWW,ACCOUNT-NETWORK\n");
-    String members = TABLES.get(TableName.MEMBERS);
     for (Bank bank : BANKS) {
-      String[] row =
-          members
-              .lines()
-              .filter(line -> line.startsWith(bank.code()))
-              .findFirst()
-              .orElseThrow()
-              .split(",");
       instructions.append(
-          "%s,%s,%s,%s%n".formatted(bank.code(), CURRENCY, row[BIC], "ACCOUNT-" + bank.code()));
+          "%s,%s,%s,%s%n".formatted(bank.code(), CURRENCY, bank.bic(), "ACCOUNT-" + bank.code()));
     }
     Files.writeString(folder.resolve(TableName.SETTLEMENT_INSTRUCTIONS.fileName()), instructions);
     Files.writeString(

@@ -1,14 +1,10 @@
 package io.tallystick.cards.demo;
 
 import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.demo.DemoNetwork.Bank;
 import io.tallystick.cards.dispute.Arbitrations;
-import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Stage;
-import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.mailbox.ClearedFile;
-import io.tallystick.cards.mailbox.Exchange;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableFiles;
@@ -16,8 +12,8 @@ import io.tallystick.cards.table.TableLoading;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.program.currency.SettlementZones;
+import io.tallystick.program.demo.Screen;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Query;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +48,8 @@ public final class DemoRun {
   private final Ledger ledger;
   private final Place place;
   private final InstantSource clock;
-  private final Consumer<String> screen;
-  private final Exchange exchange;
+  private final Screen screen;
+  private final DemoInbox inbox;
   private final Map<String, Integer> firstSequences = new TreeMap<>();
   private final SortedMap<String, Long> rejects = new TreeMap<>();
   private DemoDay day;
@@ -83,9 +79,8 @@ public final class DemoRun {
     this.ledger = ledger;
     this.place = place;
     this.clock = clock;
-    this.screen = screen;
-    FileClearing clearing = new FileClearing(ledger, place.keys(), place.bodiesInFlight());
-    this.exchange = new Exchange(place.folder().resolve("in"), place.out(), clearing, clock);
+    this.screen = screen::accept;
+    this.inbox = new DemoInbox(ledger, place, clock);
   }
 
   /** Opens the members. */
@@ -108,18 +103,9 @@ public final class DemoRun {
     new TableLoading(ledger).load(rows, WHO);
     day = new DemoDay(ledger, place, clock, SHORT_BY, screen);
     for (Bank bank : DemoNetwork.BANKS) {
-      firstSequences.put(bank.code(), nextSequence(ledger, bank));
+      firstSequences.put(bank.code(), inbox.nextSequence(bank));
     }
     screen.accept(DemoNetwork.BANKS.size() + " members and the network are open");
-  }
-
-  static int nextSequence(Ledger ledger, Bank bank) {
-    String files = "file " + bank.code() + '/';
-    long before =
-        ledger.find(Query.of(Code.FILE_TAKEN)).stream()
-            .filter(taken -> taken.note().startsWith(files))
-            .count();
-    return (int) before + 1;
   }
 
   /** Writes the members' files. */
@@ -130,19 +116,13 @@ public final class DemoRun {
       Bank bank = DemoNetwork.BANKS.get(part % DemoNetwork.BANKS.size());
       int sequence = sequence(bank, part / DemoNetwork.BANKS.size());
       int records = presentments / parts + (part < presentments % parts ? 1 : 0);
-      Path file = file(bank, sequence);
-      Files.createDirectories(file.getParent());
-      files.write(file, bank, sequence, sequence * ARNS_OF_A_FILE, records);
+      files.write(inbox.file(bank, sequence), bank, sequence, sequence * ARNS_OF_A_FILE, records);
     }
     screen.accept(parts + " files with " + presentments + " presentments are written");
   }
 
   private int sequence(Bank bank, int round) {
     return firstSequences.get(bank.code()) + round;
-  }
-
-  private Path file(Bank bank, int sequence) {
-    return place.folder().resolve("in").resolve(bank.code()).resolve(sequence + ".tcf");
   }
 
   /** Clears the files and closes two windows meanwhile. */
@@ -165,14 +145,14 @@ public final class DemoRun {
     }
     long tookMs = Math.max(1, clock.millis() - begunMs);
     presentmentsPerSecond = accepted * MS_PER_SECOND / tookMs;
-    screen.accept(
-        String.format(
-            Locale.ROOT,
-            "%,d presentments in %.1f s: %,d a second",
-            accepted + rejects.values().stream().mapToLong(Long::longValue).sum(),
-            tookMs / MS_PER_SECOND,
-            (long) presentmentsPerSecond));
+    long all = accepted + rejects.values().stream().mapToLong(Long::longValue).sum();
+    screen.tell("%,d presentments in %s", all, speed(accepted, tookMs));
     rejects.forEach((code, count) -> screen.accept("  rejected: " + count + ' ' + code));
+  }
+
+  private static String speed(long count, long tookMs) {
+    long perSecond = (long) (count * MS_PER_SECOND / Math.max(1, tookMs));
+    return String.format(Locale.ROOT, "%.1f s: %,d a second", tookMs / MS_PER_SECOND, perSecond);
   }
 
   /** Clearing rate in accepted presentments per second. */
@@ -181,19 +161,12 @@ public final class DemoRun {
   }
 
   private void clear(Bank bank, int sequence) throws IOException {
-    Path file = file(bank, sequence);
-    ClearedFile cleared = exchange.clear(file);
-    Files.delete(file);
+    ClearedFile cleared = inbox.clear(inbox.file(bank, sequence));
     accepted += cleared.accepted();
     cleared.rejects().forEach((code, count) -> rejects.merge(code, count, Long::sum));
-    screen.accept(
-        String.format(
-            Locale.ROOT,
-            "file %s/%d: %,d accepted, %,d rejected",
-            bank.code(),
-            sequence,
-            cleared.accepted(),
-            cleared.rejected()));
+    String name = bank.code() + '/' + sequence;
+    screen.tell(
+        "file %s: %,d accepted, %,d rejected", name, cleared.accepted(), cleared.rejected());
   }
 
   /**
@@ -208,47 +181,29 @@ public final class DemoRun {
     for (Stage stage : DemoDisputes.STAGES) {
       long before = records;
       for (Bank sender : DemoNetwork.BANKS) {
-        Path file =
-            write(
-                sender,
-                FILES + DemoDisputes.STAGES.indexOf(stage),
-                disputes.records(sender, stage));
+        int sequence = sequence(sender, FILES + DemoDisputes.STAGES.indexOf(stage));
+        Path file = inbox.file(sender, sequence);
+        new DemoFiles(new Random(sequence), clock.instant())
+            .writeDisputes(file, sender, sequence, disputes.records(sender, stage));
         long begunMs = clock.millis();
-        ClearedFile cleared = exchange.clear(file);
+        ClearedFile cleared = inbox.clear(file);
         tookMs += clock.millis() - begunMs;
-        Files.delete(file);
         records += cleared.accepted();
-        cleared
-            .rejects()
-            .forEach((code, number) -> screen.accept("  rejected: " + number + ' ' + code));
+        cleared.rejects().forEach((code, times) -> screen.tell("  rejected: %d %s", times, code));
       }
-      screen.accept(
-          String.format(Locale.ROOT, "%s: %,d accepted", stage.wireName(), records - before));
+      screen.tell("%s: %,d accepted", stage.wireName(), records - before);
     }
-    double perSecond = records * MS_PER_SECOND / Math.max(1, tookMs);
-    screen.accept(
-        String.format(
-            Locale.ROOT,
-            "%,d steps of disputes against %,d presentments in %.1f s: %,d a second",
-            records,
-            accepted,
-            tookMs / MS_PER_SECOND,
-            (long) perSecond));
-    disputes
-        .arbitrated()
-        .ifPresent(
-            sale -> {
-              new Arbitrations(ledger)
-                  .decide(sale.arn(), DemoDisputes.CASE, sale.issuer().code(), WHO);
-              screen.accept(
-                  "case "
-                      + sale.arn()
-                      + '/'
-                      + DemoDisputes.CASE
-                      + " is decided for "
-                      + sale.issuer().code());
-            });
-    return perSecond;
+    screen.tell(
+        "%,d steps of disputes against %,d presentments in %s",
+        records, accepted, speed(records, tookMs));
+    disputes.arbitrated().ifPresent(this::decide);
+    return records * MS_PER_SECOND / Math.max(1, tookMs);
+  }
+
+  private void decide(DemoDisputes.Disputed sale) {
+    new Arbitrations(ledger).decide(sale.arn(), DemoDisputes.CASE, sale.issuer().code(), WHO);
+    screen.tell(
+        "case %s/%s is decided for %s", sale.arn(), DemoDisputes.CASE, sale.issuer().code());
   }
 
   private DemoDisputes choose(int count) throws IOException {
@@ -267,14 +222,6 @@ public final class DemoRun {
     return disputes;
   }
 
-  private Path write(Bank sender, int round, List<DisputeRecord> records) throws IOException {
-    int sequence = sequence(sender, round);
-    Path file = file(sender, sequence);
-    new DemoFiles(new Random(sequence), clock.instant())
-        .writeDisputes(file, sender, sequence, records);
-    return file;
-  }
-
   /**
    * Authorises purchases with cards whose balances are on the ledger, and clears them. Follows
    * {@link #dispute}.
@@ -288,16 +235,13 @@ public final class DemoRun {
     cards.authorise(requestsMax, random);
     int sequence = sequence(DemoCards.ACQUIRER, FILES + DemoDisputes.STAGES.size());
     int records =
-        cards.present(file(DemoCards.ACQUIRER, sequence), sequence, sequence * ARNS_OF_A_FILE);
+        cards.present(
+            inbox.file(DemoCards.ACQUIRER, sequence), sequence, sequence * ARNS_OF_A_FILE);
     long begunMs = clock.millis();
     clear(DemoCards.ACQUIRER, sequence);
     double perSecond = records * MS_PER_SECOND / Math.max(1, clock.millis() - begunMs);
-    screen.accept(
-        String.format(
-            Locale.ROOT,
-            "%,d matched their holds: %,d a second",
-            cards.matched(place.out(), sequence),
-            (long) perSecond));
+    long matched = cards.matched(place.out(), sequence);
+    screen.tell("%,d matched their holds: %,d a second", matched, (long) perSecond);
     return perSecond;
   }
 
@@ -314,15 +258,11 @@ public final class DemoRun {
   private void leaveADebtor() throws IOException {
     Bank acquirer = DemoNetwork.BANKS.get(0);
     Bank issuer = DemoNetwork.BANKS.get(DemoNetwork.BANKS.size() - 1);
-    int sequence = nextSequence(ledger, acquirer);
+    int sequence = inbox.nextSequence(acquirer);
+    Path file = inbox.file(acquirer, sequence);
+    long amount = day.saleThatNeedsFunding(issuer.code());
     new DemoFiles(new Random(sequence), clock.instant())
-        .writeSale(
-            file(acquirer, sequence),
-            acquirer,
-            sequence,
-            sequence * ARNS_OF_A_FILE,
-            issuer,
-            day.saleThatNeedsFunding(issuer.code()));
+        .writeSale(file, acquirer, sequence, sequence * ARNS_OF_A_FILE, issuer, amount);
     clear(acquirer, sequence);
   }
 

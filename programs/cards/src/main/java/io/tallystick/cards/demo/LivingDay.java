@@ -1,12 +1,10 @@
 package io.tallystick.cards.demo;
 
-import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.dispute.Arbitrations;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
 import io.tallystick.cards.file.DisputeRecord;
 import io.tallystick.cards.file.Stage;
-import io.tallystick.cards.mailbox.Exchange;
 import io.tallystick.cards.table.Row;
 import io.tallystick.cards.table.TableLoading;
 import io.tallystick.cards.table.TableName;
@@ -46,10 +44,10 @@ public final class LivingDay {
   private static final long ARNS_OF_A_FILE = 1_000;
 
   private final Ledger ledger;
-  private final DemoRun.Place place;
+
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final Exchange exchange;
+  private final DemoInbox inbox;
   private final DemoDay day;
   private final Map<DemoNetwork.Bank, Integer> sequences = new HashMap<>();
   private int steps;
@@ -62,13 +60,12 @@ public final class LivingDay {
   public LivingDay(
       Ledger ledger, DemoRun.Place place, InstantSource clock, RandomGenerator random) {
     this.ledger = ledger;
-    this.place = place;
+
     this.clock = clock;
     this.random = random;
-    FileClearing clearing = new FileClearing(ledger, place.keys(), place.bodiesInFlight());
-    this.exchange = new Exchange(place.folder().resolve("in"), place.out(), clearing, clock);
+    this.inbox = new DemoInbox(ledger, place, clock);
     this.day = new DemoDay(ledger, place, clock, SHORT_BY, SILENT);
-    DemoNetwork.BANKS.forEach(bank -> sequences.put(bank, DemoRun.nextSequence(ledger, bank)));
+    DemoNetwork.BANKS.forEach(bank -> sequences.put(bank, inbox.nextSequence(bank)));
   }
 
   /** Brings about the operator's three tasks. */
@@ -92,17 +89,9 @@ public final class LivingDay {
   private void loadCaps() {
     List<Row> caps = new ArrayList<>();
     for (DemoNetwork.Bank bank : DemoNetwork.BANKS) {
-      caps.add(
-          new Row(
-              TableName.CAPS.fileName(),
-              caps.size() + 2,
-              Map.of(
-                  "member",
-                  bank.code(),
-                  "currency",
-                  DemoNetwork.CURRENCY,
-                  "cap",
-                  Long.toString(CAP))));
+      Map<String, String> cells =
+          Map.of("member", bank.code(), "currency", DemoNetwork.CURRENCY, "cap", "" + CAP);
+      caps.add(new Row(TableName.CAPS.fileName(), caps.size() + 2, cells));
     }
     new TableLoading(ledger).load(Map.of(TableName.CAPS, caps), DemoRun.WHO);
   }
@@ -139,26 +128,21 @@ public final class LivingDay {
   private String sendSale(DemoNetwork.Bank acquirer, DemoNetwork.Bank issuer, long amount)
       throws IOException {
     long number = sequences.get(acquirer) * ARNS_OF_A_FILE;
-    DemoFiles files =
-        send(
-            acquirer,
-            (some, file, sequence) ->
-                some.writeSale(file, acquirer, sequence, number, issuer, amount));
-    return files.arn(acquirer, number);
+    FileContent sale =
+        (files, file, sequence) ->
+            files.writeSale(file, acquirer, sequence, number, issuer, amount);
+    return send(acquirer, sale).arn(acquirer, number);
   }
 
   private DemoFiles send(DemoNetwork.Bank sender, FileContent content) throws IOException {
     int sequence = sequences.get(sender);
-    Path file =
-        Files.createDirectories(place.folder().resolve("in").resolve(sender.code()))
-            .resolve(sequence + ".tcf");
+    Path file = inbox.file(sender, sequence);
     DemoFiles files = new DemoFiles(random, clock.instant(), WRONG_PER_THOUSAND);
     // After a failure the same file is cleared again: other content would be refused.
     if (!Files.exists(file)) {
       content.write(files, file, sequence);
     }
-    exchange.clear(file);
-    Files.delete(file);
+    inbox.clear(file);
     sequences.put(sender, sequence + 1);
     return files;
   }

@@ -9,6 +9,7 @@ import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
@@ -62,7 +63,7 @@ public final class RefusalNotices {
    *
    * @param out contains a folder for each member
    */
-  public static Optional<Notice> latest(Path out, String member) {
+  public static Optional<Notice> latest(Path out, String member) throws IOException {
     try {
       Path latest = null;
       FileTime written = null;
@@ -76,7 +77,7 @@ public final class RefusalNotices {
       return latest == null
           ? Optional.empty()
           : Optional.of(new Notice(member, number(latest), written.toInstant(), text(latest)));
-    } catch (IOException | TallystickException removedOrReplaced) {
+    } catch (NoSuchFileException | TallystickException removedOrReplaced) {
       return Optional.empty();
     }
   }

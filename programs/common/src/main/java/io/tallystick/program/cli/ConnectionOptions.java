@@ -12,6 +12,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.remote.FirstAnswer;
 import io.tallystick.program.remote.RemoteLedger;
+import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.member.Roles;
 import java.io.IOException;
@@ -49,6 +50,18 @@ public final class ConnectionOptions extends ConnectionOption {
   /** The name for notes, if one was given. */
   public Optional<String> by() {
     return Optional.ofNullable(by);
+  }
+
+  /** The name that the policy of control gives to this connection's key. */
+  Optional<String> keyName() {
+    try {
+      ClientOptions options = client();
+      return options
+          .signer()
+          .flatMap(signer -> KeyNames.of(options, KeyIds.text(signer.key().id())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**

@@ -5,9 +5,6 @@ import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.tables.DiskFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,7 +56,7 @@ final class FailureAfterBooking extends Exception {
           new FailureAfterBooking(
               UNFINISHED,
               "the payment order is booked, but its file was not written (%s)."
-                  .formatted(reason(order.getCause())),
+                  .formatted(Failures.ofFile(order.getCause())),
               REPEAT + " A new reference would pay twice.",
               failure));
     }
@@ -70,7 +67,7 @@ final class FailureAfterBooking extends Exception {
                 new FailureAfterBooking(
                     failure instanceof TallystickException ours ? ours.code() : UNFINISHED,
                     "transfers are booked, but a file could not be written or read (%s)."
-                        .formatted(reason(cause)),
+                        .formatted(Failures.ofFile(cause)),
                     REPEAT,
                     failure));
   }
@@ -93,19 +90,5 @@ final class FailureAfterBooking extends Exception {
         failure instanceof UncheckedIOException
             || (failure instanceof TallystickException ours && FILE_CODES.contains(ours.code()));
     return wrapsOne ? Optional.ofNullable(failure.getCause()) : Optional.empty();
-  }
-
-  /** The messages of these exceptions contain only the path. */
-  private static String reason(Throwable cause) {
-    if (cause instanceof AccessDeniedException) {
-      return cause.getMessage() + ": permission denied";
-    }
-    if (cause instanceof NoSuchFileException) {
-      return cause.getMessage() + ": no such file";
-    }
-    if (cause instanceof FileAlreadyExistsException) {
-      return cause.getMessage() + ": a file has this name";
-    }
-    return String.valueOf(cause.getMessage());
   }
 }

@@ -5,6 +5,10 @@ import io.tallystick.base.TerminalText;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.tables.DiskFailure;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.concurrent.CompletionException;
 
 /** Describes and classifies the failures of a program. */
@@ -32,6 +36,20 @@ public final class Failures {
         own(failure) instanceof TallystickException ours
             ? ours.code() + ": " + text(ours)
             : failure.toString());
+  }
+
+  /** A file's failure with its cause. The messages of these exceptions contain only the path. */
+  public static String ofFile(Throwable cause) {
+    if (cause instanceof AccessDeniedException) {
+      return cause.getMessage() + ": permission denied";
+    }
+    if (cause instanceof NoSuchFileException) {
+      return cause.getMessage() + ": no such file";
+    }
+    if (cause instanceof FileAlreadyExistsException || cause instanceof NotDirectoryException) {
+      return cause.getMessage() + ": a file has this name";
+    }
+    return String.valueOf(cause.getMessage());
   }
 
   /** Whether the ledger is unavailable, so that other work would fail too. */

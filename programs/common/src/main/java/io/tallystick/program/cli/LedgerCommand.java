@@ -1,5 +1,6 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -21,6 +22,8 @@ public abstract class LedgerCommand extends ProgramCommand {
   protected static final String WAITS = "waits for a second person: " + APPROVALS;
 
   @Mixin protected final ConnectionOptions connection = new ConnectionOptions();
+
+  private final Lazy<Optional<String>> keyName = new Lazy<>(connection::keyName);
 
   @Override
   public final Integer call() throws Exception {
@@ -54,9 +57,10 @@ public abstract class LedgerCommand extends ProgramCommand {
    */
   protected abstract int run(Ledger ledger) throws Exception;
 
-  /** Name of the operator, for notes. */
+  /** Name of the operator, for notes. In a container there is often no user, but a named key. */
   protected final String who() {
-    return connection.by().orElse(context.environment().getOrDefault("USER", "operator"));
+    Optional<String> user = Optional.ofNullable(context.environment().get("USER"));
+    return connection.by().or(() -> user).or(keyName::get).orElse("operator");
   }
 
   private record Csv(String table, String csv) {}

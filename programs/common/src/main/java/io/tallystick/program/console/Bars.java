@@ -1,20 +1,17 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A chart of horizontal bars. Each stands beside its exact value. */
 public final class Bars implements Block {
-  private final String title;
-  private final String note;
-  private final String empty;
-  private final List<Bar> bars = new ArrayList<>();
-  private final Legend legend = new Legend();
+  private final Chart chart;
 
-  private record Bar(Cell label, Cell value, long length, long limit, Tone tone) {}
+  private record Chart(
+      String type, String title, String note, String empty, List<Bar> bars, List<Legend> key) {}
+
+  private record Bar(long length, Tone tone, Optional<Long> limit, Cell label, Cell value) {}
 
   /**
    * A chart without bars.
@@ -22,9 +19,7 @@ public final class Bars implements Block {
    * @param empty shown if it gets none
    */
   public Bars(String title, String note, String empty) {
-    this.title = title;
-    this.note = note;
-    this.empty = empty;
+    this.chart = new Chart("bars", title, note, empty, new ArrayList<>(), new ArrayList<>());
   }
 
   /**
@@ -33,41 +28,35 @@ public final class Bars implements Block {
    * @param length in any unit that all bars share; negative bars point to the left
    */
   public Bars bar(Cell label, Cell value, long length, Tone tone) {
-    bars.add(new Bar(label, value, length, 0, tone));
+    chart.bars.add(new Bar(length, tone, Optional.empty(), label, value));
     return this;
+  }
+
+  /** Adds a bar whose value is its length. */
+  public Bars count(Cell label, long count, Tone tone) {
+    return bar(label, Cell.count(count), count, tone);
   }
 
   /** Adds a bar that is full at a limit above 0. */
   public Bars share(Cell label, Cell value, long used, long limit, Tone tone) {
-    bars.add(new Bar(label, value, used, limit, tone));
+    chart.bars.add(new Bar(used, tone, Optional.of(limit).filter(full -> full > 0), label, value));
     return this;
   }
 
   /** Names a colour in the legend, which lists those in use. */
   public Bars means(Tone tone, String meaning) {
-    legend.add(tone == Tone.PLAIN ? "first" : tone.json(), meaning);
+    chart.key.add(new Legend(tone == Tone.PLAIN ? "first" : tone.json(), meaning));
     return this;
   }
 
   /** Names the colour of plain bars that point to the left. */
   public Bars negativeMeans(String meaning) {
-    legend.add("second", meaning);
+    chart.key.add(new Legend("second", meaning));
     return this;
   }
 
   @Override
-  public ObjectNode toJson(Address address) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "bars");
-    ArrayNode all = json.put("title", title).put("note", note).put("empty", empty).putArray("bars");
-    for (Bar bar : bars) {
-      ObjectNode one = all.addObject().put("length", bar.length()).put("tone", bar.tone().json());
-      if (bar.limit() > 0) {
-        one.put("limit", bar.limit());
-      }
-      one.set("label", bar.label().toJson());
-      one.set("value", bar.value().toJson());
-    }
-    json.set("key", legend.toJson());
-    return json;
+  public Record content(Address address) {
+    return chart;
   }
 }

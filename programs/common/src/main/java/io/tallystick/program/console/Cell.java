@@ -1,5 +1,6 @@
 package io.tallystick.program.console;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.program.cli.Money;
@@ -54,8 +55,7 @@ public record Cell(
    */
   public static Cell money(long minorUnits, String currency, int scale) {
     BigDecimal amount = BigDecimal.valueOf(minorUnits, scale);
-    return of(
-        Form.AMOUNT, String.format(Locale.ROOT, "%,." + scale + "f", amount), currency, amount);
+    return of(Form.AMOUNT, Money.format(minorUnits, scale), currency, amount);
   }
 
   /** A state, such as {@code PRE_ARBITRATION}, in the words {@code Pre arbitration}. */
@@ -123,6 +123,7 @@ public record Cell(
     return unit.isEmpty() ? text : text + ' ' + unit;
   }
 
+  @JsonValue
   ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("text", text);
     if (form != Form.TEXT) {

@@ -3,21 +3,22 @@ package io.tallystick.program.console;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.ServerTls;
 import io.tallystick.program.cli.ConnectionOptions;
+import io.tallystick.program.cli.ListenAddress;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.action.ActionRuns;
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code --console}: pages of a program that runs as a server. */
 public final class ConsoleOption {
-  private static final int PORT_MAX = 65_535;
-  private static final String LOOPBACK = "127.0.0.1";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -33,9 +34,7 @@ public final class ConsoleOption {
       names = "--console-host",
       paramLabel = "HOST",
       description =
-          "Interface of --console (default: "
-              + LOOPBACK
-              + "). Any other than loopback requires --console-tls and signed requests.")
+          "Interface of --console (default: 127.0.0.1). Any other than loopback requires --console-tls and signed requests.")
   private String host;
 
   @Option(
@@ -48,40 +47,30 @@ public final class ConsoleOption {
    * Starts the pages and logs their address, if the option is set.
    *
    * @param connection the program's connection to the ledger
-   * @return null without {@code --console}
    */
-  public ConsoleServer start(ProgramConsole program, ConnectionOptions connection, ServerLog log)
+  public Closeable start(ProgramConsole program, ConnectionOptions connection, ServerLog log)
       throws IOException {
+    ListenAddress options = new ListenAddress(command, "--console", "--console-host");
     if (port == null) {
       if (host != null || tls != null) {
-        throw usage("--console-host and --console-tls require --console");
+        throw options.usage("--console-host and --console-tls require --console");
       }
-      return null;
+      return () -> {};
     }
+    ConsoleAddress address =
+        new ConsoleAddress(
+            options.of(Objects.requireNonNullElse(host, ListenAddress.LOOPBACK), port),
+            Optional.ofNullable(tls).map(ConsoleOption::engines));
     ConsoleServer server =
-        ConsoleServer.start(address(), program, connection.client(), ended -> log(ended, log));
+        ConsoleServer.start(address, program, connection.client(), ended -> log(ended, log));
     log.log("console: " + server.url(), log.event("console").put("url", server.url().toString()));
     return server;
   }
 
-  private ConsoleAddress address() {
-    if (port < 0 || port > PORT_MAX) {
-      throw usage("--console takes 0 (any free port) to " + PORT_MAX + ", not " + port);
-    }
-    InetSocketAddress socket = new InetSocketAddress(host == null ? LOOPBACK : host, port);
-    if (socket.isUnresolved()) {
-      throw usage("--console-host " + host + " is unknown: give an address of this machine");
-    }
-    return new ConsoleAddress(
-        socket,
-        Optional.ofNullable(tls)
-            .map(
-                folder ->
-                    new ServerTls(
-                        new NodeSettings.Tls(
-                            folder.resolve("tls.crt"),
-                            folder.resolve("tls.key"),
-                            Optional.empty()))));
+  private static Supplier<SSLEngine> engines(Path folder) {
+    return new ServerTls(
+        new NodeSettings.Tls(
+            folder.resolve("tls.crt"), folder.resolve("tls.key"), Optional.empty()));
   }
 
   private static void log(ActionRuns.Ended ended, ServerLog log) {
@@ -92,9 +81,5 @@ public final class ConsoleOption {
             .put("by", ended.who())
             .put("command", line)
             .put("exit_code", ended.exitCode()));
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(command.commandLine(), message);
   }
 }

@@ -3,7 +3,6 @@ package io.tallystick.program.console;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * A page of a program.
@@ -13,12 +12,6 @@ import java.util.function.Supplier;
  * @param read returns its content; called on one thread, once for all readers of an address
  */
 public record ConsolePage(String name, String title, Function<Address, PageContent> read) {
-  /** A list, and a page for each of its rows. */
-  public static ConsolePage of(
-      String name, String title, Supplier<PageContent> list, Function<String, PageContent> one) {
-    return new ConsolePage(
-        name, title, address -> address.id().isEmpty() ? list.get() : one.apply(address.id()));
-  }
 
   /** The error for an address that names nothing. */
   public static TallystickException notFound(String what) {

@@ -6,15 +6,13 @@ import static io.tallystick.program.console.Exchanges.refuse;
 import static io.tallystick.program.console.Exchanges.send;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ConsoleFiles.PageFile;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
 import io.tallystick.client.LedgerClient;
@@ -23,12 +21,15 @@ import io.tallystick.program.http.BoundedServer;
 import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Serves a program's pages, their actions and their downloads to browsers. */
-public final class ConsoleServer implements AutoCloseable {
+public final class ConsoleServer implements Closeable {
   /** Long enough for a download. */
   private static final Duration REQUEST_DEADLINE = Duration.ofMinutes(2);
 
@@ -68,6 +69,13 @@ public final class ConsoleServer implements AutoCloseable {
   private final ActionRuns actions;
   private final ConsoleFiles files = new ConsoleFiles();
 
+  /** Settings for the script; the path is null if readers sign nothing. */
+  private record Contents(String title, String ledger, String signedPath, List<Entry> pages) {}
+
+  private record Entry(String name, String title) {}
+
+  private record Rights(boolean maySubmit, boolean mayApprove, String serverKey) {}
+
   private ConsoleServer(
       ConsoleAddress address,
       ProgramConsole program,
@@ -76,11 +84,12 @@ public final class ConsoleServer implements AutoCloseable {
     this.address = address;
     this.program = program;
     this.nodes = LedgerClient.connect(ledger);
-    this.access = ReaderAccess.of(ledger, nodes.api()::findNode);
+    HttpClient http = http(ledger);
+    this.access = new ReaderAccess(ledger, nodes.api()::findNode, http);
     this.serverKey = ledger.signer().map(signer -> KeyIds.text(signer.key().id())).orElse("");
     address.requireSafe(access.isSigned());
     this.server = bind(address);
-    this.band = new LedgerBand(ledger, nodes.api()::findNode);
+    this.band = new LedgerBand(http, nodes.api()::findNode);
     this.reader = new PageReader(options(ledger.urls()), reading, band::ledgerResponds);
     this.actions =
         new ActionRuns(program.commands(), ledger, log.andThen(ended -> reader.forget()));
@@ -105,6 +114,13 @@ public final class ConsoleServer implements AutoCloseable {
     return console;
   }
 
+  /** For requests that carry a reader's signature or none. */
+  private static HttpClient http(ClientOptions ledger) {
+    HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    ledger.tls().ifPresent(http::sslContext);
+    return http.connectTimeout(ApiClient.CONNECT_TIMEOUT).build();
+  }
+
   private static BoundedServer bind(ConsoleAddress address) {
     try {
       return new BoundedServer(address.socket(), address.tls());
@@ -123,16 +139,11 @@ public final class ConsoleServer implements AutoCloseable {
     return text.equals(ConnectionChoice.DEFAULT_URL) ? List.of() : List.of("--url", text);
   }
 
-  /** Settings for the script. */
-  private ObjectNode contents() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("title", program.title());
-    json.put("ledger", nodes.api().base() + FILES);
-    json.put("signed_path", access.signedPath().orElse(null));
-    ArrayNode list = json.putArray("pages");
-    program
-        .pages()
-        .forEach(page -> list.addObject().put("name", page.name()).put("title", page.title()));
-    return json;
+  private Contents contents() {
+    List<Entry> pages =
+        program.pages().stream().map(page -> new Entry(page.name(), page.title())).toList();
+    String ledger = nodes.api().base() + FILES;
+    return new Contents(program.title(), ledger, access.signedPath().orElse(null), pages);
   }
 
   public String title() {
@@ -191,12 +202,9 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  private ObjectNode rights(Optional<String> key) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("may_submit", access.hasRole(key, Roles.SUBMIT))
-        .put("may_approve", access.hasRole(key, Roles.APPROVE))
-        .put("server_key", serverKey);
+  private Rights rights(Optional<String> key) {
+    return new Rights(
+        access.hasRole(key, Roles.SUBMIT), access.hasRole(key, Roles.APPROVE), serverKey);
   }
 
   private void post(HttpExchange exchange) throws IOException, InterruptedException {
@@ -221,7 +229,7 @@ public final class ConsoleServer implements AutoCloseable {
     Address shown = Address.parse(request.path("page").asText());
     ConsolePage page = page(shown);
     String run = actions.start(key, request, () -> reader.offers(page, shown));
-    send(exchange, OK, JsonNodeFactory.instance.objectNode().put("run", run));
+    send(exchange, OK, Map.of("run", run));
   }
 
   private static Address addressAfter(String prefix, HttpExchange exchange) {

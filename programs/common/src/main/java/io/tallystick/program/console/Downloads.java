@@ -1,9 +1,12 @@
 package io.tallystick.program.console;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.cli.Failures;
 import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -37,16 +40,13 @@ public record Downloads(Path root) {
     return Cell.text(file).to("file:" + Address.of(folder, file));
   }
 
-  /** The files of a folder; none if it is missing or unreadable. */
-  private List<Entry> entries(String folder) {
+  /** The files of a folder, newest first. */
+  private List<Entry> entries(String folder) throws IOException {
     List<Entry> entries = new ArrayList<>();
-    try {
-      for (Path file : MemberFolders.entries(root, folder)) {
-        entry(folder, file, entries);
-      }
-    } catch (IOException unreadable) {
-      return List.of();
+    for (Path file : MemberFolders.entries(root, folder)) {
+      entry(folder, file, entries);
     }
+    entries.sort(Comparator.comparing(Entry::written).reversed());
     return entries;
   }
 
@@ -69,19 +69,29 @@ public record Downloads(Path root) {
     }
   }
 
-  /** A member's files, newest first. */
+  /** A member's files, or why they cannot be listed. */
   public Table<?> table(String member, PageClock clock) {
-    return new Table<>(
-            "downloads",
-            "Statements and result files",
-            entries(member).stream()
-                .sorted(Comparator.comparing(Entry::written).reversed())
-                .toList())
+    try {
+      return table(entries(member), clock).orElse("No file was found.");
+    } catch (IOException e) {
+      // A member has no folder before its first file.
+      boolean isNew = e instanceof NoSuchFileException && Files.isDirectory(root);
+      return table(List.of(), clock).orElse(isNew ? "No file was found." : unreadable(e));
+    }
+  }
+
+  /** The cause and the remedy of a failure to read members' files, in two sentences. */
+  public static String unreadable(IOException failure) {
+    return "The files cannot be read (%s). Check that the disk is mounted, and that the server's user may read the folder."
+        .formatted(Failures.ofFile(failure));
+  }
+
+  private static Table<Entry> table(List<Entry> entries, PageClock clock) {
+    return new Table<>("downloads", "Statements and result files", entries)
         .text("File", Entry::link)
         .text("Written", entry -> clock.at(entry.written()))
         .number("Bytes", entry -> Cell.count(entry.bytes()))
-        .rowsPerPage(ROWS)
-        .orElse("No file was found.");
+        .rowsPerPage(ROWS);
   }
 
   /**
@@ -95,8 +105,10 @@ public record Downloads(Path root) {
     }
     try {
       return MemberFile.open(MemberFolders.of(root, member).resolve(file), BYTES_MAX);
-    } catch (IOException unreadable) {
-      throw ConsolePage.notFound("readable file " + file + " of " + member);
+    } catch (NoSuchFileException missing) {
+      throw ConsolePage.notFound("file " + file + " of " + member);
+    } catch (IOException e) {
+      throw TallystickException.of(ErrorKind.NOT_FOUND, "path_unknown", unreadable(e), e);
     }
   }
 }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.tables.TableWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,8 +53,8 @@ final class Exchanges {
     }
   }
 
-  static void send(HttpExchange exchange, int status, JsonNode json) throws IOException {
-    send(exchange, status, JSON, MAPPER.writeValueAsBytes(json));
+  static void send(HttpExchange exchange, int status, Object record) throws IOException {
+    send(exchange, status, JSON, MAPPER.writeValueAsBytes(ProgramJson.tree(record)));
   }
 
   static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {

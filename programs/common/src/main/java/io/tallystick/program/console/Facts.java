@@ -1,16 +1,18 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Names with values: the tiles at the top of a page, or a list in a card. */
 public final class Facts implements Block {
-  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
-  private final ArrayNode all = json.putArray("facts");
+  private final Shown shown;
+
+  private record Shown(List<Fact> facts, String type, String title) {}
+
+  private record Fact(String name, Cell value) {}
 
   private Facts(String type, String title) {
-    json.put("type", type).put("title", title);
+    this.shown = new Shown(new ArrayList<>(), type, title);
   }
 
   public static Facts tiles() {
@@ -24,13 +26,13 @@ public final class Facts implements Block {
   /** Adds a value, unless it is empty. */
   public Facts add(String name, Cell value) {
     if (!value.text().isEmpty()) {
-      all.addObject().put("name", name).set("value", value.toJson());
+      shown.facts.add(new Fact(name, value));
     }
     return this;
   }
 
   @Override
-  public ObjectNode toJson(Address address) {
-    return json;
+  public Record content(Address address) {
+    return shown;
   }
 }

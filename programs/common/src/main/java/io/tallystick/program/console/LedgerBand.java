@@ -1,14 +1,12 @@
 package io.tallystick.program.console;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.ClientOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -22,21 +20,16 @@ final class LedgerBand {
 
   private final HttpClient http;
   private final Supplier<URI> node;
-  private volatile String latest;
+  private volatile Optional<String> latest = Optional.empty();
 
-  LedgerBand(ClientOptions ledger, Supplier<URI> node) {
-    HttpClient.Builder builder =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
-    ledger.tls().ifPresent(builder::sslContext);
-    this.http = builder.build();
+  LedgerBand(HttpClient http, Supplier<URI> node) {
+    this.http = http;
     this.node = node;
   }
 
   /** The ledger's JSON. During an outage it is the last one, and empty if there never was one. */
   Optional<String> json() {
-    return ledgerResponds() || latest != null
-        ? Optional.of(Objects.requireNonNullElse(latest, "{}"))
-        : Optional.empty();
+    return ledgerResponds() ? Optional.of(latest.orElse("{}")) : latest;
   }
 
   /** Asks once, without retries. A refusal is a response too. */
@@ -46,7 +39,7 @@ final class LedgerBand {
           HttpRequest.newBuilder(URI.create(node.get() + PATH)).timeout(TIMEOUT).build();
       HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() == OK) {
-        latest = answer.body();
+        latest = Optional.of(answer.body());
       }
       return true;
     } catch (IOException | TallystickException away) {

@@ -60,6 +60,11 @@ public record PageClock(Instant now, ZoneId zone) {
         .in(now.isAfter(time) ? Tone.BAD : Tone.PLAIN);
   }
 
+  /** Such as {@code 14:00, 25 min late}. */
+  public String due(Instant deadline) {
+    return text(deadline) + ", " + left(deadline);
+  }
+
   /** Such as {@code 2 h 10 min left} or {@code 25 min late}. */
   public String left(Instant deadline) {
     return span(Duration.between(now, deadline).abs())

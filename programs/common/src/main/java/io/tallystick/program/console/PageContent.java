@@ -1,14 +1,15 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.ledger.ApprovalPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,16 @@ public final class PageContent {
   private String subtitle = "";
   private Cell state = Cell.EMPTY;
   private boolean hasAllTasks;
+
+  private record Heading(
+      String title, String subtitle, String asOf, boolean hasAllTasks, Cell state) {}
+
+  private record Shown(
+      @JsonUnwrapped Heading heading,
+      List<?> tasks,
+      String program,
+      List<?> remarks,
+      List<?> rows) {}
 
   public PageContent(String title, PageClock clock) {
     this.title = title;
@@ -53,12 +64,8 @@ public final class PageContent {
    */
   public PageContent allTasks(Collection<Task> all, ApprovalPolicy policy) {
     hasAllTasks = true;
-    policy
-        .flaw()
-        .ifPresent(
-            flaw ->
-                tasks.add(
-                    new Task(Tone.BAD, "The approval policy is unsafe", "Cause: " + flaw.text())));
+    Optional<String> cause = policy.flaw().map(flaw -> "Cause: " + flaw.text());
+    cause.ifPresent(why -> tasks.add(new Task(Tone.BAD, "The approval policy is unsafe", why)));
     return tasks(all);
   }
 
@@ -103,20 +110,15 @@ public final class PageContent {
    * @param options appended to each command
    */
   public ObjectNode toJson(Address address, List<String> options) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("title", title).put("subtitle", subtitle).put("as_of", clock.caption());
-    json.put("has_all_tasks", hasAllTasks).set("state", state.toJson());
-    ArrayNode urgentFirst = json.putArray("tasks");
-    tasks.stream()
-        .sorted(Comparator.comparing(Task::tone).reversed())
-        .forEach(task -> urgentFirst.add(task.toJson(options)));
-    ArrayNode remarked = json.put("program", program).putArray("remarks");
-    remarks.forEach(remark -> remarked.add(remark.toJson()));
-    ArrayNode all = json.putArray("rows");
-    for (List<Block> row : rows) {
-      ArrayNode blocks = all.addArray();
-      row.forEach(block -> blocks.add(block.toJson(address)));
-    }
-    return json;
+    Stream<Task> urgentFirst = tasks.stream().sorted(Comparator.comparing(Task::tone).reversed());
+    return ProgramJson.tree(
+        new Shown(
+            new Heading(title, subtitle, clock.caption(), hasAllTasks, state),
+            urgentFirst.map(task -> task.toJson(options)).toList(),
+            program,
+            remarks,
+            rows.stream()
+                .map(row -> row.stream().map(one -> one.content(address)).toList())
+                .toList()));
   }
 }

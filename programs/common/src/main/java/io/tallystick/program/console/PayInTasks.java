@@ -50,14 +50,18 @@ public final class PayInTasks {
    * twice books once. The next page suggests another reference: see {@link EarlierCredits}.
    */
   public String reference(String account, String stem, Predicate<String> isBooked) {
-    for (int number = 1; ; number++) {
-      String reference = number == 1 ? stem : stem + '-' + number;
-      String note = "pay-in " + reference + " by ";
-      if (payIns(account).noneMatch(row -> row.note().startsWith(note))
-          && !isBooked.test(reference)) {
-        return reference;
-      }
+    Predicate<String> isWaiting =
+        text -> payIns(account).anyMatch(row -> row.note().startsWith("pay-in " + text + " by "));
+    return firstFree(stem, isWaiting.or(isBooked));
+  }
+
+  /** The same for any payment. */
+  public static String firstFree(String stem, Predicate<String> isUsed) {
+    String reference = stem;
+    for (int number = 2; isUsed.test(reference); number++) {
+      reference = stem + '-' + number;
     }
+    return reference;
   }
 
   /**
@@ -93,7 +97,7 @@ public final class PayInTasks {
                 "Amount in " + missing.unit(),
                 amount.unscaledValue().longValueExact(),
                 amount.scale()))
-        .asks(Field.text("reference", "Reference", reference).as("--reference"));
+        .asks(Field.reference(reference));
   }
 
   /** The transfer of a pay-in that credits the member. */

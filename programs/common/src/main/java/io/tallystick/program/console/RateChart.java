@@ -1,16 +1,18 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Events in each second of a recent period, as lines. */
 public final class RateChart implements Block {
-  private final ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "rates");
-  private final ArrayNode lines = json.putArray("lines");
+  private final Chart chart;
+
+  private record Chart(
+      String type, List<Line> lines, String title, String note, List<String> times) {}
+
+  private record Line(String label, List<Optional<Integer>> values) {}
 
   /**
    * A chart without lines.
@@ -18,8 +20,8 @@ public final class RateChart implements Block {
    * @param seconds oldest first
    */
   public RateChart(String title, String note, List<Instant> seconds, PageClock clock) {
-    ArrayNode times = json.put("title", title).put("note", note).putArray("times");
-    seconds.forEach(second -> times.add(clock.local(second)));
+    List<String> times = seconds.stream().map(clock::local).toList();
+    this.chart = new Chart("rates", new ArrayList<>(), title, note, times);
   }
 
   /**
@@ -28,13 +30,12 @@ public final class RateChart implements Block {
    * @param counts one for each second; empty if it is unknown
    */
   public RateChart line(String label, List<Optional<Integer>> counts) {
-    ArrayNode values = lines.addObject().put("label", label).putArray("values");
-    counts.forEach(count -> values.add(count.orElse(null)));
+    chart.lines.add(new Line(label, counts));
     return this;
   }
 
   @Override
-  public ObjectNode toJson(Address address) {
-    return json;
+  public Record content(Address address) {
+    return chart;
   }
 }

@@ -33,8 +33,8 @@ final class ReaderAccess {
   private static final int NOT_FOUND = 404;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Null if everyone on this machine may read. */
-  private final String participant;
+  /** Empty if everyone on this machine may read. */
+  private final Optional<String> participant;
 
   private final Supplier<URI> ledger;
   private final HttpClient http;
@@ -42,24 +42,14 @@ final class ReaderAccess {
   /** The roles of the participant's keys that have passed {@link #check}. */
   private final Map<String, Integer> admitted = new ConcurrentHashMap<>();
 
-  private ReaderAccess(String participant, Supplier<URI> ledger, HttpClient http) {
-    this.participant = participant;
+  /** Uses the same connection as the program. */
+  ReaderAccess(ClientOptions options, Supplier<URI> ledger, HttpClient http) {
+    this.participant =
+        options.signer().isPresent()
+            ? Optional.of(participantOf(options))
+            : options.tls().flatMap(any -> ofCertificate(options));
     this.ledger = ledger;
     this.http = http;
-  }
-
-  /** Uses the same connection as the program. */
-  static ReaderAccess of(ClientOptions options, Supplier<URI> node) {
-    HttpClient.Builder http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(ApiClient.CONNECT_TIMEOUT);
-    options.tls().ifPresent(http::sslContext);
-    String participant =
-        options.signer().isPresent()
-            ? participantOf(options)
-            : options.tls().isPresent() ? ofCertificate(options).orElse(null) : null;
-    return new ReaderAccess(participant, node, http.build());
   }
 
   private static String participantOf(ClientOptions options) {
@@ -99,7 +89,7 @@ final class ReaderAccess {
   }
 
   boolean isSigned() {
-    return participant != null;
+    return participant.isPresent();
   }
 
   /**
@@ -121,7 +111,7 @@ final class ReaderAccess {
     return TallystickException.of(
         ErrorKind.UNAUTHENTICATED,
         "signature_missing",
-        "These pages require a key of participant " + participant + ".");
+        "These pages require a key of participant " + participant.orElseThrow() + ".");
   }
 
   private static boolean hasKey(JsonNode participant, String key) {
@@ -130,7 +120,7 @@ final class ReaderAccess {
 
   /** The path for which readers sign a GET request; empty if no signature is required. */
   Optional<String> signedPath() {
-    return Optional.ofNullable(participant).map(code -> "/v1/participants/" + code);
+    return participant.map(code -> "/v1/participants/" + code);
   }
 
   /**
@@ -141,7 +131,7 @@ final class ReaderAccess {
    * @throws TallystickException UNAUTHENTICATED or FORBIDDEN
    */
   Optional<String> check(UnaryOperator<String> field) throws IOException, InterruptedException {
-    if (participant == null) {
+    if (participant.isEmpty()) {
       return Optional.empty();
     }
     String input = field.apply("Signature-Input");
@@ -205,7 +195,7 @@ final class ReaderAccess {
     return TallystickException.of(
         ErrorKind.UNAUTHENTICATED,
         "participant_not_yours",
-        "This key does not belong to participant " + participant + ".");
+        "This key does not belong to participant " + participant.orElseThrow() + ".");
   }
 
   private static String keyId(String signatureInput) {

@@ -1,7 +1,6 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.tallystick.program.ledger.WaitingRow;
 
 /**
@@ -24,13 +23,10 @@ public record RequestRemark(WaitingRow row, Kind kind, String text) {
     STALE
   }
 
-  ObjectNode toJson() {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("code", row.code())
-        .put("credit", row.credit())
-        .put("note", row.note())
-        .put("kind", kind.name())
-        .put("text", text);
+  private record Shown(int code, String credit, String note, Kind kind, String text) {}
+
+  @JsonValue
+  Record content() {
+    return new Shown(row.code(), row.credit(), row.note(), kind, text);
   }
 }

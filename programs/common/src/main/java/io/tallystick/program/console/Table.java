@@ -1,13 +1,12 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,6 +39,18 @@ public final class Table<T> implements Block {
   private String note = "";
   private String empty = "None.";
 
+  private record Caption(String type, String name, String title, String note, String empty) {}
+
+  private record Head(String title, boolean number, boolean sorts, boolean state) {}
+
+  private record Shown(
+      @JsonUnwrapped Caption caption,
+      Map<String, Integer> states,
+      int total,
+      int pageRows,
+      List<Head> columns,
+      List<List<Cell>> rows) {}
+
   private enum Role {
     TEXT,
     /** Aligned to the right, and not searched. */
@@ -53,6 +64,10 @@ public final class Table<T> implements Block {
   private record Column<T>(String title, Role role, Function<T, Cell> cell) {
     boolean isNumber() {
       return role == Role.NUMBER || role == Role.LOOKED_UP;
+    }
+
+    Head head() {
+      return new Head(title, isNumber(), role != Role.LOOKED_UP, role == Role.STATE);
     }
   }
 
@@ -113,26 +128,16 @@ public final class Table<T> implements Block {
   }
 
   @Override
-  public ObjectNode toJson(Address address) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "table");
-    json.put("name", name).put("title", title).put("note", note).put("empty", empty);
-    List<T> matching = matching(address, json.putObject("states"));
-    json.put("total", matching.size()).put("page_rows", pageRows);
-    ArrayNode heads = json.putArray("columns");
-    for (Column<T> column : columns) {
-      heads
-          .addObject()
-          .put("title", column.title())
-          .put("number", column.isNumber())
-          .put("sorts", column.role() != Role.LOOKED_UP)
-          .put("state", column.role() == Role.STATE);
-    }
-    ArrayNode shown = json.putArray("rows");
-    for (T row : page(matching, address.parameter(name + ".page"))) {
-      ArrayNode cells = shown.addArray();
-      columns.forEach(column -> cells.add(column.cell().apply(row).toJson()));
-    }
-    return json;
+  public Record content(Address address) {
+    Map<String, Integer> states = new LinkedHashMap<>();
+    List<T> matching = matching(address, states);
+    List<List<Cell>> shown =
+        page(matching, address.parameter(name + ".page")).stream()
+            .map(row -> columns.stream().map(column -> column.cell().apply(row)).toList())
+            .toList();
+    List<Head> heads = columns.stream().map(Column::head).toList();
+    Caption caption = new Caption("table", name, title, note, empty);
+    return new Shown(caption, states, matching.size(), pageRows, heads, shown);
   }
 
   /** A page beyond the last one is the last one. */
@@ -156,7 +161,7 @@ public final class Table<T> implements Block {
    *
    * @param states receives the number of rows in each state that contain the text
    */
-  private List<T> matching(Address address, ObjectNode states) {
+  private List<T> matching(Address address, Map<String, Integer> states) {
     String query = address.parameter(name + ".q");
     SearchText text = new SearchText(query);
     List<T> found =

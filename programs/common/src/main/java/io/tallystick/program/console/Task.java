@@ -1,8 +1,7 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.ledger.Ops;
 import java.util.ArrayList;
@@ -25,6 +24,11 @@ public final class Task {
   private record Step(
       String label, Optional<List<String>> words, Optional<Action> action, boolean isAlternative) {}
 
+  private record Shown(Tone tone, String what, String why, Cell see, List<Command> commands) {}
+
+  private record Command(
+      String label, boolean isAlternative, Optional<String> line, Optional<Action> action) {}
+
   /**
    * A task.
    *
@@ -40,7 +44,11 @@ public final class Task {
 
   /** Sets the page that shows the cause. */
   public Task see(String text, String address) {
-    link = Cell.text(text).to(address);
+    return see(Cell.text(text).to(address));
+  }
+
+  public Task see(Cell page) {
+    link = page;
     return this;
   }
 
@@ -96,16 +104,12 @@ public final class Task {
    * @param options appended to each command
    */
   ObjectNode toJson(List<String> options) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("tone", tone.json()).put("what", what).put("why", why).set("see", link.toJson());
-    ArrayNode all = json.putArray("commands");
+    List<Command> commands = new ArrayList<>();
     for (Step step : steps) {
-      ObjectNode one =
-          all.addObject().put("label", step.label()).put("is_alternative", step.isAlternative());
-      step.words().ifPresent(words -> one.put("line", line(words, options)));
-      step.action().ifPresent(action -> one.set("action", action.toJson()));
+      Optional<String> line = step.words.map(words -> line(words, options));
+      commands.add(new Command(step.label, step.isAlternative, line, step.action));
     }
-    return json;
+    return ProgramJson.tree(new Shown(tone, what, why, link, commands));
   }
 
   private static String line(List<String> words, List<String> options) {

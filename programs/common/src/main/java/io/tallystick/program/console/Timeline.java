@@ -1,52 +1,62 @@
 package io.tallystick.program.console;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Periods and deadlines on one axis of time, which always includes the present. */
 public final class Timeline implements Block {
-  private final ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "timeline");
-  private final ArrayNode lanes = json.putArray("lanes");
-  private final Legend legend = new Legend();
+  private final Chart chart;
   private final PageClock clock;
 
-  private ObjectNode lane;
+  private record Chart(
+      String type, List<Lane> lanes, String title, String note, String now, List<Legend> key) {}
+
+  private record Lane(
+      String label,
+      String link,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Span> spans,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Mark> marks) {}
+
+  private record Span(String label, Tone tone, String from, String to) {}
+
+  private record Mark(String label, Tone tone, String at) {}
 
   public Timeline(String title, String note, PageClock clock) {
-    json.put("title", title).put("note", note).put("now", clock.local(clock.now()));
+    String now = clock.local(clock.now());
+    this.chart = new Chart("timeline", new ArrayList<>(), title, note, now, new ArrayList<>());
     this.clock = clock;
   }
 
   /** Names a colour in the legend, which lists those in use. */
   public Timeline means(Tone tone, String meaning) {
-    legend.add(tone.json(), meaning);
+    chart.key.add(new Legend(tone.json(), meaning));
     return this;
   }
 
   /** Begins a row, to which the following periods and deadlines belong. */
   public Timeline lane(Cell label) {
-    lane = lanes.addObject().put("label", label.text()).put("link", label.link());
+    chart.lanes.add(new Lane(label.text(), label.link(), new ArrayList<>(), new ArrayList<>()));
     return this;
   }
 
   public Timeline period(String what, Instant from, Instant to, Tone tone) {
-    add("spans", what, tone).put("from", clock.local(from)).put("to", clock.local(to));
+    latest().spans.add(new Span(what, tone, clock.local(from), clock.local(to)));
     return this;
   }
 
   public Timeline deadline(String what, Instant at, Tone tone) {
-    add("marks", what, tone).put("at", clock.local(at));
+    latest().marks.add(new Mark(what, tone, clock.local(at)));
     return this;
   }
 
-  private ObjectNode add(String list, String what, Tone tone) {
-    return lane.withArray(list).addObject().put("label", what).put("tone", tone.json());
+  private Lane latest() {
+    return chart.lanes.get(chart.lanes.size() - 1);
   }
 
   @Override
-  public ObjectNode toJson(Address address) {
-    return json.set("key", legend.toJson());
+  public Record content(Address address) {
+    return chart;
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.program.console;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /** How a state is coloured. The text beside it always has the same meaning. */
@@ -11,6 +12,7 @@ public enum Tone {
   WARN,
   BAD;
 
+  @JsonValue
   String json() {
     return this == PLAIN ? "quiet" : name().toLowerCase(Locale.ROOT);
   }

@@ -1,8 +1,11 @@
 package io.tallystick.program.demo;
 
 import io.tallystick.base.DaemonThreads;
+import io.tallystick.client.ClientOptions;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.console.ConsoleAddress;
 import io.tallystick.program.console.ConsoleServer;
+import io.tallystick.program.console.ProgramConsole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +28,12 @@ public final class LivingDemo implements AutoCloseable {
   private final List<Runnable> closings = new ArrayList<>();
 
   /**
-   * A demonstration without steps.
+   * Serves the pages on a free port.
    *
    * @param failures receives a line when a step begins to fail
    */
-  public LivingDemo(ConsoleServer pages, Consumer<String> failures) {
-    this.pages = pages;
+  public LivingDemo(ProgramConsole console, ClientOptions ledger, Consumer<String> failures) {
+    this.pages = ConsoleServer.start(ConsoleAddress.loopback(0), console, ledger, ended -> {});
     this.failures = failures;
   }
 

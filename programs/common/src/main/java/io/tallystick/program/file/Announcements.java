@@ -11,6 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -122,15 +123,15 @@ public record Announcements(Path folder) {
   }
 
   private List<Path> files(String prefix) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
+
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> file.toString().endsWith(ANNOUNCED))
           .filter(file -> file.getFileName().toString().startsWith(prefix))
           .filter(Files::isRegularFile)
           .toList();
+    } catch (NoSuchFileException | NotDirectoryException none) {
+      return List.of();
     }
   }
 }

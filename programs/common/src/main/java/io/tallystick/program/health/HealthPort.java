@@ -1,5 +1,7 @@
 package io.tallystick.program.health;
 
+import static io.tallystick.program.http.BoundedServer.send;
+
 import com.sun.net.httpserver.HttpExchange;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
@@ -7,7 +9,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.program.http.BoundedServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -77,17 +78,6 @@ public final class HealthPort implements AutoCloseable {
       send(exchange, 200, JSON, "{\"status\":\"ready\"}");
     } else {
       send(exchange, 503, JSON, "{\"status\":\"not_ready\",\"detail\":\"" + obstacle.get() + "\"}");
-    }
-  }
-
-  private static void send(HttpExchange exchange, int status, String type, String text)
-      throws IOException {
-    byte[] body = text.getBytes(StandardCharsets.UTF_8);
-    boolean headOnly = exchange.getRequestMethod().equals("HEAD");
-    exchange.getResponseHeaders().set("Content-Type", type);
-    exchange.sendResponseHeaders(status, headOnly ? -1 : body.length);
-    if (!headOnly) {
-      exchange.getResponseBody().write(body);
     }
   }
 

@@ -1,11 +1,13 @@
 package io.tallystick.program.http;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
 import io.tallystick.base.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -69,6 +71,18 @@ public final class BoundedServer implements AutoCloseable {
           timer.schedule(() -> running.cancel(true), deadline.toMillis(), TimeUnit.MILLISECONDS);
         });
     server.start();
+  }
+
+  /** Sends a short response; to a HEAD request, only its headers. */
+  public static void send(HttpExchange exchange, int status, String type, String text)
+      throws IOException {
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    boolean headOnly = exchange.getRequestMethod().equals("HEAD");
+    exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.sendResponseHeaders(status, headOnly ? -1 : body.length);
+    if (!headOnly) {
+      exchange.getResponseBody().write(body);
+    }
   }
 
   public int port() {

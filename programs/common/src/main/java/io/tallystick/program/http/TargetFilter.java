@@ -4,7 +4,6 @@ import com.sun.net.httpserver.Filter;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Refuses request targets that HTTP does not allow (RFC 9112, section 3.2). The JDK's server
@@ -40,13 +39,7 @@ final class TargetFilter extends Filter {
       return;
     }
     try (exchange) {
-      byte[] body = PROBLEM.getBytes(StandardCharsets.UTF_8);
-      boolean headOnly = exchange.getRequestMethod().equals("HEAD");
-      exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(BAD_REQUEST, headOnly ? -1 : body.length);
-      if (!headOnly) {
-        exchange.getResponseBody().write(body);
-      }
+      BoundedServer.send(exchange, BAD_REQUEST, "application/json", PROBLEM);
     }
   }
 

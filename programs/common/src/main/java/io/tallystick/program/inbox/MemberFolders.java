@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -138,14 +140,13 @@ public final class MemberFolders<I extends MemberFolders.Inbox> {
 
   /**
    * Files and folders by name, except hidden ones, in a folder that no member controls. A folder
-   * that does not exist has none.
+   * that does not exist has none; one that cannot be read fails.
    */
   public static List<Path> visible(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.filter(entry -> !isHidden(entry)).sorted().toList();
+    } catch (NoSuchFileException | NotDirectoryException missing) {
+      return List.of();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.program.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.program.cli.ProgramJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,11 +21,12 @@ class TableTest {
           new Row("alpha", -5, "settled"));
 
   private static JsonNode json(List<Row> rows, String query) {
-    return new Table<>("t", "Banks", rows)
-        .text("Name", row -> Cell.text(row.name()))
-        .number("Amount", row -> Cell.money(row.amount(), "EUR"))
-        .state("State", row -> Cell.badge(row.state(), Tone.PLAIN))
-        .toJson(Address.parse("banks?" + query));
+    return ProgramJson.tree(
+        new Table<>("t", "Banks", rows)
+            .text("Name", row -> Cell.text(row.name()))
+            .number("Amount", row -> Cell.money(row.amount(), "EUR"))
+            .state("State", row -> Cell.badge(row.state(), Tone.PLAIN))
+            .content(Address.parse("banks?" + query)));
   }
 
   private static List<String> column(JsonNode table, int at) {

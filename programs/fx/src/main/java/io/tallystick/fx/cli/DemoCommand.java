@@ -17,8 +17,6 @@ import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.tables.SharedTables;
-import io.tallystick.program.console.ConsoleAddress;
-import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.console.ProgramConsole;
 import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.ServerDemo;
@@ -27,6 +25,7 @@ import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -102,13 +101,10 @@ final class DemoCommand extends ServerDemo {
         DemoMarket.writeBankTables(files, context.clock().instant());
       }
       Loaded loaded = place.read(ledger, files, TableFiles.PLAIN);
-      DeskRules rules = loaded.rules();
-      DemoClock clock = new DemoClock(rules.matching().zone(), context.clock().instant());
-      Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
+      DemoDesk opened = open(ledger, loaded.rules(), place);
       ControlPolicy.askNobody(client);
-      desk.load(loaded.tables());
-      DemoDesk opened = new DemoDesk(ledger, desk, rules, place.bank());
-      DemoRun run = new DemoRun(opened, clock, context.clock(), context.out());
+      opened.desk().load(loaded.tables());
+      DemoRun run = new DemoRun(opened, context.clock(), this::tell);
       run.capture(trades, new Random(seed), files);
       run.settle(place.reports());
       figures.put(Metric.rate("captured_trades_per_s", true), run.capturedPerSecond());
@@ -116,9 +112,15 @@ final class DemoCommand extends ServerDemo {
       run.close();
       run.payOut();
       if (showsDefault) {
-        new DemoDefault(opened, clock, context.out()).run(context.clock().instant());
+        new DemoDefault(opened, this::tell).run(context.clock().instant());
       }
     }
+  }
+
+  private DemoDesk open(Ledger ledger, DeskRules rules, DeskFolder place) {
+    DemoClock clock = new DemoClock(rules.matching().zone(), context.clock().instant());
+    Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
+    return new DemoDesk(ledger, desk, rules, place.bank(), clock);
   }
 
   @Override
@@ -126,23 +128,17 @@ final class DemoCommand extends ServerDemo {
     LedgerClient client = LedgerClient.connect(options.inFlight(FxMain.BODIES_IN_FLIGHT));
     Ledger ledger = new RemoteLedger(client, Code::isOurs);
     DeskFolder place = new DeskFolder(data.resolve("fx"));
-    DeskRules rules = place.rules(ledger);
-    DemoClock clock = new DemoClock(rules.matching().zone(), context.clock().instant());
-    Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
-    LivingDay day =
-        new LivingDay(new DemoDesk(ledger, desk, rules, place.bank()), clock, new Random(seed));
+    DemoDesk opened = open(ledger, place.rules(ledger), place);
+    // No server writes the banks' reports here, and a missing folder would look like a lost disk.
+    Files.createDirectories(place.folder.resolve("out"));
+    DemoClock clock = opened.clock();
+    LivingDay day = new LivingDay(opened, new Random(seed));
     day.begin(context.clock());
+    DeskBank bank = new DeskBank(new DeskOfFolder(place, clock));
     FxPages pages =
-        new FxPages(
-            ledger,
-            () -> new RemoteLedger(client, QueueCode::isOurs),
-            new DeskBank(new DeskOfFolder(place, clock)),
-            place,
-            clock);
+        new FxPages(ledger, () -> new RemoteLedger(client, QueueCode::isOurs), bank, place, clock);
     ProgramConsole console = pages.console(FxCommandLine.inside(context.with(clock), place));
-    return new LivingDemo(
-            ConsoleServer.start(ConsoleAddress.loopback(0), console, options, ended -> {}),
-            this::tell)
+    return new LivingDemo(console, options, this::tell)
         .every(PAUSE, day::step)
         .closing(client::close);
   }

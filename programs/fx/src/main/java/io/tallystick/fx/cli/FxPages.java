@@ -1,5 +1,6 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.console.DeskDay;
 import io.tallystick.fx.console.DeskPages;
 import io.tallystick.fx.desk.Desk;
@@ -37,8 +38,7 @@ final class FxPages {
   private final DeskBank bank;
   private final DeskFolder place;
   private final InstantSource clock;
-  private final Supplier<Ledger> queueLedger;
-  private Ledger queue;
+  private final Lazy<Ledger> queue;
   private OpenDesk open;
   private NostroAccounts nostros;
 
@@ -54,7 +54,7 @@ final class FxPages {
       DeskFolder place,
       InstantSource clock) {
     this.ledger = ledger;
-    this.queueLedger = queueLedger;
+    this.queue = new Lazy<>(queueLedger);
     this.bank = bank;
     this.place = place;
     this.clock = clock;
@@ -62,11 +62,8 @@ final class FxPages {
 
   /** The pages with their actions and downloads. */
   ProgramConsole console(ProgramCommands.Runner commands) {
-    return new ProgramConsole(
-        TITLE,
-        all(),
-        new ProgramCommands(Code::isOurs, ledger.snapshotFolder(), commands),
-        downloads());
+    ProgramCommands inside = new ProgramCommands(Code::isOurs, ledger.snapshotFolder(), commands);
+    return new ProgramConsole(TITLE, all(), inside, downloads());
   }
 
   private Downloads downloads() {
@@ -114,12 +111,10 @@ final class FxPages {
   }
 
   private PageContent queue() {
-    if (queue == null) {
-      queue = queueLedger.get();
-    }
+
     PageClock now = read().clock();
     return new PageContent("Queue", now)
         .subtitle("The liquidity-saving queue, in the order in which its payments are to settle.")
-        .row(QueueTable.open(queue, clock, now));
+        .row(QueueTable.open(queue.get(), clock, now));
   }
 }

@@ -29,13 +29,12 @@ import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.WarmUp;
 import io.tallystick.program.console.ConsoleOption;
-import io.tallystick.program.console.ConsoleServer;
 import io.tallystick.program.console.ProgramConsole;
 import io.tallystick.program.health.HealthOption;
-import io.tallystick.program.health.HealthPort;
 import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.chain.QueueCode;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,8 +143,8 @@ final class ServeCommand extends LedgerCommand {
     ProgramConsole pages =
         new FxPages(ledger, queue, bank, place, context.clock())
             .console(FxCommandLine.inside(context, place));
-    try (HealthPort probes = healthOption.open(health, ledger, log);
-        ConsoleServer browsers = console.start(pages, connection, log);
+    try (Closeable probes = healthOption.open(health, ledger, log);
+        Closeable browsers = console.start(pages, connection, log);
         FixGateway sessions = gateway;
         Scheduler tasks = context.schedulers().create(TASKS, log::failure)) {
       if (fixSettings.isPresent()) {

@@ -8,8 +8,10 @@ import io.tallystick.fx.risk.Room;
 import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
@@ -22,13 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Member banks, and each one's dues, balances, risk tests and trades. */
-record BankPages(DeskDay day) {
+record BankPages(DeskDay day) implements ConsolePages.Section {
   private static final int ROWS = 10;
 
-  PageContent all() {
+  @Override
+  public PageContent all() {
     return new PageContent("Banks", day.clock()).row(table(List.copyOf(day.banks())));
   }
 
@@ -79,7 +83,8 @@ record BankPages(DeskDay day) {
     return unpaid(bank).isEmpty() ? Cell.badge("funded", Tone.GOOD) : Cell.badge("due", Tone.WARN);
   }
 
-  PageContent one(String id) {
+  @Override
+  public PageContent one(String id) {
     Member bank = day.rules().tables().members().get(id);
     if (bank == null) {
       throw ConsolePage.notFound("bank " + id);
@@ -92,6 +97,15 @@ record BankPages(DeskDay day) {
           Cell.text(day.money(exposure.balance(currency), currency).text()));
     }
     TradeTables trades = new TradeTables(day);
+    List<TradeView> own =
+        TradeTables.newestFirst(day.desk().book()).stream()
+            .filter(view -> view.trade().party().equals(id))
+            .toList();
+    String note =
+        day.desk().pastDays().isEmpty()
+            ? ""
+            : "Without the earlier value dates, which the page Trades lists.";
+    Predicate<Trade> isParty = trade -> trade.party().equals(id) || trade.counterparty().equals(id);
     return new PageContent(bank.name().isEmpty() ? id : bank.name(), day.clock())
         .subtitle("Bank " + id + (bank.bic().isEmpty() ? "" : ", " + bank.bic()))
         .state(state(id))
@@ -100,35 +114,15 @@ record BankPages(DeskDay day) {
         .row(new FundingPages(day).table("Nets and dues", lines(id)).rowsPerPage(ROWS))
         .row(tests(id, exposure))
         .rowIfAny(trades.waiting(day.waitingFor(id)).rowsPerPage(ROWS))
-        .rowIfAny(
-            trades
-                .unmatched(trade -> trade.party().equals(id) || trade.counterparty().equals(id))
-                .rowsPerPage(ROWS))
-        .row(
-            trades
-                .trades(
-                    "Its trades",
-                    TradeTables.newestFirst(day.desk().book()).stream()
-                        .filter(view -> view.trade().party().equals(id))
-                        .toList())
-                .note(
-                    day.desk().pastDays().isEmpty()
-                        ? ""
-                        : "Without the earlier value dates, which the page Trades lists.")
-                .rowsPerPage(ROWS))
+        .rowIfAny(trades.unmatched(isParty).rowsPerPage(ROWS))
+        .row(trades.trades("Its trades", own).note(note).rowsPerPage(ROWS))
         .row(day.downloads().table(id, day.clock()));
   }
 
   /** A test that passes on the present balances can still hold a trade, which would break it. */
   private Table<Room> tests(String bank, Exposure exposure) {
     Function<Room, List<Waiting>> held =
-        room ->
-            day.waitingFor(bank).stream()
-                .filter(
-                    one ->
-                        one.reason().equals(room.test().code())
-                            && one.currency().equals(room.currency()))
-                .toList();
+        room -> day.waitingFor(bank).stream().filter(one -> fails(one, room)).toList();
     List<Room> rooms = List.of();
     String empty = "";
     try {
@@ -137,14 +131,7 @@ record BankPages(DeskDay day) {
       empty = "The tests cannot be computed: " + rateMissing.getMessage();
     }
     return new Table<>("tests", "Risk tests", rooms)
-        .text(
-            "Test",
-            room ->
-                Cell.text(
-                    Cell.words(room.test().code())
-                        + (room.test() == RiskTest.SHORT_POSITION_LIMIT
-                            ? " in " + room.currency()
-                            : "")))
+        .text("Test", BankPages::name)
         .number(
             "Headroom now", room -> day.ofTest(room.test().code(), room.amount(), room.currency()))
         .number(
@@ -155,6 +142,15 @@ record BankPages(DeskDay day) {
             room -> new TradeTables(day).leastMissing(held.apply(room)).in(Tone.BAD))
         .state("Result", room -> result(room, held.apply(room)))
         .orElse(empty);
+  }
+
+  private static boolean fails(Waiting trade, Room room) {
+    return trade.reason().equals(room.test().code()) && trade.currency().equals(room.currency());
+  }
+
+  private static Cell name(Room room) {
+    String currency = room.test() == RiskTest.SHORT_POSITION_LIMIT ? " in " + room.currency() : "";
+    return Cell.text(Cell.words(room.test().code()) + currency);
   }
 
   private static Cell result(Room room, List<Waiting> held) {

@@ -15,10 +15,12 @@ import io.tallystick.program.console.EarlierCredits;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Field;
+import io.tallystick.program.console.action.Precedent;
 import io.tallystick.program.console.action.Term;
 import io.tallystick.program.ledger.Codes;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -61,55 +63,38 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
   }
 
   private Action carryOut() {
-    return actions.atDesk(
-        new Action(
-                "Carry it out",
-                "Carries out the approved orders, and runs one settlement of the open value dates.",
-                fx("value-date", "settle"))
-            .previewed());
+    String effect =
+        "Carries out the approved orders, and runs one settlement of the open value dates.";
+    return actions.atDesk("Carry it out", effect, "value-date", "settle").previewed();
   }
 
   private Action suspend() {
-    return order(
-            new Action(
-                "Suspend " + bank(),
-                "No trade of "
-                    + bank()
-                    + " settles any more, and its short positions become debts.",
-                fx("default", "suspend", bank())),
-            "suspend " + bank())
-        .drastic();
+    String effect =
+        "No trade of " + bank() + " settles any more, and its short positions become debts.";
+    Action action = new Action("Suspend " + bank(), effect, fx("default", "suspend", bank()));
+    return order(action, "suspend " + bank()).drastic();
   }
 
   private Action reinstate() {
-    return order(
-        new Action(
-            "Reinstate " + bank(),
-            "Ends the suspension of " + bank() + ". Its trades settle again, and it can be paid.",
-            fx("default", "reinstate", bank())),
-        "reinstate " + bank());
+    String effect =
+        "Ends the suspension of " + bank() + ". Its trades settle again, and it can be paid.";
+    Action action = new Action("Reinstate " + bank(), effect, fx("default", "reinstate", bank()));
+    return order(action, "reinstate " + bank());
   }
 
   private Action shareLoss(Debt debt) {
-    Cell loss = day.money(debt.unshared(), debt.currency());
-    return order(
-            new Action(
-                "Share the loss in " + debt.currency(),
-                "The counterparties of "
-                    + bank()
-                    + " bear up to "
-                    + loss.phrase()
-                    + ", in proportion to their trades with it: "
-                    + new OrderEffects(day).shares(bank(), debt.currency(), debt.unshared())
-                    + " Whatever it pays in later returns to them."
-                    + (defaulter.unsold().atDesk().isEmpty()
-                        ? ""
-                        : " A cover could still sell its "
-                            + phrase(defaulter.unsold().atDesk())
-                            + '.'),
-                fx("default", "share-loss", bank(), debt.currency())),
-            "share-loss " + bank() + ' ' + debt.currency() + ' ' + loss.number().toPlainString())
-        .books(Term.marker(Code.SHARES_SHOWN, "shares in " + debt.currency() + ": ", ""))
+    String currency = debt.currency();
+    Cell loss = day.money(debt.unshared(), currency);
+    String shares = new OrderEffects(day).shares(bank(), currency, debt.unshared());
+    Map<String, BigDecimal> unsold = defaulter.unsold().atDesk();
+    String cover = unsold.isEmpty() ? "" : " A cover could still sell its " + phrase(unsold) + '.';
+    String effect =
+        "The counterparties of %s bear up to %s, in proportion to their trades with it: %s Whatever it pays in later returns to them.%s"
+            .formatted(bank(), loss.phrase(), shares, cover);
+    List<String> words = fx("default", "share-loss", bank(), currency);
+    String note = "share-loss " + bank() + ' ' + currency + ' ' + loss.number().toPlainString();
+    return order(new Action("Share the loss in " + currency, effect, words), note)
+        .books(Term.marker(Code.SHARES_SHOWN, "shares in " + currency + ": ", ""))
         .drastic();
   }
 
@@ -124,12 +109,8 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
             fx("default", "write-off", bank(), currency));
     SortedMap<String, BigDecimal> unsold = defaulter.unsold().all();
     if (!unsold.isEmpty()) {
-      action =
-          action.asks(
-              Field.flag(
-                  "--leave-balances",
-                  "Let " + bank() + " keep its unsold " + phrase(unsold),
-                  false));
+      String label = "Let " + bank() + " keep its unsold " + phrase(unsold);
+      action.asks(Field.flag("--leave-balances", label, false));
     }
     Order order =
         new Order.WriteOff(bank(), currency, loss.number(), unsold, new Order.Serial(0, ""));
@@ -141,11 +122,11 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
     return balances.entrySet().stream()
         .map(
             one ->
-                Cell.money(
-                    one.getValue().unscaledValue().longValueExact(),
-                    one.getKey(),
-                    one.getValue().scale()))
-        .map(Cell::phrase)
+                String.format(
+                    Locale.ROOT,
+                    "%,." + one.getValue().scale() + "f %s",
+                    one.getValue(),
+                    one.getKey()))
         .collect(Collectors.joining(" and "));
   }
 
@@ -166,33 +147,29 @@ record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
   private Action cover(Offer offer) {
     String currency = offer.currency();
     String pair = offer.quote().pair().toString();
+    String effect =
+        "Sells %s of %s to a liquidity provider, whose %s repay the debt."
+            .formatted(offer.quote().pair().other(currency), bank(), currency);
+    int scale = day.rules().scales().of(currency);
+    String beyond = "Accept a rate beyond the table's haircuts";
+    List<Precedent> earlier =
+        new EarlierCredits(day.ledger(), List.of(), Code.COVER, day.clock())
+            .precedents(
+                Accounts.balance(bank(), currency),
+                Map.of(),
+                amount -> day.money(amount, currency));
     return actions.atDesk(
-        new Action(
-                "Cover " + currency,
-                "Sells %s of %s to a liquidity provider, whose %s repay the debt."
-                    .formatted(offer.quote().pair().other(currency), bank(), currency),
-                fx("default", "cover", bank(), currency))
-            .asks(
-                Field.amount(
-                    "Amount in " + currency, offer.amount(), day.rules().scales().of(currency)))
+        new Action("Cover " + currency, effect, fx("default", "cover", bank(), currency))
+            .asks(Field.amount("Amount in " + currency, offer.amount(), scale))
             .asks(
                 Field.choice("provider", "Provider", offer.provider(), providers())
                     .as("--provider"))
             .then(List.of("--pair", pair))
             .asks(Field.rate("Rate of " + pair, offer.quote().rate()).as("--fx-rate"))
-            .asks(Field.text("reference", "Reference", offer.reference()).as("--reference"))
-            .asks(
-                Field.flag(
-                    "--rates-checked",
-                    "Accept a rate beyond the table's haircuts",
-                    offer.isRateChecked()))
+            .asks(Field.reference(offer.reference()))
+            .asks(Field.flag("--rates-checked", beyond, offer.isRateChecked()))
             .concerns(bank())
-            .mayRepeat(
-                new EarlierCredits(day.ledger(), List.of(), Code.COVER, day.clock())
-                    .precedents(
-                        Accounts.balance(bank(), currency),
-                        Map.of(),
-                        amount -> day.money(amount, currency)))
+            .mayRepeat(earlier)
             .previewed());
   }
 }

@@ -40,7 +40,7 @@ record DefaultsPage(DeskDay day) {
     Task task =
         new Task(
                 bank.waiting().isEmpty() ? Tone.BAD : Tone.INFO,
-                NextSteps.title(bank, debt -> day.money(debt.total(), debt.currency()).phrase()),
+                NextSteps.title(bank, debt -> day.named(debt.total(), debt.currency())),
                 why(bank))
             .see("Defaults", Links.DEFAULTS);
     DefaultActions buttons = new DefaultActions(day, actions, bank);
@@ -86,7 +86,7 @@ record DefaultsPage(DeskDay day) {
             bank ->
                 Cell.text(
                     bank.debts().stream()
-                        .map(debt -> day.money(debt.total(), debt.currency()).phrase())
+                        .map(debt -> day.named(debt.total(), debt.currency()))
                         .collect(Collectors.joining(" and "))))
         .state("State", DefaultsPage::state)
         .orElse("No bank is in default.");

@@ -1,5 +1,6 @@
 package io.tallystick.fx.console;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
@@ -20,22 +21,32 @@ import io.tallystick.program.ledger.WaitingRow;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The desk's commands that tasks offer, with what each one books. For one reading of a page. */
 final class DeskActions {
   private final DeskDay day;
-  private List<WaitingRow> requested;
-  private PayInTasks payIns;
-  private EarlierCredits earlier;
+  private final Lazy<List<WaitingRow>> requested;
+  private final Lazy<PayInTasks> payIns;
+  private final Lazy<EarlierCredits> earlier;
 
   DeskActions(DeskDay day) {
     this.day = day;
+    this.requested = new Lazy<>(day.ledger()::awaitingApproval);
+    this.payIns = new Lazy<>(() -> new PayInTasks(requested(), Code.PAY_IN));
+    this.earlier =
+        new Lazy<>(() -> new EarlierCredits(day.ledger(), requested(), Code.PAY_IN, day.clock()));
   }
 
   /** The arguments of a command before its fields. */
   static List<String> fx(String... words) {
     return Stream.concat(Stream.of("fx"), Stream.of(words)).toList();
+  }
+
+  /** A command without fields. */
+  Action atDesk(String button, String effect, String... words) {
+    return atDesk(new Action(button, effect, fx(words)));
   }
 
   /** Completes an action with the folder, and with the records of any desk that catches up. */
@@ -52,23 +63,13 @@ final class DeskActions {
   }
 
   List<WaitingRow> requested() {
-    if (requested == null) {
-      requested = day.ledger().awaitingApproval();
-    }
-    return requested;
-  }
-
-  private EarlierCredits earlierPayIns() {
-    if (earlier == null) {
-      earlier = new EarlierCredits(day.ledger(), requested(), Code.PAY_IN, day.clock());
-    }
-    return earlier;
+    return requested.get();
   }
 
   /** For the second person: repeated pay-ins, and the money behind the orders of a default. */
   List<RequestRemark> remarks() {
     return Stream.concat(
-            earlierPayIns().repeats().stream(), new OrderEffects(day).remarks(requested()).stream())
+            earlier.get().repeats().stream(), new OrderEffects(day).remarks(requested()).stream())
         .toList();
   }
 
@@ -80,19 +81,12 @@ final class DeskActions {
     payIn
         .concerns(account)
         .mayRepeat(
-            earlierPayIns().precedents(account, selection, amount -> day.money(amount, currency)));
-  }
-
-  private PayInTasks payIns() {
-    if (payIns == null) {
-      payIns = new PayInTasks(requested(), Code.PAY_IN);
-    }
-    return payIns;
+            earlier.get().precedents(account, selection, amount -> day.money(amount, currency)));
   }
 
   /** The part of a missing amount that pay-ins will cover once they are approved. */
   long takeWaiting(String bank, String currency, long missing) {
-    return payIns().takeWaiting(Accounts.balance(bank, currency), missing);
+    return payIns.get().takeWaiting(Accounts.balance(bank, currency), missing);
   }
 
   /**
@@ -103,20 +97,16 @@ final class DeskActions {
    */
   void addPayIn(Task task, String bank, String currency, long missing, String stem, long waiting) {
     if (waiting > 0) {
-      task.awaitsApproval("A pay-in of " + day.money(waiting, currency).phrase());
+      task.awaitsApproval("A pay-in of " + day.named(waiting, currency));
     }
     long rest = missing - waiting;
     if (rest == 0) {
       return;
     }
-    String reference =
-        payIns()
-            .reference(
-                Accounts.balance(bank, currency),
-                stem,
-                text ->
-                    day.desk()
-                        .isPaidIn(new Payment(bank, currency, rest, text, /* byHand= */ true, "")));
+    Predicate<String> isBooked =
+        text ->
+            day.desk().isPaidIn(new Payment(bank, currency, rest, text, /* byHand= */ true, ""));
+    String reference = payIns.get().reference(Accounts.balance(bank, currency), stem, isBooked);
     Cell amount = day.money(rest, currency);
     Action payIn =
         PayInTasks.payIn("Record a pay-in of " + currency, bank, fx("member", "pay-in", bank));
@@ -139,13 +129,10 @@ final class DeskActions {
 
   private Action withTerms(Action payIn, String bank, Cell amount, String reference) {
     String currency = amount.unit();
+    String from = Accounts.bank(bank, currency);
     return atDesk(PayInTasks.withAmount(payIn, amount, reference))
         .books(
-            PayInTasks.credit(
-                Code.PAY_IN,
-                Accounts.bank(bank, currency),
-                Accounts.balance(bank, currency),
-                currency),
+            PayInTasks.credit(Code.PAY_IN, from, Accounts.balance(bank, currency), currency),
             Term.entered(
                 Code.PAY_IN, Accounts.outside(currency), Accounts.nostro(currency), currency),
             Term.approval(Code.PAY_IN, Accounts.TURNED));
@@ -158,32 +145,22 @@ final class DeskActions {
             ? "No trade is left."
             : Cell.counted(left, "trade")
                 + " will fail for good, unless a last settlement run settles them.";
-    return atDesk(
-            new Action(
-                "Close " + date,
-                "Closes value date "
-                    + date
-                    + ". "
-                    + trades
-                    + " A bank that is short keeps the date open."
-                    + (day.rules().hours().isPresent()
-                        ? " The server then pays out long balances."
-                        : ""),
-                fx("value-date", "close", date.toString())))
+    String payOuts =
+        day.rules().hours().isPresent() ? " The server then pays out long balances." : "";
+    String effect =
+        "Closes value date %s. %s A bank that is short keeps the date open.%s"
+            .formatted(date, trades, payOuts);
+    return atDesk("Close " + date, effect, "value-date", "close", date.toString())
         .books(Term.routine(Code.END, TradeState.FAILED + " ", ""), Term.routine(Code.PAY_OUT))
         .drastic();
   }
 
   Action cancel(TradeView view) {
     TradeId id = view.id();
+    String withMatch = view.match().map(match -> ", and its match " + match).orElse("");
+    String effect = "Cancels " + describe(view.trade()) + withMatch + ". This is final.";
     Action cancel =
-        new Action(
-            "Cancel " + view.trade().label(),
-            "Cancels "
-                + describe(view.trade())
-                + view.match().map(match -> ", and its match " + match).orElse("")
-                + ". This is final.",
-            fx("trade", "cancel", id.toString()));
+        new Action("Cancel " + view.trade().label(), effect, fx("trade", "cancel", id.toString()));
     cancel.concerns(id);
     view.match().ifPresent(cancel::concerns);
     view.match()
@@ -198,15 +175,16 @@ final class DeskActions {
   }
 
   Action match(Trade ours, TradeId theirs) {
+    String effect =
+        "Matches %s with %s. The pair then settles like any other."
+            .formatted(describe(ours), theirs);
     return atDesk(
-            new Action(
-                "Match with " + theirs,
-                "Matches "
-                    + describe(ours)
-                    + " with "
-                    + theirs
-                    + ". The pair then settles like any other.",
-                fx("trade", "match", ours.id().toString(), theirs.toString())))
+            "Match with " + theirs,
+            effect,
+            "trade",
+            "match",
+            ours.id().toString(),
+            theirs.toString())
         .concerns(ours.id())
         .concerns(theirs);
   }
@@ -220,12 +198,11 @@ final class DeskActions {
     String amounts =
         "\"base_amount\":\"%d\",\"quote_amount\":\"%d\""
             .formatted(terms.baseAmount(), terms.quoteAmount());
-    return atDesk(
-            new Action(
-                "Amend " + ours.label(),
-                "Replaces %s by %s, which has the terms of %s. %s."
-                    .formatted(ours.label(), describe(amended), theirs.label(), differences),
-                fx("trade", "amend", ours.id().toString(), "--like", theirs.id().toString())))
+    String effect =
+        "Replaces %s by %s, which has the terms of %s. %s."
+            .formatted(ours.label(), describe(amended), theirs.label(), differences);
+    String[] words = {"trade", "amend", ours.id().toString(), "--like", theirs.id().toString()};
+    return atDesk("Amend " + ours.label(), effect, words)
         .concerns(ours.id())
         .concerns(theirs.id())
         .books(
@@ -240,8 +217,8 @@ final class DeskActions {
         .formatted(
             trade.label(),
             trade.party(),
-            day.money(trade.paidAmount(), trade.paidCurrency()).phrase(),
-            day.money(trade.receivedAmount(), trade.receivedCurrency()).phrase(),
+            day.named(trade.paidAmount(), trade.paidCurrency()),
+            day.named(trade.receivedAmount(), trade.receivedCurrency()),
             trade.counterparty(),
             trade.terms().valueDate());
   }

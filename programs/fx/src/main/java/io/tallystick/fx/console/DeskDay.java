@@ -1,5 +1,6 @@
 package io.tallystick.fx.console;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
 import io.tallystick.fx.desk.Desk;
@@ -37,9 +38,10 @@ public final class DeskDay {
   private final List<String> folderOption;
   private final Downloads downloads;
   private final AnnouncedPayOuts announced;
-  private Funding funding;
-  private List<Waiting> waiting;
-  private List<Defaulter> defaulters;
+  private final Lazy<Funding> funding = new Lazy<>(() -> Funding.of(desk(), ledger()));
+  private final Lazy<List<Waiting>> waiting = new Lazy<>(this::readWaiting);
+  private final Lazy<List<Defaulter>> defaulters =
+      new Lazy<>(() -> desk().defaults().status().defaulters());
 
   /**
    * A reading.
@@ -104,6 +106,11 @@ public final class DeskDay {
     return Cell.money(minorUnits, currency, rules.scales().of(currency));
   }
 
+  /** An amount with its currency, for a sentence. */
+  String named(long minorUnits, String currency) {
+    return money(minorUnits, currency).phrase();
+  }
+
   /** An amount of a risk test. Those across currencies count US cents, even without dollars. */
   Cell ofTest(String test, long amount, String currency) {
     return test.equals(RiskTest.SHORT_POSITION_LIMIT.code())
@@ -112,10 +119,7 @@ public final class DeskDay {
   }
 
   Funding funding() {
-    if (funding == null) {
-      funding = Funding.of(desk, ledger);
-    }
-    return funding;
+    return funding.get();
   }
 
   /**
@@ -134,10 +138,7 @@ public final class DeskDay {
   }
 
   List<Defaulter> defaulters() {
-    if (defaulters == null) {
-      defaulters = desk.defaults().status().defaulters();
-    }
-    return defaulters;
+    return defaulters.get();
   }
 
   Optional<Defaulter> defaulter(String bank) {
@@ -150,14 +151,14 @@ public final class DeskDay {
 
   /** Trades of open value dates that cannot settle, each with the first test that it would fail. */
   List<Waiting> waiting() {
-    if (waiting == null) {
-      List<LocalDate> open = desk.openDays();
-      waiting =
-          Settlement.waiting(
-              desk.settleable().filter(trade -> open.contains(trade.valueDate())).toList(),
-              balances().available());
-    }
-    return waiting;
+    return waiting.get();
+  }
+
+  private List<Waiting> readWaiting() {
+    List<LocalDate> open = desk.openDays();
+    return Settlement.waiting(
+        desk.settleable().filter(trade -> open.contains(trade.valueDate())).toList(),
+        balances().available());
   }
 
   List<Waiting> waitingFor(String bank) {

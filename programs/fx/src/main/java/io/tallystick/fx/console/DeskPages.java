@@ -1,10 +1,12 @@
 package io.tallystick.fx.console;
 
+import io.tallystick.fx.load.Member;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.SearchText;
@@ -21,27 +23,18 @@ public final class DeskPages {
    * @param read catches up with the ledger
    */
   public static List<ConsolePage> all(Supplier<DeskDay> read) {
+    ConsolePages<DeskDay> pages = new ConsolePages<>(content -> content.apply(read.get()));
     return List.of(
-        new ConsolePage("now", "Now", address -> new TodayPage(read.get()).read()),
-        new ConsolePage(Links.FUNDING, "Funding", address -> new FundingPages(read.get()).all()),
-        new ConsolePage(Links.TRADES, "Trades", address -> trades(read.get(), address)),
-        new ConsolePage(
-            Links.WAITING, "Waiting", address -> new TradeTables(read.get()).waitingPage()),
-        new ConsolePage(
-            Links.UNMATCHED, "Unmatched", address -> new TradeTables(read.get()).unmatchedPage()),
-        ConsolePage.of(
-            Links.BANKS,
-            "Banks",
-            () -> new BankPages(read.get()).all(),
-            bank -> new BankPages(read.get()).one(bank)),
-        new ConsolePage(Links.DEFAULTS, "Defaults", address -> new DefaultsPage(read.get()).read()),
-        ConsolePage.of(
-            TreasuryPages.NAME,
-            "Treasury",
-            () -> treasury(read.get()).all(),
-            name -> treasury(read.get()).one(name)),
-        new ConsolePage(RequestRemark.PAGE, "", address -> requests(read.get())),
-        new ConsolePage("search", "", address -> search(read.get(), address.parameter("q"))));
+        pages.list("now", "Now", day -> new TodayPage(day).read()),
+        pages.list(Links.FUNDING, "Funding", day -> new FundingPages(day).all()),
+        pages.of(Links.TRADES, "Trades", DeskPages::trades),
+        pages.list(Links.WAITING, "Waiting", day -> new TradeTables(day).waitingPage()),
+        pages.list(Links.UNMATCHED, "Unmatched", day -> new TradeTables(day).unmatchedPage()),
+        pages.both(Links.BANKS, "Banks", BankPages::new),
+        pages.list(Links.DEFAULTS, "Defaults", day -> new DefaultsPage(day).read()),
+        pages.both(TreasuryPages.NAME, "Treasury", DeskPages::treasury),
+        pages.list(RequestRemark.PAGE, "", DeskPages::requests),
+        pages.of("search", "", (day, at) -> search(day, at.parameter("q"))));
   }
 
   private static PageContent trades(DeskDay day, Address address) {
@@ -70,13 +63,11 @@ public final class DeskPages {
         TradeTables.newestFirst(day.desk().book()).stream()
             .filter(view -> isIn(text, view.trade()))
             .toList();
+    List<Member> banks =
+        day.banks().stream().filter(one -> text.isIn(one.id(), one.name(), one.bic())).toList();
     return page.results(
         hint,
-        new BankPages(day)
-            .table(
-                day.banks().stream()
-                    .filter(one -> text.isIn(one.id(), one.name(), one.bic()))
-                    .toList()),
+        new BankPages(day).table(banks),
         new TradeTables(day)
             .trades("Trades", trades.isEmpty() ? day.find(query).stream().toList() : trades),
         treasury(day).findOrders(text),

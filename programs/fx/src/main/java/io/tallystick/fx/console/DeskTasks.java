@@ -16,7 +16,6 @@ import io.tallystick.nostro.console.BankTasks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.Task;
@@ -111,7 +110,7 @@ record DeskTasks(DeskDay day, DeskActions actions) {
       } else if (unpaid.isEmpty() && !day.waitingFor(bank).isEmpty()) {
         tasks.add(
             new Task(Tone.WARN, bank + " has no dues, but holds up trades", held(bank).strip())
-                .see(bank, Address.of(Links.BANKS, bank)));
+                .see(Links.bank(bank)));
       }
     }
     return tasks;
@@ -140,31 +139,18 @@ record DeskTasks(DeskDay day, DeskActions actions) {
                 .map(line -> money(line, line.open()).phrase())
                 .collect(Collectors.joining(" and "))
             : Cell.counted(lines.size(), "amount");
-    String when =
-        deadline
-            .map(
-                at ->
-                    (isLate ? " An instalment was due at " : " The next instalment is due at ")
-                        + clock.text(at)
-                        + ", "
-                        + clock.left(at)
-                        + '.')
-            .orElse("");
+    String instalment = isLate ? " An instalment was due at " : " The next instalment is due at ";
+    String when = deadline.map(at -> instalment + clock.due(at) + '.').orElse("");
     Task task =
         new Task(
                 awaitsApproval ? Tone.INFO : isLate ? Tone.BAD : Tone.WARN,
                 bank + (isLate ? " is late, and has to pay in " : " has to pay in ") + amount,
                 "For value date " + lines.get(0).position().valueDate() + '.' + when + held(bank))
-            .see(bank, Address.of(Links.BANKS, bank));
+            .see(Links.bank(bank));
     for (int at = 0; at < lines.size(); at++) {
       Funding.Line line = lines.get(at);
-      actions.addPayIn(
-          task,
-          bank,
-          line.position().currency(),
-          line.open(),
-          "due-" + line.position().valueDate(),
-          waiting.get(at));
+      String stem = "due-" + line.position().valueDate();
+      actions.addPayIn(task, bank, line.position().currency(), line.open(), stem, waiting.get(at));
     }
     return task;
   }
@@ -188,20 +174,13 @@ record DeskTasks(DeskDay day, DeskActions actions) {
   /** What the network has to do about the cash at the bank, and about the desk's record of it. */
   private List<Task> cash() {
     List<Task> tasks = new ArrayList<>();
-    day.desk()
-        .defaults()
-        .payOuts()
-        .missing()
-        .forEach(
-            (currency, amount) ->
-                tasks.add(
-                    new Task(
-                            Tone.BAD,
-                            "The network has to pay in " + day.money(amount, currency).phrase(),
-                            "The nostro account holds that much less than the members' money, so"
-                                + " pay-outs are shared. Assign the credit to the network when the"
-                                + " bank reports it; the rest is then paid.")
-                        .see("Defaults", Links.DEFAULTS)));
+    for (var missing : day.desk().defaults().payOuts().missing().entrySet()) {
+      String what = "The network has to pay in " + day.named(missing.getValue(), missing.getKey());
+      String why =
+          "The nostro account holds that much less than the members' money, so pay-outs are shared."
+              + " Assign the credit to the network when the bank reports it; the rest is then paid.";
+      tasks.add(new Task(Tone.BAD, what, why).see("Defaults", Links.DEFAULTS));
+    }
     BankTables banks = day.rules().banks();
     for (String currency : banks.nostros().stream().map(Nostro::currency).distinct().toList()) {
       long excess = new RecordedFunds(day.ledger()).excess(currency, banks.members());
@@ -209,7 +188,7 @@ record DeskTasks(DeskDay day, DeskActions actions) {
         tasks.add(
             new Task(
                     Tone.WARN,
-                    "The recorded funds are off by " + day.money(excess, currency).phrase(),
+                    "The recorded funds are off by " + day.named(excess, currency),
                     "They should equal the members' money. Pay-outs use the bank's balance.")
                 .command(
                     "Correct them with",
@@ -230,18 +209,16 @@ record DeskTasks(DeskDay day, DeskActions actions) {
           .hours()
           .map(hours -> hours.closing(open))
           .filter(closing -> ScheduledDay.isOverdue(closing, day.clock().now()))
-          .ifPresent(
-              closing ->
-                  tasks.add(
-                      new Task(
-                              Tone.BAD,
-                              "Value date " + open + " waits for its close",
-                              "It was due at " + day.clock().text(closing) + '.')
-                          .see("Funding", Links.FUNDING)
-                          .step(
-                              "Fail its remaining trades and close it with", actions.close(open))));
+          .ifPresent(closing -> tasks.add(overdue(open, closing)));
     }
     return tasks;
+  }
+
+  private Task overdue(LocalDate date, Instant closing) {
+    String why = "It was due at " + day.clock().text(closing) + '.';
+    return new Task(Tone.BAD, "Value date " + date + " waits for its close", why)
+        .see("Funding", Links.FUNDING)
+        .step("Fail its remaining trades and close it with", actions.close(date));
   }
 
   List<Task> unmatched() {

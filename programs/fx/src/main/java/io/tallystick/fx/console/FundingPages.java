@@ -106,13 +106,11 @@ record FundingPages(DeskDay day) {
             .means(Tone.GOOD, "paid")
             .means(Tone.WARN, "due")
             .means(Tone.BAD, "late");
-    day.rules()
-        .hours()
-        .ifPresent(
-            hours ->
-                line.lane(Cell.text("Desk"))
-                    .period("Settlement", hours.opening(date), hours.closing(date), Tone.INFO)
-                    .deadline("Closes", hours.closing(date), Tone.INFO));
+    for (var hours : day.rules().hours().stream().toList()) {
+      line.lane(Cell.text("Desk"))
+          .period("Settlement", hours.opening(date), hours.closing(date), Tone.INFO)
+          .deadline("Closes", hours.closing(date), Tone.INFO);
+    }
     day.rules().tables().instalments().values().stream()
         .flatMap(parts -> parts.times().stream())
         .map(time -> time.on(date))
@@ -149,15 +147,9 @@ record FundingPages(DeskDay day) {
             "No trade is matched for " + date + '.');
     for (Saving saving : day.funding().savings().getOrDefault(date, List.of())) {
       String currency = saving.currency();
-      bars.share(
-          Cell.text(currency),
-          Cell.text(
-              day.money(saving.toFund(), currency).text()
-                  + " of "
-                  + day.money(saving.gross(), currency).text()),
-          saving.toFund(),
-          saving.gross(),
-          Tone.PLAIN);
+      String toFund = day.money(saving.toFund(), currency).text();
+      Cell value = Cell.text(toFund + " of " + day.money(saving.gross(), currency).text());
+      bars.share(Cell.text(currency), value, saving.toFund(), saving.gross(), Tone.PLAIN);
     }
     return bars;
   }

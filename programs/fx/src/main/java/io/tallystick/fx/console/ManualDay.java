@@ -7,6 +7,7 @@ import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.PayInTasks;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.console.action.Action;
@@ -14,7 +15,7 @@ import io.tallystick.program.console.action.Field;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Without the table {@code day}, an operator opens and closes value dates, and pays out. With it,
@@ -64,13 +65,10 @@ record ManualDay(DeskDay day, DeskActions actions) {
   }
 
   private Task opening(LocalDate date, String cause) {
-    Action open =
-        new Action(
-            "Open " + date,
-            "Lets the trades of " + date + " settle.",
-            fx("value-date", "open", date.toString()));
+    String effect = "Lets the trades of " + date + " settle.";
+    Action open = actions.atDesk("Open " + date, effect, "value-date", "open", date.toString());
     return new Task(Tone.WARN, "Value date " + date + " has to be opened", cause)
-        .step("Open it with", actions.atDesk(open));
+        .step("Open it with", open);
   }
 
   private Task closing(LocalDate date) {
@@ -109,27 +107,17 @@ record ManualDay(DeskDay day, DeskActions actions) {
     String currency = one.currency();
     Cell amount = day.money(one.amount(), currency);
     String stem = "out-" + day.desk().closedDays().last();
-    String reference =
-        Stream.iterate(1, number -> number + 1)
-            .map(number -> number == 1 ? stem : stem + '-' + number)
-            .filter(
-                text ->
-                    !day.desk()
-                        .isPaidOut(
-                            new Payment(
-                                bank, currency, one.amount(), text, /* byHand= */ true, "")))
-            .findFirst()
-            .orElseThrow();
+    Predicate<String> isBooked =
+        text ->
+            day.desk()
+                .isPaidOut(new Payment(bank, currency, one.amount(), text, /* byHand= */ true, ""));
+    String effect =
+        "Pays %s to %s, and writes the order for the settlement bank."
+            .formatted(amount.phrase(), bank);
+    List<String> words = fx("member", "pay-out", bank, currency, amount.number().toPlainString());
     return actions.atDesk(
-        new Action(
-                "Pay out " + currency + " to " + bank,
-                "Pays "
-                    + amount.phrase()
-                    + " to "
-                    + bank
-                    + ", and writes the order for the settlement bank.",
-                fx("member", "pay-out", bank, currency, amount.number().toPlainString()))
-            .asks(Field.text("reference", "Reference", reference).as("--reference"))
+        new Action("Pay out " + currency + " to " + bank, effect, words)
+            .asks(Field.reference(PayInTasks.firstFree(stem, isBooked)))
             .concerns(Accounts.balance(bank, currency))
             .previewed());
   }

@@ -10,7 +10,6 @@ import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.RequestRemark.Kind;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.WaitingRow;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +40,10 @@ record OrderEffects(DeskDay day) {
           .repeats(
               row,
               Accounts.balance(cover.bank(), cover.currency()),
-              minor(cover.amount(), cover.currency()));
+              cover
+                  .amount()
+                  .movePointRight(day.rules().scales().of(cover.currency()))
+                  .longValueExact());
     }
     return Stream.of(effect(order, moved))
         .filter(text -> !text.isEmpty())
@@ -62,12 +64,8 @@ record OrderEffects(DeskDay day) {
   /** A reversed pay-in may have left a debt already. */
   private String newDebt(Movement debt) {
     long owed = -day.ledger().balance(debt.debit()).net();
-    String text = day.money(debt.amount(), debt.ledger()).phrase() + " becomes a debt";
-    return owed > 0 ? text + ", on top of " + day.money(owed, debt.ledger()).phrase() : text;
-  }
-
-  private long minor(BigDecimal units, String currency) {
-    return units.movePointRight(day.rules().scales().of(currency)).longValueExact();
+    String text = day.named(debt.amount(), debt.ledger()) + " becomes a debt";
+    return owed > 0 ? text + ", on top of " + day.named(owed, debt.ledger()) : text;
   }
 
   /** Who bears how much of a loss, which is in minor units. */
@@ -77,9 +75,7 @@ record OrderEffects(DeskDay day) {
     }
     return sentence(
         day.desk().defaults().shares(bank, loss).entrySet().stream()
-            .map(
-                share ->
-                    share.getKey() + " bears " + day.money(share.getValue(), currency).phrase()));
+            .map(share -> share.getKey() + " bears " + day.named(share.getValue(), currency)));
   }
 
   /** Who loses how much by a write-off. */
@@ -87,11 +83,7 @@ record OrderEffects(DeskDay day) {
     return sentence(
         day.desk().defaults().book().claims(bank, currency).stream()
             .filter(claim -> claim.outstanding() > 0)
-            .map(
-                claim ->
-                    claim.member()
-                        + " loses "
-                        + day.money(claim.outstanding(), currency).phrase()));
+            .map(claim -> claim.member() + " loses " + day.named(claim.outstanding(), currency)));
   }
 
   private static String sentence(Stream<String> clauses) {

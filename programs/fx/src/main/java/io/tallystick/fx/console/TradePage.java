@@ -71,19 +71,12 @@ record TradePage(DeskDay day) {
   private Task held(Waiting one) {
     Cell missing = new TradeTables(day).missing(one);
     String test = one.reason().replace('_', ' ');
-    return new Task(
-            Tone.WARN,
-            "It waits for " + one.bank(),
-            missing.text().isEmpty()
-                ? "It cannot be tested: " + test + '.'
-                : "After this trade "
-                    + one.bank()
-                    + " would fail the test \""
-                    + test
-                    + "\": "
-                    + missing.phrase()
-                    + " is missing.")
-        .see(one.bank(), Address.of(Links.BANKS, one.bank()));
+    String why =
+        missing.text().isEmpty()
+            ? "It cannot be tested: " + test + '.'
+            : "After this trade %s would fail the test \"%s\": %s is missing."
+                .formatted(one.bank(), test, missing.phrase());
+    return new Task(Tone.WARN, "It waits for " + one.bank(), why).see(Links.bank(one.bank()));
   }
 
   private void addUnmatched(PageContent page, TradeView view) {

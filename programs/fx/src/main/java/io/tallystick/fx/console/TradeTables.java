@@ -27,15 +27,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Lists of trades: all, those that wait, and the unmatched beside their likely counterparts. */
 record TradeTables(DeskDay day) {
   /** Trades that one test of one bank holds. */
   private record Cause(String bank, String test, String currency) {}
-
-  private record Unmatched(TradeView view, Optional<NearMiss> likely) {}
 
   static List<TradeView> newestFirst(TradeBook book) {
     List<TradeView> all = new ArrayList<>(book.trades().toList());
@@ -51,31 +49,20 @@ record TradeTables(DeskDay day) {
   PageContent listPage(String date) {
     if (!date.isEmpty()) {
       LocalDate valueDate = parse(date);
+      List<TradeView> trades = newestFirst(day.desk().bookOf(valueDate));
+      trades.removeIf(view -> !view.trade().terms().valueDate().equals(valueDate));
       return new PageContent("Trades of " + valueDate, day.clock())
-          .row(
-              trades(
-                  "Each side of a trade",
-                  newestFirst(day.desk().bookOf(valueDate)).stream()
-                      .filter(view -> view.trade().terms().valueDate().equals(valueDate))
-                      .toList()));
+          .row(trades("Each side of a trade", trades));
     }
     List<TradeView> trades = newestFirst(day.desk().book());
     long older = day.desk().captured() - trades.size();
+    String note = "Without " + Cell.counted(older, "trade") + " of the earlier value dates below.";
+    List<LocalDate> past =
+        day.desk().pastDays().stream().sorted(Comparator.reverseOrder()).toList();
     return new PageContent("Trades", day.clock())
-        .row(
-            trades("Each side of a trade", trades)
-                .note(
-                    older == 0
-                        ? ""
-                        : "Without "
-                            + Cell.counted(older, "trade")
-                            + " of the earlier value dates below."))
+        .row(trades("Each side of a trade", trades).note(older == 0 ? "" : note))
         .rowIfAny(
-            new Table<>(
-                    "dates",
-                    "Earlier value dates",
-                    day.desk().pastDays().stream().sorted(Comparator.reverseOrder()).toList())
-                .text("Value date", Links::valueDate));
+            new Table<>("dates", "Earlier value dates", past).text("Value date", Links::valueDate));
   }
 
   private static LocalDate parse(String date) {
@@ -117,13 +104,11 @@ record TradeTables(DeskDay day) {
   }
 
   Table<?> causes() {
-    Map<Cause, List<Waiting>> causes =
-        day.waiting().stream()
-            .collect(
-                Collectors.groupingBy(
-                    one -> new Cause(one.bank(), one.reason(), one.currency()),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+    Map<Cause, List<Waiting>> causes = new LinkedHashMap<>();
+    for (Waiting one : day.waiting()) {
+      Cause cause = new Cause(one.bank(), one.reason(), one.currency());
+      causes.computeIfAbsent(cause, any -> new ArrayList<>()).add(one);
+    }
     return new Table<>("causes", "Why trades wait", causes.keySet())
         .text("Waits for", cause -> Links.bank(cause.bank()))
         .number(
@@ -186,44 +171,30 @@ record TradeTables(DeskDay day) {
     trades.stream()
         .map(Trade::party)
         .distinct()
-        .forEach(
-            bank -> book.nearMisses(bank).forEach(miss -> likely.putIfAbsent(miss.ours(), miss)));
-    return new Table<>(
-            "unmatched",
-            "Unmatched trades",
-            trades.stream()
-                .map(
-                    trade ->
-                        new Unmatched(
-                            book.get(trade.id()), Optional.ofNullable(likely.get(trade.id()))))
-                .toList())
-        .text("Trade", one -> Links.trade(one.view().trade()).over(summary(one.view().trade())))
-        .text(
-            "Likely counterpart",
-            one ->
-                one.likely()
-                    .map(miss -> counterpart(book.get(miss.theirs()).trade()))
-                    .orElse(Cell.EMPTY))
-        .text("Difference", this::difference)
+        .forEach(bank -> book.nearMisses(bank).forEach(one -> likely.putIfAbsent(one.ours(), one)));
+    Function<Trade, Optional<NearMiss>> miss = trade -> Optional.ofNullable(likely.get(trade.id()));
+    return new Table<>("unmatched", "Unmatched trades", trades)
+        .text("Trade", this::summarised)
+        .text("Likely counterpart", one -> counterpart(miss.apply(one)))
+        .text("Difference", one -> difference(book.get(one.id()), miss.apply(one)))
         .text(
             "Expires",
-            one ->
-                day.clock()
-                    .deadline(day.rules().matching().on(one.view().trade().terms().valueDate())))
-        .state("State", TradeTables::state)
+            one -> day.clock().deadline(day.rules().matching().on(one.terms().valueDate())))
+        .state("State", one -> state(book.get(one.id()), miss.apply(one)))
         .orElse("Every trade has its match.");
   }
 
-  private Cell counterpart(Trade trade) {
-    return Links.trade(trade).over(summary(trade));
+  private Cell counterpart(Optional<NearMiss> likely) {
+    return likely
+        .map(miss -> summarised(day.desk().book().get(miss.theirs()).trade()))
+        .orElse(Cell.EMPTY);
   }
 
-  private String summary(Trade trade) {
+  private Cell summarised(Trade trade) {
     Terms terms = trade.terms();
-    return (trade.side() == Side.BUY ? "Buys " : "Sells ")
-        + day.money(terms.baseAmount(), terms.pair().base()).phrase()
-        + " at "
-        + terms.rate().toPlainString();
+    String side = trade.side() == Side.BUY ? "Buys " : "Sells ";
+    String amount = day.named(terms.baseAmount(), terms.pair().base());
+    return Links.trade(trade).over(side + amount + " at " + terms.rate().toPlainString());
   }
 
   String differences(NearMiss miss) {
@@ -231,10 +202,8 @@ record TradeTables(DeskDay day) {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1).replace('_', ' ');
   }
 
-  private Cell difference(Unmatched one) {
-    return one.likely()
-        .map(miss -> Cell.text(differences(miss)))
-        .orElse(Cell.text(cause(one.view())));
+  private Cell difference(TradeView view, Optional<NearMiss> likely) {
+    return Cell.text(likely.map(this::differences).orElseGet(() -> cause(view)));
   }
 
   /** Why a trade without a near miss has no match. */
@@ -249,11 +218,11 @@ record TradeTables(DeskDay day) {
     return change.isEmpty() ? view.trade().counterparty() + " has not captured it" : change;
   }
 
-  private static Cell state(Unmatched one) {
-    if (!one.view().ambiguous().isEmpty()) {
+  private static Cell state(TradeView view, Optional<NearMiss> likely) {
+    if (!view.ambiguous().isEmpty()) {
       return Cell.badge("ambiguous", Tone.WARN);
     }
-    return one.likely().isPresent()
+    return likely.isPresent()
         ? Cell.badge("near miss", Tone.WARN)
         : Cell.badge("one side", Tone.PLAIN);
   }

@@ -20,11 +20,11 @@ record DemoDay(LocalDate tradeDate, LocalDate valueDate) {
       DemoMarket.PAIRS.stream().map(CurrencyPair::parse).toList();
 
   /** Determines the dates, opens the value date and sets the clock to its morning. */
-  static DemoDay open(Desk desk, DeskRules rules, DemoClock clock, Instant now) {
-    ValueDates dates = new ValueDates(rules.calendars());
-    DemoDay spot = spot(rules, now);
+  static DemoDay open(DemoDesk opened, Instant now) {
+    ValueDates dates = new ValueDates(opened.rules().calendars());
+    DemoDay spot = spot(opened.rules(), now);
     LocalDate valueDate = spot.valueDate();
-    while (!isGood(dates, valueDate) || !opens(desk, clock, valueDate)) {
+    while (!isGood(dates, valueDate) || !opens(opened.desk(), opened.clock(), valueDate)) {
       valueDate = valueDate.plusDays(1);
     }
     return new DemoDay(spot.tradeDate(), valueDate);

@@ -2,13 +2,13 @@ package io.tallystick.fx.demo;
 
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.day.DayClose;
+import io.tallystick.fx.day.DayClose.ShortBank;
 import io.tallystick.fx.defaults.DefaultProcedure;
 import io.tallystick.fx.defaults.Offer;
 import io.tallystick.fx.defaults.Payable;
 import io.tallystick.fx.defaults.book.Quote;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.trade.References;
@@ -18,13 +18,12 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.simulator.BankDay;
+import io.tallystick.program.demo.Screen;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Two further value dates: a bank defaults on the first, and its debt is recovered on the second.
@@ -62,24 +61,20 @@ public final class DemoDefault {
   private final Desk desk;
   private final DefaultProcedure defaults;
   private final DemoClock clock;
-  private final PrintWriter screen;
+  private final Screen screen;
   private final Amounts amounts;
-  private final PositionReader balances;
+
   private final String run;
   private int references;
 
-  /**
-   * @param clock the desk's
-   */
-  public DemoDefault(DemoDesk opened, DemoClock clock, PrintWriter screen) {
+  public DemoDefault(DemoDesk opened, Screen screen) {
     this.opened = opened;
     this.desk = opened.desk();
     this.defaults = desk.defaults();
-    this.clock = clock;
+    this.clock = opened.clock();
     this.screen = screen;
     this.amounts = new Amounts(opened.rules().scales());
-    this.balances =
-        new PositionReader(opened.ledger(), opened.rules().tables(), amounts.scales(), clock);
+
     this.run = Long.toString(desk.captured());
   }
 
@@ -87,51 +82,44 @@ public final class DemoDefault {
    * @param now the real time, from which the dates follow
    */
   public void run(Instant now) throws IOException {
-    DemoDay day = DemoDay.open(desk, opened.rules(), clock, now);
+    DemoDay day = DemoDay.open(opened, now);
     clock.set(day.tradeDate(), CAPTURE);
     DEALS.forEach(deal -> capture(deal, day));
     BankDay banks = banks(day);
     fund(banks);
-    tell("");
-    tell("%s buys euros from ALPHA and BRAVO, and pays only a tenth of the dollars", DEFAULTER);
+    screen.tell("");
+    screen.tell(
+        "%s buys euros from ALPHA and BRAVO, and pays only a tenth of the dollars", DEFAULTER);
     close(day);
     payOut(banks);
 
     defaults.suspend(DEFAULTER, "");
-    tell("%s is suspended", DEFAULTER);
+    screen.tell("%s is suspended", DEFAULTER);
     close(day);
     cover(banks);
     defaults.shareLoss(DEFAULTER, USD, "");
-    tell("its counterparties share the remaining loss:");
-    DefaultsView.claims(defaults.book().claims(), amounts).table().print(screen);
+    screen.tell("its counterparties share the remaining loss:");
+    screen.show(DefaultsView.claims(defaults.book().claims(), amounts).table());
     payOut(banks);
     banks.close();
 
-    recover(DemoDay.open(desk, opened.rules(), clock, now));
+    recover(DemoDay.open(opened, now));
     desk.save();
   }
 
   private BankDay banks(DemoDay day) {
     clock.set(day.valueDate(), FUNDING);
-    return new BankDay(
-        opened.ledger(), new DeskBank(opened), opened.bankFiles(), day.valueDate(), clock);
+    return opened.banks(day);
   }
 
   private void capture(Deal deal, DemoDay day) {
+    long dollars = dollarCents(TRADED, deal.euroCents);
     Terms terms =
-        new Terms(
-            PAIR,
-            deal.euroCents,
-            dollarCents(TRADED, deal.euroCents),
-            TRADED.rate(),
-            day.tradeDate(),
-            day.valueDate());
+        new Terms(PAIR, deal.euroCents, dollars, TRADED.rate(), day.tradeDate(), day.valueDate());
     String id = reference();
-    desk.capture(
-        List.of(
-            new Trade(new TradeId(deal.buyer, id), deal.seller, Side.BUY, terms, References.NONE),
-            new Trade(
-                new TradeId(deal.seller, id), deal.buyer, Side.SELL, terms, References.NONE)));
+    Trade ours =
+        new Trade(new TradeId(deal.buyer, id), deal.seller, Side.BUY, terms, References.NONE);
+    desk.capture(List.of(ours, DemoTrades.mirrored(ours, terms)));
   }
 
   private static long dollarCents(Quote quote, long euroCents) {
@@ -153,20 +141,16 @@ public final class DemoDefault {
 
   private void close(DemoDay day) {
     DayClose close = desk.closeDay(day.valueDate());
-    tell("value date %s %s", day.valueDate(), close.isClosed() ? "is closed" : "stays open");
-    close
-        .shorts()
-        .forEach(
-            one ->
-                tell(
-                    "  %s is short of %s",
-                    one.bank(), amounts.named(one.amount(), one.currency())));
+    screen.tell("value date %s %s", day.valueDate(), close.isClosed() ? "is closed" : "stays open");
+    for (ShortBank one : close.shorts()) {
+      screen.tell("  %s is short of %s", one.bank(), amounts.named(one.amount(), one.currency()));
+    }
   }
 
   private void payOut(BankDay banks) throws IOException {
     List<Payable> payable = defaults.payOuts().payable();
-    tell("pay-outs:");
-    DefaultsView.payable(payable, amounts).table().print(screen);
+    screen.tell("pay-outs:");
+    screen.show(DefaultsView.payable(payable, amounts).table());
     for (Payable one : payable) {
       if (one.amount() > 0) {
         banks.pay(new PayOut(one.bank(), one.currency(), one.amount(), reference()), "demo");
@@ -175,14 +159,14 @@ public final class DemoDefault {
   }
 
   private void cover(BankDay banks) throws IOException {
-    long amount = dollarCents(FALLEN, balances.available().of(DEFAULTER).balance(EUR));
+    long amount = dollarCents(FALLEN, opened.balances().available().of(DEFAULTER).balance(EUR));
     banks.receive(PROVIDER, USD, amount, reference());
     banks.report();
     defaults.cover(
         DEFAULTER,
         new Offer(PROVIDER, USD, amount, FALLEN, reference(), /* isRateChecked= */ true));
     new DeskBank(opened).collectDebts(opened.ledger());
-    tell(
+    screen.tell(
         "the euro has fallen to %s: %s buys the euros of %s for %s",
         FALLEN.rate(), PROVIDER, DEFAULTER, amounts.named(amount, USD));
   }
@@ -194,21 +178,17 @@ public final class DemoDefault {
     banks.report();
     new DeskBank(opened).collectDebts(opened.ledger());
     close(day);
-    tell("%s has paid %s, which returns in proportion:", DEFAULTER, amounts.named(owed, USD));
-    DefaultsView.claims(defaults.book().claims(), amounts).table().print(screen);
+    screen.tell(
+        "%s has paid %s, which returns in proportion:", DEFAULTER, amounts.named(owed, USD));
+    screen.show(DefaultsView.claims(defaults.book().claims(), amounts).table());
     defaults.reinstate(DEFAULTER, "");
-    tell("%s is reinstated", DEFAULTER);
+    screen.tell("%s is reinstated", DEFAULTER);
     payOut(banks);
-    banks.close().forEach(account -> tell("  %s", banks.summary(account)));
+    banks.close().forEach(account -> screen.tell("  %s", banks.summary(account)));
   }
 
   private String reference() {
     references++;
     return "default-" + run + '-' + references;
-  }
-
-  private void tell(String format, Object... values) {
-    screen.println(String.format(Locale.ROOT, format, values));
-    screen.flush();
   }
 }

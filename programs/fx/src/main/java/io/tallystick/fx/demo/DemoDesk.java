@@ -3,6 +3,8 @@ package io.tallystick.fx.demo;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.position.PositionReader;
+import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Path;
 
@@ -12,7 +14,7 @@ import java.nio.file.Path;
  * @param rules those of the desk
  * @param bankFiles folder of the files from and for settlement banks
  */
-public record DemoDesk(Ledger ledger, Desk desk, DeskRules rules, Path bankFiles)
+public record DemoDesk(Ledger ledger, Desk desk, DeskRules rules, Path bankFiles, DemoClock clock)
     implements DeskBank.Opening {
   @Override
   public DeskRules rules(Ledger ignored) {
@@ -23,5 +25,14 @@ public record DemoDesk(Ledger ledger, Desk desk, DeskRules rules, Path bankFiles
   public Desk desk(Ledger ignored) {
     desk.catchUp();
     return desk;
+  }
+
+  /** The settlement banks on a value date. */
+  BankDay banks(DemoDay day) {
+    return new BankDay(ledger, new DeskBank(this), bankFiles, day.valueDate(), clock);
+  }
+
+  PositionReader balances() {
+    return new PositionReader(ledger, rules.tables(), rules.scales(), clock);
   }
 }

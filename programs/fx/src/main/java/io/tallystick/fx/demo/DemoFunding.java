@@ -3,9 +3,11 @@ package io.tallystick.fx.demo;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.net.Schedule;
+import io.tallystick.fx.report.DayFigures.BankFunding;
 import io.tallystick.nostro.simulator.BankDay;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Pays the dues of the schedule by instalment through settlement banks. */
@@ -66,6 +68,16 @@ final class DemoFunding {
       banks.receive(position.member(), position.currency(), amount, reference);
       paidInUsd += DemoMarket.dollars(amount, position.currency());
     }
+  }
+
+  /** For the report, once all banks have paid. */
+  List<BankFunding> paid() {
+    List<BankFunding> paid = new ArrayList<>();
+    for (Due due : dues()) {
+      Position at = due.position();
+      paid.add(new BankFunding(at.member(), at.currency(), due.amount(), due.amount()));
+    }
+    return paid;
   }
 
   double paidInPercent() {

@@ -92,15 +92,11 @@ public final class DemoMarket {
       limits.append(LIMITS.formatted(bank));
     }
     StringBuilder rates = new StringBuilder("currency,usd_rate,haircut_ppm,valid_from\n");
-    USD_RATES.forEach(
-        (currency, rate) ->
-            rates
-                .append(currency)
-                .append(',')
-                .append(rate.toPlainString())
-                .append(currency.equals("USD") ? ",0," : ",50000,")
-                .append(validFrom)
-                .append('\n'));
+    for (String currency : USD_RATES.keySet()) {
+      int haircutPpm = currency.equals("USD") ? 0 : 50_000;
+      rates.append(
+          "%s,%s,%s,%s\n".formatted(currency, USD_RATES.get(currency), haircutPpm, validFrom));
+    }
     Files.writeString(folder.resolve("members.csv"), members);
     Files.writeString(folder.resolve("limits.csv"), limits);
     Files.writeString(folder.resolve("rates.csv"), rates);

@@ -4,14 +4,12 @@ import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.file.CapturedFile;
 import io.tallystick.fx.file.FileCapture;
-import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.net.Saving;
 import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DayFigures;
-import io.tallystick.fx.report.DayFigures.BankFunding;
 import io.tallystick.fx.report.DayFigures.Funding;
 import io.tallystick.fx.report.DayPage;
 import io.tallystick.fx.report.NearMissList;
@@ -26,10 +24,10 @@ import io.tallystick.fx.trade.TradeState;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankDay;
+import io.tallystick.program.demo.Screen;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.TextTable;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.LocalTime;
@@ -59,7 +57,7 @@ public final class DemoRun {
   private final PositionReader balances;
   private final DemoClock clock;
   private final InstantSource real;
-  private final PrintWriter screen;
+  private final Screen screen;
   private final Amounts amounts;
   private final String run;
   private final DemoDay day;
@@ -72,24 +70,19 @@ public final class DemoRun {
   /**
    * Creates a run.
    *
-   * @param opened the desk
-   * @param clock its clock
    * @param real measures the duration of steps
-   * @param screen receives the output
    */
-  public DemoRun(DemoDesk opened, DemoClock clock, InstantSource real, PrintWriter screen) {
+  public DemoRun(DemoDesk opened, InstantSource real, Screen screen) {
     this.desk = opened.desk();
     this.rules = opened.rules();
-    this.clock = clock;
+    this.clock = opened.clock();
     this.real = real;
     this.screen = screen;
     this.amounts = new Amounts(rules.scales());
     this.run = Long.toString(desk.captured());
-    this.day = DemoDay.open(desk, rules, clock, real.instant());
-    this.banks =
-        new BankDay(
-            opened.ledger(), new DeskBank(opened), opened.bankFiles(), day.valueDate(), clock);
-    this.balances = new PositionReader(opened.ledger(), rules.tables(), rules.scales(), clock);
+    this.day = DemoDay.open(opened, real.instant());
+    this.banks = opened.banks(day);
+    this.balances = opened.balances();
   }
 
   /** Captures the banks' trades and shows those without a match. */
@@ -104,11 +97,13 @@ public final class DemoRun {
       try (CapturedFile file =
           capture.capture(files.write(bank, made), Optional.of(bank), ReadOptions.AUTOMATIC)) {
         taken += file.counts().taken();
-        file.firstRefused().forEach(row -> tell("  refused: %s: %s", row.code(), row.message()));
+        file.firstRefused()
+            .forEach(row -> screen.tell("  refused: %s: %s", row.code(), row.message()));
       }
     }
     capturedPerSecond = taken / secondsSince(beganMs);
-    tell("%,d trades of %d banks captured%s", taken, DemoMarket.BANKS.size(), rate(taken, beganMs));
+    screen.tell(
+        "%,d trades of %d banks captured%s", taken, DemoMarket.BANKS.size(), rate(taken, beganMs));
     deals = desk.book().matched().filter(one -> one.valueDate().equals(day.valueDate())).count();
     showUnmatched();
   }
@@ -138,13 +133,13 @@ public final class DemoRun {
             .trades(TradeState.ALLEGED)
             .filter(trade -> trade.terms().valueDate().equals(day.valueDate()))
             .toList();
-    tell("%,d of them matched; %d did not:", 2 * deals, unmatched.size());
+    screen.tell("%,d of them matched; %d did not:", 2 * deals, unmatched.size());
     NearMissList list = new NearMissList(desk.book(), rules.scales());
     DemoMarket.BANKS.stream()
         .flatMap(bank -> desk.book().nearMisses(bank).stream())
         .filter(miss -> isFirst(miss))
         .limit(NEAR_MISSES_SHOWN)
-        .forEach(miss -> tell("  nearly: %s", list.text(miss)));
+        .forEach(miss -> screen.tell("  nearly: %s", list.text(miss)));
   }
 
   /** Both banks see a near miss; shows it once. */
@@ -156,10 +151,10 @@ public final class DemoRun {
   public void settle(Path reports) throws IOException {
     Schedule schedule = desk.schedule();
     List<Saving> savings = schedule.savings().getOrDefault(day.valueDate(), List.of());
-    tell("");
-    tell("value date %s, gross and net positions:", day.valueDate());
-    new ScheduleView(amounts).savings(savings).print(screen);
-    tell("");
+    screen.tell("");
+    screen.tell("value date %s, gross and net positions:", day.valueDate());
+    screen.show(new ScheduleView(amounts).savings(savings));
+    screen.tell("");
     DemoFunding money = new DemoFunding(banks, schedule, day.valueDate(), run);
     SettlementRun latest = null;
     for (int part = 0; part < PARTS; part++) {
@@ -184,26 +179,15 @@ public final class DemoRun {
                     day.valueDate(),
                     DayFigures.State.OPEN,
                     settled,
-                    paid(schedule),
+                    money.paid(),
                     List.of(),
                     funding,
                     savings,
                     waits,
                     true),
                 List.of());
-    tell("");
-    tell("charts are in %s", page);
-  }
-
-  /** All banks have paid by then. */
-  private List<BankFunding> paid(Schedule schedule) {
-    return schedule.dues().stream()
-        .filter(due -> due.position().valueDate().equals(day.valueDate()) && due.amount() > 0)
-        .map(
-            due ->
-                new BankFunding(
-                    due.position().member(), due.position().currency(), due.amount(), due.amount()))
-        .toList();
+    screen.tell("");
+    screen.tell("charts are in %s", page);
   }
 
   private SettlementRun settleOnce(DemoFunding money, String what) {
@@ -212,13 +196,9 @@ public final class DemoRun {
     settlingSeconds += secondsSince(beganMs);
     settled += result.settled().size();
     LocalTime time = note(clock.instant().atZone(rules.matching().zone()).toLocalTime(), money);
-    tell(
-        "%s %s: %,d trades settled%s; %,d wait",
-        time,
-        what,
-        result.settled().size(),
-        rate(result.settled().size(), beganMs),
-        result.waiting().size());
+    int count = result.settled().size();
+    String format = "%s %s: %,d trades settled%s; %,d wait";
+    screen.tell(format, time, what, count, rate(count, beganMs), result.waiting().size());
     return result;
   }
 
@@ -234,9 +214,8 @@ public final class DemoRun {
         one.currency().equals("USD")
             ? "USD " + Amounts.dollars(one.missing())
             : amounts.named(one.missing(), one.currency());
-    tell(
-        "  for example %s and %s: %s fails %s, %s are missing",
-        one.trade(), one.match(), one.bank(), one.reason(), missing);
+    String format = "  for example %s and %s: %s fails %s, %s are missing";
+    screen.tell(format, one.trade(), one.match(), one.bank(), one.reason(), missing);
   }
 
   /** Each bank's headroom by test, for currency limits that of the most used one. */
@@ -258,8 +237,8 @@ public final class DemoRun {
           tightest.currency() + " " + view.text(tightest),
           view.text(rooms.get(rooms.size() - 1)));
     }
-    tell("  headroom in the three risk tests:");
-    table.print(screen);
+    screen.tell("  headroom in the three risk tests:");
+    screen.show(table);
   }
 
   /** Closes the value date. */
@@ -267,7 +246,8 @@ public final class DemoRun {
     clock.set(day.valueDate(), LocalTime.NOON);
     boolean closed = desk.closeDay(day.valueDate()).isClosed();
     desk.save();
-    tell("value date %s %s", day.valueDate(), closed ? "is closed" : "stays open: a bank is short");
+    screen.tell(
+        "value date %s %s", day.valueDate(), closed ? "is closed" : "stays open: a bank is short");
   }
 
   /** Pays out the long balances, and compares each nostro account with the ledger. */
@@ -283,14 +263,9 @@ public final class DemoRun {
         }
       }
     }
-    tell("long balances paid out by %d payment orders", orders);
+    screen.tell("long balances paid out by %d payment orders", orders);
     for (Reconciliation account : banks.close()) {
-      tell("  %s", banks.summary(account));
+      screen.tell("  %s", banks.summary(account));
     }
-  }
-
-  private void tell(String format, Object... values) {
-    screen.println(String.format(Locale.ROOT, format, values));
-    screen.flush();
   }
 }

@@ -102,7 +102,7 @@ final class DemoTrades {
         .longValueExact();
   }
 
-  private static Trade mirrored(Trade trade, Terms terms) {
+  static Trade mirrored(Trade trade, Terms terms) {
     return new Trade(
         new TradeId(trade.counterparty(), trade.id().id()),
         trade.party(),

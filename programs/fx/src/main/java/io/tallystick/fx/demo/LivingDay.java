@@ -1,7 +1,6 @@
 package io.tallystick.fx.demo;
 
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.nostro.simulator.BankDay;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -33,28 +32,21 @@ public final class LivingDay {
   private final String run;
   private int steps;
 
-  /**
-   * A day at the desk of the demonstration.
-   *
-   * @param clock that desk's
-   */
-  public LivingDay(DemoDesk opened, DemoClock clock, RandomGenerator random) {
+  public LivingDay(DemoDesk opened, RandomGenerator random) {
     this.opened = opened;
     this.desk = opened.desk();
-    this.clock = clock;
+    this.clock = opened.clock();
     this.random = random;
     this.run = Long.toString(desk.captured());
   }
 
   /** Brings about the three tasks, and lets the clock run at the speed of a real one. */
   public void begin(InstantSource real) throws IOException {
-    DemoDay day = DemoDay.open(desk, opened.rules(), clock, real.instant());
+    DemoDay day = DemoDay.open(opened, real.instant());
     clock.set(day.tradeDate(), CAPTURE);
     desk.capture(new DemoTrades(random, day.tradeDate(), day.valueDate(), run).make(TRADES));
     clock.set(day.valueDate(), MORNING);
-    BankDay banks =
-        new BankDay(
-            opened.ledger(), new DeskBank(opened), opened.bankFiles(), day.valueDate(), clock);
+    BankDay banks = opened.banks(day);
     DemoFunding money = new DemoFunding(banks, desk.schedule(), day.valueDate(), run);
     for (int part = 0; part < PARTS; part++) {
       money.payPart(part);

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** The decisions that can end an open item. Only those that its commands accept are offered. */
 record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   private static final String NETWORK = "NETWORK";
+  private static final Field CORRECTED =
+      Field.flag("--corrected", "The member's account was corrected manually", false);
 
   Task addTo(Task task) {
     return switch (item.kind()) {
@@ -32,14 +34,7 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
               .or("If it is a payment of its own", accept());
       case UNCONFIRMED ->
           task.step("If the statement has it under another reference", match(""))
-              .or(
-                  "If the bank did not book it",
-                  dismiss()
-                      .asks(
-                          Field.flag(
-                              "--corrected",
-                              "The member's account was corrected manually",
-                              false)));
+              .or("If the bank did not book it", dismiss().asks(CORRECTED));
       case GAP -> task.step("If the bank cannot send the missing statement", assign());
       case CONFLICT ->
           task.step("If the earlier statement is right", dismiss())
@@ -91,18 +86,15 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
   }
 
   private Action further(String member) {
-    return decision(
-            "Credit a further payment",
-            "Books " + subject() + " to " + member + ", in addition to its manual pay-in.",
-            "assign")
+    String effect = "Books " + subject() + " to " + member + ", in addition to its manual pay-in.";
+    return decision("Credit a further payment", effect, "assign")
         .then(List.of(member, "--further"));
   }
 
   private String subject() {
-    return "the "
-        + (item.amount() < 0 ? "debit" : "credit")
-        + " of "
-        + accounts.money(Math.abs(item.amount()), nostro.currency()).phrase()
+    String amount = accounts.money(Math.abs(item.amount()), nostro.currency()).phrase();
+    return (item.amount() < 0 ? "the debit of " : "the credit of ")
+        + amount
         + " ("
         + item.name()
         + ')';
@@ -137,28 +129,20 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
             .asks(Field.choice("member", "Member", likely, owners));
     // The rest of a split item is a new item, from which the same part could be taken again.
     if (item.what().contains("rest of ")) {
-      assign.mayRepeat(
-          List.of(
-              new Precedent(
-                  "A part of this payment has been assigned already: this is its rest.",
-                  Map.of())));
+      String warning = "A part of this payment has been assigned already: this is its rest.";
+      assign.mayRepeat(List.of(new Precedent(warning, Map.of())));
     }
+    String currency = nostro.currency();
+    Field part = Field.amount("Only this part, in " + currency, 0, accounts.scale(currency));
     return item.kind() == ItemKind.DIFFERENCE
         ? assign
-        : assign.asks(
-            Field.amount(
-                    "Only this part, in " + nostro.currency(), 0, accounts.scale(nostro.currency()))
-                .as("--amount")
-                .optional());
+        : assign.asks(part.as("--amount").optional());
   }
 
   private Action match(String suggestion) {
-    return decision(
-            "Match",
-            "States that "
-                + subject()
-                + " is the same money as other items, a manual pay-in, a draw or an order.",
-            "match")
+    String effect =
+        "States that %s is the same money as other items, a manual pay-in, a draw or an order.";
+    return decision("Match", effect.formatted(subject()), "match")
         .asks(Field.list("others", "Their names or references, separated by commas", suggestion));
   }
 
@@ -187,12 +171,9 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
     Field bank = Field.text("bic", "BIC of the payer's bank", "").as("--payer-bic");
     Field name = Field.text("name", "Payer's name", "").as("--payer-name");
     boolean isNamed = !item.party().name().isEmpty() || !item.party().bic().isEmpty();
-    return decision(
-            "Return to payer",
-            "Orders the settlement bank to pay "
-                + subject()
-                + " back. Blank fields are taken from the statement.",
-            "return")
+    String effect =
+        "Orders the settlement bank to pay %s back. Blank fields are taken from the statement.";
+    return decision("Return to payer", effect.formatted(subject()), "return")
         .asks(item.party().account().isEmpty() ? account : account.optional())
         .asks(bic.isEmpty() ? bank : bank.optional())
         .asks(isNamed ? name.optional() : name)

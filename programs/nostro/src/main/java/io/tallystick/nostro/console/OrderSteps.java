@@ -68,18 +68,11 @@ record OrderSteps(NostroAccounts accounts) {
   }
 
   private Action requestAgain(PaymentOrder order) {
-    List<String> words =
-        List.of(
-            accounts.program(),
-            "member",
-            "pay-out",
-            order.payee().member(),
-            order.payee().currency(),
-            amount(order).number().toPlainString(),
-            "--reference=" + order.reference(),
-            "--again");
-    return new Action(
-            "Request again", "Asks the approvers again for the order " + name(order) + '.', words)
+    String effect = "Asks the approvers again for the order " + name(order) + '.';
+    return new Action("Request again", effect, List.of(accounts.program(), "member", "pay-out"))
+        .then(List.of(order.payee().member(), order.payee().currency()))
+        .then(List.of(amount(order).number().toPlainString()))
+        .then(List.of("--reference=" + order.reference(), "--again"))
         .then(options(order.nostro().use()))
         .concerns(order.payOut())
         .previewed();
@@ -108,7 +101,7 @@ record OrderSteps(NostroAccounts accounts) {
     return order.reference() + " of " + amount(order).phrase() + " to " + payee(order);
   }
 
-  private static Cell amount(PaymentOrder order) {
+  static Cell amount(PaymentOrder order) {
     return Cell.money(order.amount(), order.payee().currency(), order.scale());
   }
 
@@ -117,33 +110,27 @@ record OrderSteps(NostroAccounts accounts) {
   }
 
   private Action reject(PaymentOrder order) {
-    return decision(
-        "Reject and refund",
-        "Ends the order "
-            + name(order)
-            + " as rejected, and refunds it. If the bank pays it after all, the money has left twice.",
-        "reject",
-        order);
+    String effect =
+        "Ends the order %s as rejected, and refunds it. If the bank pays it after all, the money has left twice.";
+    return decision("Reject and refund", effect, "reject", order);
   }
 
   private Action confirm(PaymentOrder order) {
-    return decision(
-        "Confirm as paid",
-        "Ends the order " + name(order) + " as executed, and reverses its refund.",
-        "confirm",
-        order);
+    String effect = "Ends the order %s as executed, and reverses its refund.";
+    return decision("Confirm as paid", effect, "confirm", order);
   }
 
   private Action withdraw(PaymentOrder order) {
-    return decision(
-        "Withdraw the order",
-        "Withdraws the order " + name(order) + ". Its reference is used up.",
-        "withdraw",
-        order);
+    String effect = "Withdraws the order %s. Its reference is used up.";
+    return decision("Withdraw the order", effect, "withdraw", order);
   }
 
+  /**
+   * @param effect with {@code %s} for the order
+   */
   private Action decision(String button, String effect, String verb, PaymentOrder order) {
-    return new Action(button, effect, accounts.command("order", verb, order.payOut()))
+    List<String> words = accounts.command("order", verb, order.payOut());
+    return new Action(button, effect.formatted(name(order)), words)
         .concerns(order.payOut())
         .previewed()
         .drastic();

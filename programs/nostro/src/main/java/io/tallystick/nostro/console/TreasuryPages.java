@@ -9,6 +9,7 @@ import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.PageContent;
@@ -19,14 +20,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Each nostro account: the bank's balance against the books, open items and payment orders. */
-public final class TreasuryPages {
+public final class TreasuryPages implements ConsolePages.Section {
   public static final String NAME = "treasury";
 
   private static final List<Age> AGES =
@@ -70,6 +73,7 @@ public final class TreasuryPages {
   }
 
   /** All accounts. */
+  @Override
   public PageContent all() {
     List<Account> all = accounts.all().stream().map(this::read).toList();
     List<NostroAccounts.Item> items = all.stream().flatMap(one -> one.items().stream()).toList();
@@ -109,14 +113,15 @@ public final class TreasuryPages {
   /** The open and recent orders whose reference, name at the bank or UETR contains a text. */
   public Table<?> findOrders(SearchText text) {
     return orders(
-        accounts.orders().stream()
-            .filter(
-                line ->
-                    text.isIn(line.order().payOut(), line.name().instruction(), line.name().uetr()))
-            .toList());
+        line -> text.isIn(line.order().payOut(), line.name().instruction(), line.name().uetr()));
+  }
+
+  private Table<OrderLine> orders(Predicate<OrderLine> isWanted) {
+    return orders(accounts.orders().stream().filter(isWanted).toList());
   }
 
   /** One account. */
+  @Override
   public PageContent one(String name) {
     Nostro nostro =
         accounts.all().stream()
@@ -141,11 +146,7 @@ public final class TreasuryPages {
         .rowIfAny(differences(account))
         .rowIfAny(forward(account))
         .rowIfAny(items(account.items()))
-        .row(
-            orders(
-                accounts.orders().stream()
-                    .filter(line -> line.order().nostro().name().equals(name))
-                    .toList()));
+        .row(orders(line -> line.order().nostro().name().equals(name)));
   }
 
   private Cell amount(Account account, ToLongFunction<Reconciliation> amount) {
@@ -170,28 +171,21 @@ public final class TreasuryPages {
     if (!account.items().isEmpty()) {
       return Cell.badge("open items", Tone.WARN);
     }
-    return account
-        .books()
-        .map(
-            books ->
-                books.isEven() && account.manualPayIns() == 0
-                    ? Cell.badge("reconciled", Tone.GOOD)
-                    : Cell.badge("in transit", Tone.INFO))
-        .orElse(Cell.badge("no statement", Tone.PLAIN));
+    if (account.books().isEmpty()) {
+      return Cell.badge("no statement", Tone.PLAIN);
+    }
+    return account.books().get().isEven() && account.manualPayIns() == 0
+        ? Cell.badge("reconciled", Tone.GOOD)
+        : Cell.badge("in transit", Tone.INFO);
   }
 
   private Table<Difference> differences(Account account) {
     List<Difference> all = new ArrayList<>();
-    account
-        .books()
-        .ifPresent(
-            books -> {
-              books.onlyBank().forEach(line -> all.add(new Difference("only at the bank", line)));
-              books
-                  .onlyLedger()
-                  .forEach(line -> all.add(new Difference("only in the books", line)));
-              books.inDoubt().forEach(line -> all.add(new Difference("in neither", line)));
-            });
+    for (Reconciliation books : account.books().stream().toList()) {
+      books.onlyBank().forEach(line -> all.add(new Difference("only at the bank", line)));
+      books.onlyLedger().forEach(line -> all.add(new Difference("only in the books", line)));
+      books.inDoubt().forEach(line -> all.add(new Difference("in neither", line)));
+    }
     return new Table<>("differences", "Why the balances differ", all)
         .text("Entry", one -> Cell.text(one.line().what()).over(one.line().name()))
         .number("Amount", one -> accounts.money(one.line().amount(), account.nostro().currency()))
@@ -222,7 +216,7 @@ public final class TreasuryPages {
               .map(item -> item.ageDays(clock))
               .filter(days -> days >= age.fromDays() && days <= age.toDays())
               .count();
-      bars.bar(Cell.text(age.name()), Cell.count(count), count, age.tone());
+      bars.count(Cell.text(age.name()), count, age.tone());
     }
     return bars;
   }
@@ -235,16 +229,12 @@ public final class TreasuryPages {
             .means(Tone.WARN, "waits for a person or the bank")
             .means(Tone.BAD, "not paid")
             .means(Tone.PLAIN, "ended by an operator");
-    orders.stream()
-        .collect(
-            Collectors.groupingBy(line -> state(line).text(), TreeMap::new, Collectors.toList()))
-        .forEach(
-            (state, some) ->
-                bars.bar(
-                    Cell.text(state).to(Address.of(NAME, "orders.state", state)),
-                    Cell.count(some.size()),
-                    some.size(),
-                    state(some.get(0)).tone()));
+    Map<String, List<OrderLine>> byState =
+        orders.stream().collect(Collectors.groupingBy(line -> state(line).text()));
+    for (String state : new TreeSet<>(byState.keySet())) {
+      Cell label = Cell.text(state).to(Address.of(NAME, "orders.state", state));
+      bars.count(label, byState.get(state).size(), state(byState.get(state).get(0)).tone());
+    }
     return bars;
   }
 
@@ -289,11 +279,7 @@ public final class TreasuryPages {
         .text("Payee", line -> payee(line.order()))
         .text("Account", line -> link(line.order().nostro()))
         .text("Ordered", line -> clock.at(Instant.ofEpochSecond(0, line.timeNs())))
-        .number(
-            "Amount",
-            line ->
-                Cell.money(
-                    line.order().amount(), line.order().payee().currency(), line.order().scale()))
+        .number("Amount", line -> OrderSteps.amount(line.order()))
         .state("State", TreasuryPages::state)
         .rowsPerPage(10)
         .orElse("No payment was ordered.");

@@ -1,10 +1,11 @@
 package io.tallystick.program.console.action;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
 import java.util.ArrayList;
@@ -140,19 +141,19 @@ public final class Action {
         new KeyedIds("").digest(List.of(button, effect, parts, terms, precedents).toString()));
   }
 
+  private record Dialog(
+      String id,
+      String button,
+      String effect,
+      boolean isDrastic,
+      boolean isPreviewed,
+      @JsonUnwrapped Details details) {}
+
+  private record Details(List<Field> fields, List<Term> terms, List<Precedent> precedents) {}
+
+  @JsonValue
   public ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("id", id())
-        .put("button", button)
-        .put("effect", effect)
-        .put("is_drastic", isDrastic)
-        .put("is_previewed", isPreviewed);
-    ArrayNode asked = json.putArray("fields");
-    fields().forEach(field -> asked.add(field.toJson()));
-    ArrayNode stated = json.putArray("terms");
-    terms.forEach(term -> stated.add(term.toJson()));
-    ArrayNode earlier = json.putArray("precedents");
-    precedents.forEach(one -> earlier.add(one.toJson()));
-    return json;
+    Details details = new Details(fields(), terms, precedents);
+    return ProgramJson.tree(new Dialog(id(), button, effect, isDrastic, isPreviewed, details));
   }
 }

@@ -1,13 +1,14 @@
 package io.tallystick.program.console.action;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.program.cli.KeyNames;
+import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.remote.RemoteLedger;
 import java.io.PrintWriter;
@@ -64,6 +65,17 @@ public final class ActionRuns implements AutoCloseable {
       boolean isWaiting,
       boolean hasChanged,
       String output) {}
+
+  private record Poll(Optional<TabSigner.Request> request, Optional<Result> result) {}
+
+  private record Result(int exitCode, boolean isWaiting, boolean hasChanged, String output) {
+    static Result of(Ended ended) {
+      String all = ended.output;
+      String shown =
+          all.length() > OUTPUT_CHARS_MAX ? all.substring(0, OUTPUT_CHARS_MAX) + '…' : all;
+      return new Result(ended.exitCode, ended.isWaiting, ended.hasChanged, shown);
+    }
+  }
 
   /** Reads the actions that a page offers now. */
   public interface Offers {
@@ -164,7 +176,8 @@ public final class ActionRuns implements AutoCloseable {
     PrintWriter output = new PrintWriter(written, true);
     List<String> arguments = new ArrayList<>(words.subList(1, words.size()));
     String who =
-        key.map(id -> nameOf(id).orElse("key " + id.substring(0, KEY_DIGITS))).orElse("console");
+        key.map(id -> KeyNames.of(ledger, id).orElse("key " + id.substring(0, KEY_DIGITS)))
+            .orElse("console");
     arguments.add("--by=" + who);
     try (LedgerClient client =
         LedgerClient.connect(ledger.signedThrough(tab).retryFor(RETRY_FOR))) {
@@ -188,16 +201,6 @@ public final class ActionRuns implements AutoCloseable {
   private void open(List<AccountDraft> accounts) {
     try (LedgerClient own = LedgerClient.connect(ledger.retryFor(RETRY_FOR))) {
       new RemoteLedger(own, commands.isOurs()).open(accounts);
-    }
-  }
-
-  /** A step that needs no approval also works while the policy cannot be read. */
-  private Optional<String> nameOf(String key) {
-    try (LedgerClient own = LedgerClient.connect(ledger.retryFor(Duration.ZERO))) {
-      return Optional.ofNullable(
-          new RemoteLedger(own, commands.isOurs()).approvalPolicy().keyNames().get(key));
-    } catch (TallystickException unavailable) {
-      return Optional.empty();
     }
   }
 
@@ -225,10 +228,8 @@ public final class ActionRuns implements AutoCloseable {
     } else if (message.has("headers")) {
       run.tab.signed(number, texts(message.path("headers")));
     }
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    run.tab.next(number, POLL).ifPresent(request -> write(request, json.putObject("request")));
-    run.ended.ifPresent(ended -> write(ended, json.putObject("result")));
-    return json;
+    Optional<TabSigner.Request> next = run.tab.next(number, POLL);
+    return ProgramJson.tree(new Poll(next, run.ended.map(Result::of)));
   }
 
   private synchronized Run find(String name) {
@@ -239,23 +240,6 @@ public final class ActionRuns implements AutoCloseable {
                     ErrorKind.NOT_FOUND,
                     "action_unknown",
                     "The server no longer knows this step. It may have restarted."));
-  }
-
-  private static void write(TabSigner.Request request, ObjectNode json) {
-    json.put("number", request.number())
-        .put("method", request.method())
-        .put("target", request.target());
-    request.body().ifPresent(body -> json.put("body", body));
-  }
-
-  private static void write(Ended ended, ObjectNode json) {
-    String output = ended.output();
-    json.put("exit_code", ended.exitCode())
-        .put("is_waiting", ended.isWaiting())
-        .put("has_changed", ended.hasChanged());
-    json.put(
-        "output",
-        output.length() > OUTPUT_CHARS_MAX ? output.substring(0, OUTPUT_CHARS_MAX) + '…' : output);
   }
 
   private static Map<String, String> texts(JsonNode object) {

@@ -1,7 +1,7 @@
 package io.tallystick.program.console.action;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.math.BigDecimal;
@@ -15,17 +15,14 @@ import java.util.stream.Stream;
  * @param name identifies it in the dialog and in a {@link Term}
  * @param option such as {@code --reference}; empty for a positional argument
  * @param value the suggestion, which may be empty
- * @param scale decimal places of an amount
  */
 public record Field(
     String name,
     String label,
-    Kind kind,
-    String option,
+    @JsonUnwrapped Input input,
+    @JsonIgnore String option,
     String value,
-    boolean isRequired,
-    List<String> choices,
-    int scale) {
+    boolean isRequired) {
   private static final int CHARS_MAX = 200;
   private static final String TICKED = "yes";
 
@@ -41,16 +38,32 @@ public record Field(
     LIST
   }
 
+  /**
+   * What it accepts.
+   *
+   * @param scale decimal places of an amount
+   */
+  public record Input(Kind kind, int scale, List<String> choices) {
+    Input(Kind kind) {
+      this(kind, 0, List.of());
+    }
+  }
+
   public static Field text(String name, String label, String value) {
-    return new Field(name, label, Kind.TEXT, "", value, true, List.of(), 0);
+    return new Field(name, label, new Input(Kind.TEXT), "", value, true);
+  }
+
+  /** The option {@code --reference}. */
+  public static Field reference(String suggestion) {
+    return text("reference", "Reference", suggestion).as("--reference");
   }
 
   public static Field rate(String label, BigDecimal value) {
-    return new Field("rate", label, Kind.RATE, "", value.toPlainString(), true, List.of(), 0);
+    return new Field("rate", label, new Input(Kind.RATE), "", value.toPlainString(), true);
   }
 
   public static Field list(String name, String label, String value) {
-    return new Field(name, label, Kind.LIST, "", value, true, List.of(), 0);
+    return new Field(name, label, new Input(Kind.LIST), "", value, true);
   }
 
   /**
@@ -60,25 +73,25 @@ public record Field(
    */
   public static Field amount(String label, long suggestion, int scale) {
     String value = suggestion == 0 ? "" : BigDecimal.valueOf(suggestion, scale).toPlainString();
-    return new Field("amount", label, Kind.AMOUNT, "", value, true, List.of(), scale);
+    return new Field("amount", label, new Input(Kind.AMOUNT, scale, List.of()), "", value, true);
   }
 
   public static Field choice(String name, String label, String value, Collection<String> choices) {
-    return new Field(name, label, Kind.CHOICE, "", value, true, List.copyOf(choices), 0);
+    return new Field(name, label, new Input(Kind.CHOICE, 0, List.copyOf(choices)), "", value, true);
   }
 
   public static Field flag(String option, String label, boolean isTicked) {
-    return new Field(option, label, Kind.FLAG, option, isTicked ? TICKED : "", false, List.of(), 0);
+    return new Field(option, label, new Input(Kind.FLAG), option, isTicked ? TICKED : "", false);
   }
 
   /** Returns a copy that is passed as an option. */
   public Field as(String optionName) {
-    return new Field(name, label, kind, optionName, value, isRequired, choices, scale);
+    return new Field(name, label, input, optionName, value, isRequired);
   }
 
   /** Returns a copy that may stay blank. */
   public Field optional() {
-    return new Field(name, label, kind, option, value, false, choices, scale);
+    return new Field(name, label, input, option, value, false);
   }
 
   /** The command's arguments for a value. */
@@ -86,7 +99,7 @@ public record Field(
     if (text.isEmpty()) {
       return List.of();
     }
-    return switch (kind) {
+    return switch (input.kind) {
       case FLAG -> List.of(option);
       case LIST ->
           Stream.of(text.split(",")).map(String::strip).filter(one -> !one.isEmpty()).toList();
@@ -106,12 +119,12 @@ public record Field(
     if (text.length() > CHARS_MAX || text.chars().anyMatch(Character::isISOControl)) {
       throw invalid("takes one line of up to " + CHARS_MAX + " characters");
     }
-    List<String> values = kind == Kind.LIST ? words(text) : List.of(text);
+    List<String> values = input.kind == Kind.LIST ? words(text) : List.of(text);
     if (values.stream().anyMatch(one -> one.startsWith("-") || one.startsWith("@"))) {
       throw invalid("cannot begin with - or @");
     }
-    if (kind == Kind.CHOICE && !text.isEmpty() && !choices.contains(text)) {
-      throw invalid("is one of " + String.join(", ", choices));
+    if (input.kind == Kind.CHOICE && !text.isEmpty() && !input.choices.contains(text)) {
+      throw invalid("is one of " + String.join(", ", input.choices));
     }
     return words(text);
   }
@@ -119,13 +132,5 @@ public record Field(
   private TallystickException invalid(String rule) {
     return TallystickException.of(
         ErrorKind.INVALID, "field_invalid", '"' + label + "\" " + rule + '.');
-  }
-
-  ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("name", name).put("label", label).put("kind", kind.name()).put("value", value);
-    json.put("is_required", isRequired).put("scale", scale);
-    choices.forEach(json.putArray("choices")::add);
-    return json;
   }
 }

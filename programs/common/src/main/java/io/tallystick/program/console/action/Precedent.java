@@ -1,7 +1,5 @@
 package io.tallystick.program.console.action;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,11 +29,5 @@ public record Precedent(String text, Map<String, String> values) {
     }
     return !entered.matches("\\d+(\\.\\d+)?")
         || new BigDecimal(entered).compareTo(new BigDecimal(earlier)) == 0;
-  }
-
-  ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("text", text);
-    values.forEach(json.putObject("values")::put);
-    return json;
   }
 }
