@@ -6,6 +6,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.OrderStatus;
+import io.tallystick.nostro.message.OriginalOrder;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,7 +157,13 @@ final class BankWeekTest {
     bank.giveBack(debit.day(), returned.order(), returned.name());
     expected.merge("SOUTH", 40_00L, Long::sum);
     Placed rejected = pay("EAST", 10_00, "out-" + day);
-    orders.answers().record(new OrderStatus(rejected.name().instruction(), "", "RJCT", "AC04"));
+    orders
+        .answers()
+        .record(
+            new OrderStatus(
+                new OriginalOrder(rejected.name().instruction(), "", "", "", Optional.empty()),
+                "RJCT",
+                List.of("AC04")));
     expected.merge("EAST", 10_00L, Long::sum);
   }
 

@@ -12,6 +12,7 @@ import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.simulator.BankAnswer;
 import io.tallystick.nostro.simulator.PacsFile;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ops;
@@ -167,8 +168,10 @@ final class PaymentOrdersTest {
       Path file = folder.resolve("answer-" + number);
       String name = order.name().instruction();
       switch (answer) {
-        case REJECTED -> PacsFile.status(file, order.name(), "RJCT", "AC04");
-        case RETURNED -> PacsFile.returned(file, order.order(), order.name(), "AC04");
+        case REJECTED ->
+            PacsFile.write(file, new BankAnswer(order.order(), order.name(), "RJCT", "AC04", 0));
+        case RETURNED ->
+            PacsFile.write(file, new BankAnswer(order.order(), order.name(), "", "AC04", 0));
         default -> {
           boolean isDebit = answer == Answer.DEBITED;
           long closing = balance + (isDebit ? -40 : 40);

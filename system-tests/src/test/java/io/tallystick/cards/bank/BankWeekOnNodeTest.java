@@ -13,6 +13,7 @@ import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.simulator.BankAnswer;
 import io.tallystick.nostro.simulator.CamtFile;
 import io.tallystick.nostro.simulator.MtFile;
 import io.tallystick.nostro.simulator.PacsFile;
@@ -195,10 +196,12 @@ class BankWeekOnNodeTest {
       bank.execute(day, returned.order(), returned.name());
       bank.giveBack(day, returned.order(), returned.name());
       answers.add(next());
-      PacsFile.returned(answers.get(0), returned.order(), returned.name(), "AC04");
+      PacsFile.write(
+          answers.get(0), new BankAnswer(returned.order(), returned.name(), "", "AC04", 0));
       Placed rejected = pay("EAST", currency, "10", number);
       answers.add(next());
-      PacsFile.status(answers.get(1), rejected.name(), "RJCT", "AM04");
+      PacsFile.write(
+          answers.get(1), new BankAnswer(rejected.order(), rejected.name(), "RJCT", "AM04", 0));
     }
     return answers;
   }

@@ -3,7 +3,6 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.booking.ForwardCredits;
-import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.money.AccountClaims;
 import io.tallystick.nostro.money.BankTables;
@@ -83,7 +82,7 @@ public final class BankDesk {
       return;
     }
     MemberMoney money = program.money(ledger);
-    OrderBook orders = OrderBook.of(money);
+
     if (!hasStarted) {
       new ForgottenFiles(money, folder).setAside();
       hasStarted = true;
@@ -91,15 +90,14 @@ public final class BankDesk {
       new AccountClaims(money).update(List.of(), tables.nostros());
     }
     OrderFolder out = OrderFolder.ofServer(BankFolder.orders(folder), program.calendars(ledger));
-    ForgottenPayOuts forgotten = orders.forgotten().payOuts();
+    ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     // Statements still load meanwhile: they show what the bank has paid.
     if (forgotten.update().filter(Restore::holdsPayOuts).isEmpty()) {
-      out.finish(orders::find, new OrderRequests(money)::isWithdrawn);
+      out.finish(money);
     }
     if (!tables.nostros().isEmpty()) {
-      BankFileLoading loading =
-          new BankFileLoading(money, tables, currency -> program.scale(ledger, currency), clock);
-      new BankFolder(folder, loading, quiet, results).run();
+
+      new BankFolder(folder, program.loading(ledger, tables, clock), quiet, results).run();
       valueDates.bookDue(money, tables).forEach(results::available);
     }
     long newestNs = ledger.newestNs();
@@ -162,8 +160,7 @@ public final class BankDesk {
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         "nostro_unknown",
-        "nostros no longer has an account in "
-            + order.payee().currency()
-            + ": load its row again, or withdraw the order");
+        "nostros no longer has an account in %s: load its row again, or withdraw the order"
+            .formatted(order.payee().currency()));
   }
 }

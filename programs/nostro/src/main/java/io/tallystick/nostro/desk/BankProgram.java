@@ -1,6 +1,7 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
@@ -12,6 +13,7 @@ import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,6 +31,11 @@ public interface BankProgram {
 
   /** Decimal places of a currency. */
   int scale(Ledger ledger, String currency);
+
+  /** Loads its banks' files. */
+  default BankFileLoading loading(Ledger ledger, BankTables tables, InstantSource clock) {
+    return new BankFileLoading(money(ledger), tables, currency -> scale(ledger, currency), clock);
+  }
 
   /**
    * Runs {@link BankLedger#announcePayIn} for each account that may receive a manual pay-in, unless
@@ -48,9 +55,8 @@ public interface BankProgram {
     Optional<Settled> booked = ledger.find(money.payInId(member, currency, reference));
     if (booked.filter(row -> row.code() == Codes.BANK_SUPERSEDED).isPresent()) {
       throw BankLedger.reportedByBank(
-          "the bank reported this payment, and its report has replaced the pay-in "
-              + reference
-              + ": see bank reconcile");
+          "the bank reported this payment, and its report has replaced the pay-in %s: see bank reconcile"
+              .formatted(reference));
     }
     BankTables tables = tables(ledger);
     return tables.nostros().stream()

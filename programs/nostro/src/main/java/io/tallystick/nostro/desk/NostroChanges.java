@@ -100,17 +100,13 @@ public record NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
   private static Evidence shown(
       Evidence evidence, Map<String, String> former, Map<String, String> payees) {
     Evidence all = evidence;
-    for (String payee :
+    List<String> sorted =
         payees.keySet().stream()
             .sorted(Comparator.comparing(one -> !former.containsKey(one)))
-            .limit(PAYEES_SHOWN_MAX)
-            .toList()) {
-      all =
-          all.typed(
-              "Account of " + payee,
-              payees.get(payee),
-              "the table in force",
-              former.getOrDefault(payee, ""));
+            .toList();
+    for (String payee : sorted.subList(0, Math.min(sorted.size(), PAYEES_SHOWN_MAX))) {
+      String before = former.getOrDefault(payee, "");
+      all = all.typed("Account of " + payee, payees.get(payee), "the table in force", before);
     }
     return payees.size() <= PAYEES_SHOWN_MAX
         ? all

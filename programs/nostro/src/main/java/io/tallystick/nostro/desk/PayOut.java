@@ -1,6 +1,8 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
 
 /**
  * A payment from the network to a member.
@@ -14,6 +16,15 @@ public record PayOut(String member, String currency, long amount, String referen
   static PayOut of(PaymentOrder order) {
     return new PayOut(
         order.payee().member(), order.payee().currency(), order.amount(), order.reference());
+  }
+
+  /** {@code MEMBER/CURRENCY/REFERENCE}. */
+  public String key() {
+    return PaymentOrder.payOut(member, currency, reference);
+  }
+
+  PaymentOrder order(int scale, Instruction payee, Nostro nostro) {
+    return new PaymentOrder(amount, scale, reference, payee, nostro);
   }
 
   PayOut withAmount(long other) {

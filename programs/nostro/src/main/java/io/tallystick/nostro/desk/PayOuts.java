@@ -11,6 +11,7 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.reconcile.NostroFunds;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.forgotten.Due;
@@ -52,6 +53,10 @@ public final class PayOuts {
       return new Paid(outcome, Optional.empty(), Optional.empty());
     }
 
+    private static Paid of(PaymentOutcome outcome, Optional<Path> file, Placed order) {
+      return new Paid(outcome, file, Optional.of(order.progress()));
+    }
+
     public Optional<OrderState> state() {
       return progress.map(OrderProgress::state);
     }
@@ -91,16 +96,14 @@ public final class PayOuts {
 
     /** Explains a repeat that wrote no file. */
     private Optional<String> remark() {
-      return progress
-          .filter(any -> file.isEmpty())
-          .map(
-              known ->
-                  known.isInDoubt()
-                      ? "the bank sent a rejection, but may have paid: wait for the debit, or use"
-                          + " bank order reject. Until then a new reference may pay twice"
-                      : "the order is "
-                          + known.state().text()
-                          + ", so no file was written; a new payment needs a new reference");
+      return progress.filter(any -> file.isEmpty()).map(Paid::whyUnwritten);
+    }
+
+    private static String whyUnwritten(OrderProgress known) {
+      return known.isInDoubt()
+          ? "the bank sent a rejection, but may have paid: wait for the debit, or use bank order reject. Until then a new reference may pay twice"
+          : "the order is %s, so no file was written; a new payment needs a new reference"
+              .formatted(known.state().text());
     }
   }
 
@@ -112,7 +115,7 @@ public final class PayOuts {
     this.money = program.money(ledger);
     this.orders = OrderBook.of(money);
     this.requests = new OrderRequests(money);
-    this.guard = new RecoveryGuard(ledger, program, tables, orders);
+    this.guard = new RecoveryGuard(money, program, tables);
   }
 
   /**
@@ -181,14 +184,8 @@ public final class PayOuts {
     if (guard.isPaidElseFree(payOut, nostro.use(), who)) {
       return Paid.withoutOrder(PaymentOutcome.DONE_BEFORE);
     }
-    PaymentOrder order =
-        new PaymentOrder(
-            payOut.amount(),
-            program.scale(ledger, payOut.currency()),
-            payOut.reference(),
-            tables.instruction(payOut.member(), payOut.currency()),
-            nostro);
-    return place(order, payment);
+    Instruction payee = tables.instruction(payOut.member(), payOut.currency());
+    return place(payOut.order(program.scale(ledger, payOut.currency()), payee, nostro), payment);
   }
 
   /** Places the return of a credit. */
@@ -249,8 +246,7 @@ public final class PayOuts {
       if (turn.isPresent() && turn.get().data().equals(rows.get(0).data())) {
         Placed placed = orders.find(order.payOut()).orElseThrow();
         Path file = folder.write(placed, /* isRepeated= */ false);
-        return Optional.of(
-            new Paid(PaymentOutcome.DONE, Optional.of(file), Optional.of(placed.progress())));
+        return Optional.of(Paid.of(PaymentOutcome.DONE, Optional.of(file), placed));
       }
       folder.announcements().retract(order.payOut(), writer);
     }
@@ -278,10 +274,10 @@ public final class PayOuts {
   /** The result of a pay-out that was ordered before; empty if it was not. */
   Optional<Paid> repeat(PayOut payOut) throws IOException {
     ledger.requirePayOutsAllowed();
-    String key = PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
-    Optional<Placed> placed = orders.find(key);
+
+    Optional<Placed> placed = orders.find(payOut.key());
     if (placed.isEmpty()) {
-      if (requests.isWithdrawn(key)) {
+      if (requests.isWithdrawn(payOut.key())) {
         throw TallystickException.of(
             ErrorKind.CONFLICT,
             "order_withdrawn",
@@ -295,13 +291,13 @@ public final class PayOuts {
           Treasury.REFERENCE_USED,
           "another amount was paid out under this reference: use a new one");
     }
-    if (folder.writesAgain(placed.get()) && !placed.get().order().isToPayer()) {
-      requireStillPayable(payOut.member());
+    Optional<Path> file = Optional.empty();
+    if (folder.writesRepeats() && placed.get().progress().mayBeUnsent()) {
+      if (!placed.get().order().isToPayer()) {
+        requireStillPayable(payOut.member());
+      }
+      file = Optional.of(folder.write(placed.get(), /* isRepeated= */ true));
     }
-    return Optional.of(
-        new Paid(
-            PaymentOutcome.DONE_BEFORE,
-            folder.writeAgain(placed.get()),
-            Optional.of(placed.get().progress())));
+    return Optional.of(Paid.of(PaymentOutcome.DONE_BEFORE, file, placed.get()));
   }
 }

@@ -3,44 +3,31 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.ForgottenOrders;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.forgotten.BankTrace;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.PayOutTerms;
-import io.tallystick.program.ledger.Ledger;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The checks that keep a program from making a payment again that a recovery has forgotten. */
-final class RecoveryGuard {
+record RecoveryGuard(MemberMoney money, BankProgram program, BankTables tables) {
   /** Unlike {@link Due#NOW} it makes a refused return wait, so that a withdrawal can end it. */
   private static final Due OF_NEW_RETURN = Due.at(Long.MAX_VALUE - 1);
 
-  private final Ledger ledger;
-  private final BankProgram program;
-  private final BankTables tables;
-  private final OrderBook orders;
-  private final ForgottenOrders forgotten;
-
-  RecoveryGuard(Ledger ledger, BankProgram program, BankTables tables, OrderBook orders) {
-    this.ledger = ledger;
-    this.program = program;
-    this.tables = tables;
-    this.orders = orders;
-    this.forgotten = orders.forgotten();
-  }
-
   /** See {@link ForgottenPayOuts#isPaid}. */
   boolean isPaid(PayOut payOut, Nostro.Use use, Supplier<Due> due) {
-    return forgotten
-        .payOuts()
-        .isPaid(
-            () -> terms(payOut, use),
-            due,
-            debit -> forgotten.isOfAnother(debit, payOut.member(), tables));
+    Predicate<BankTrace> isOfAnother =
+        debit -> forgotten().isOfAnother(debit, payOut.member(), tables);
+    return forgotten().payOuts().isPaid(() -> terms(payOut, use), due, isOfAnother);
   }
 
   /**
@@ -48,32 +35,32 @@ final class RecoveryGuard {
    * may have paid under another reference.
    */
   boolean isPaidElseFree(PayOut payOut, Nostro.Use use, String who) {
-    String key = PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference());
-    if (isPaid(payOut, use, () -> orders.due(key))) {
+    if (isPaid(payOut, use, () -> OrderBook.of(money).due(payOut.key()))) {
       return true;
     }
-    if (forgotten.payOuts().wasRestored()) {
+    ForgottenPayOuts payOuts = forgotten().payOuts();
+    if (payOuts.wasRestored()) {
       PayOutTerms terms = terms(payOut, use);
-      forgotten.requireDebitsAssigned(terms, tables);
-      forgotten
-          .payOuts()
-          .requireUnreserved(
-              terms,
-              amount -> program.payment(ledger, payOut.withAmount(amount), who).refuseUnfunded());
+      forgotten().requireDebitsAssigned(terms, tables);
+      payOuts.requireUnreserved(
+          terms,
+          amount ->
+              program.payment(money.ledger(), payOut.withAmount(amount), who).refuseUnfunded());
     }
     return false;
   }
 
   /** Checks the return of a credit, whose open item may have had another name. */
   boolean isPaidElseFree(PaymentOrder toPayer) {
-    PayOutTerms terms = forgotten.terms(toPayer);
+    PayOutTerms terms = forgotten().terms(toPayer);
+    OrderBook orders = OrderBook.of(money);
     Supplier<Due> due =
         () -> orders.due(terms.key()).equals(Due.NOW) ? OF_NEW_RETURN : orders.due(terms.key());
-    if (forgotten.payOuts().isPaid(() -> terms, due)) {
+    if (forgotten().payOuts().isPaid(() -> terms, due)) {
       return true;
     }
-    forgotten.requireDebitsAssigned(terms, tables);
-    if (forgotten.payOuts().reservedBeside(terms) > 0) {
+    forgotten().requireDebitsAssigned(terms, tables);
+    if (forgotten().payOuts().reservedBeside(terms) > 0) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           ForgottenPayOuts.UNDECIDED,
@@ -85,26 +72,17 @@ final class RecoveryGuard {
 
   private PayOutTerms terms(PayOut payOut, Nostro.Use use) {
     String currency = payOut.currency();
-    return tables.instructions().stream()
-        .filter(
-            payee -> payee.member().equals(payOut.member()) && payee.currency().equals(currency))
-        .findFirst()
-        .flatMap(
-            payee ->
-                tables
-                    .payingFrom(currency, use)
-                    .map(
-                        nostro ->
-                            new PaymentOrder(
-                                payOut.amount(),
-                                program.scale(ledger, currency),
-                                payOut.reference(),
-                                payee,
-                                nostro)))
-        .map(forgotten::terms)
-        .orElseGet(
-            () ->
-                new PayOutTerms(
-                    payOut.member(), currency, payOut.reference(), payOut.amount(), List.of()));
+    Optional<Instruction> payee = tables.findInstruction(payOut.member(), currency);
+    Optional<Nostro> nostro = tables.payingFrom(currency, use);
+    if (payee.isEmpty() || nostro.isEmpty()) {
+      return new PayOutTerms(
+          payOut.member(), currency, payOut.reference(), payOut.amount(), List.of());
+    }
+    int scale = program.scale(money.ledger(), currency);
+    return forgotten().terms(payOut.order(scale, payee.get(), nostro.get()));
+  }
+
+  private ForgottenOrders forgotten() {
+    return OrderBook.of(money).forgotten();
   }
 }

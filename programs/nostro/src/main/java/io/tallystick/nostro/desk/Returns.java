@@ -2,7 +2,6 @@ package io.tallystick.nostro.desk;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.RowResult;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
@@ -31,14 +30,12 @@ import java.util.Optional;
  */
 public final class Returns {
 
-  private final Ledger ledger;
   private final BankProgram program;
   private final BankTables tables;
   private final MemberMoney money;
   private final PayOuts payOuts;
 
   public Returns(Ledger ledger, BankProgram program, BankTables tables, OrderFolder folder) {
-    this.ledger = ledger;
     this.program = program;
     this.tables = tables;
     this.money = program.money(ledger);
@@ -52,14 +49,14 @@ public final class Returns {
    */
   public Paid giveBack(String item, Counterparty typed, String who) throws IOException {
     String name = item.toLowerCase(Locale.ROOT);
-    OrderBook orders = OrderBook.of(money);
-    OrderRequests requests = new OrderRequests(money);
+
     int number = 1;
-    while (isWithdrawn(requests, name + '-' + number)) {
+    while (isWithdrawn(name + '-' + number)) {
       number++;
     }
     String reference = name + '-' + number;
-    Optional<Placed> placed = orders.called(reference).filter(one -> one.order().isToPayer());
+    Optional<Placed> placed =
+        OrderBook.of(money).called(reference).filter(one -> one.order().isToPayer());
     if (placed.isPresent()) {
       Paid repeated = payOuts.repeat(PayOut.of(placed.get().order())).orElseThrow();
       repeated.refuseFailed("The money becomes a new open item: return that one");
@@ -69,20 +66,16 @@ public final class Returns {
     OpenItem credit = credit(items, name);
     String currency = items.nostro().currency();
     ReturnPayee payee = ReturnPayee.of(credit.party(), typed, currency);
+    int scale = program.scale(money.ledger(), currency);
     PaymentOrder order =
-        new PaymentOrder(
-            credit.amount(),
-            program.scale(ledger, currency),
-            reference,
-            payee.instruction(),
-            items.nostro());
+        new PaymentOrder(credit.amount(), scale, reference, payee.instruction(), items.nostro());
     return pay(order.to(payee.creditor(), items.nostro()), who);
   }
 
-  private boolean isWithdrawn(OrderRequests requests, String reference) {
+  private boolean isWithdrawn(String reference) {
     return tables.nostros().stream()
         .map(nostro -> PaymentOrder.payOut(PaymentOrder.PAYER, nostro.currency(), reference))
-        .anyMatch(requests::isWithdrawn);
+        .anyMatch(new OrderRequests(money)::isWithdrawn);
   }
 
   /** Places an order that {@link #giveBack} has requested, once it is approved. */
@@ -107,18 +100,8 @@ public final class Returns {
   }
 
   /** The item's money, which leaves suspense with the order's first step. */
-  private final class Suspense implements MemberPayment {
-    private final OpenItems items;
-    private final String name;
-    private final PaymentOrder order;
-    private final String who;
-
-    private Suspense(OpenItems items, String name, PaymentOrder order, String who) {
-      this.items = items;
-      this.name = name;
-      this.order = order;
-      this.who = who;
-    }
+  private record Suspense(OpenItems items, String name, PaymentOrder order, String who)
+      implements MemberPayment {
 
     @Override
     public boolean isDone() {
@@ -142,8 +125,7 @@ public final class Returns {
     public void move(List<Posting> placing) {
       List<Posting> chain = new ArrayList<>(placing);
       chain.addAll(items.ending(name, "returned to its payer by " + who));
-      RowResult first = ledger.submit(Ops.chain(chain)).join().get(0);
-      if (!first.isSettled()) {
+      if (!items.bank().account().ledger().submit(Ops.chain(chain)).join().get(0).isSettled()) {
         throw changed();
       }
     }

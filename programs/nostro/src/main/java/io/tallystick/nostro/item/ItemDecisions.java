@@ -1,5 +1,14 @@
 package io.tallystick.nostro.item;
 
+import static io.tallystick.nostro.match.ItemKind.CONFLICT;
+import static io.tallystick.nostro.match.ItemKind.DIFFERENCE;
+import static io.tallystick.nostro.match.ItemKind.GAP;
+import static io.tallystick.nostro.match.ItemKind.HELD_LINE;
+import static io.tallystick.nostro.match.ItemKind.HELD_NOTICE;
+import static io.tallystick.nostro.match.ItemKind.INCOMPLETE;
+import static io.tallystick.nostro.match.ItemKind.UNCONFIRMED;
+import static io.tallystick.nostro.match.ItemKind.UNIDENTIFIED;
+
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.match.BankPayment;
@@ -13,8 +22,8 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Standing;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.ledger.Evidence;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -34,8 +43,8 @@ public final class ItemDecisions {
   private static final String NETWORK = "NETWORK";
 
   private final OpenItems items;
+  private final BankLedger bank;
   private final MemberMoney money;
-  private final Nostro nostro;
   private final ItemRequests requests;
   private final boolean isFurther;
 
@@ -46,8 +55,8 @@ public final class ItemDecisions {
 
   private ItemDecisions(OpenItems items, ItemRequests requests, boolean isFurther) {
     this.items = items;
-    this.money = items.bank().account().money();
-    this.nostro = items.nostro();
+    this.bank = items.bank();
+    this.money = bank.account().money();
     this.requests = requests;
     this.isFurther = isFurther;
   }
@@ -60,21 +69,14 @@ public final class ItemDecisions {
   /** Books a credit or a debit to a member, or to {@code NETWORK}. */
   public PaymentOutcome assign(String name, String member) {
     Finding finding =
-        item(
-            items.bank().standing(),
-            name,
-            ItemKind.UNIDENTIFIED,
-            ItemKind.HELD_LINE,
-            ItemKind.HELD_NOTICE,
-            ItemKind.GAP,
-            ItemKind.DIFFERENCE);
+        item(bank.standing(), name, UNIDENTIFIED, HELD_LINE, HELD_NOTICE, GAP, DIFFERENCE);
     Placement to = owner(member.toUpperCase(Locale.ROOT));
     return requests.submit(
         finding.item().name() + " assigned to " + member.toUpperCase(Locale.ROOT),
         assignment(finding, member, finding.item().amount()),
         rows -> {
           rows.sameAs(payIn -> !isFurther);
-          if (finding.item().kind() == ItemKind.DIFFERENCE) {
+          if (finding.item().kind() == DIFFERENCE) {
             rows.useDifference();
             rows.money(finding.item().amount(), Placement.HELD, to);
           } else {
@@ -90,9 +92,7 @@ public final class ItemDecisions {
    * @param part minor units, above 0
    */
   public PaymentOutcome assign(String name, String member, long part) {
-    Finding finding =
-        item(
-            items.bank().standing(), name, ItemKind.UNIDENTIFIED, ItemKind.HELD_LINE, ItemKind.GAP);
+    Finding finding = item(bank.standing(), name, UNIDENTIFIED, HELD_LINE, GAP);
     OpenItem item = finding.item();
     if (part == Math.abs(item.amount())) {
       return assign(name, member);
@@ -112,7 +112,7 @@ public final class ItemDecisions {
           rows.sameAs(payIn -> !isFurther);
           rows.move(rows.payment(finding), Placement.closed("split"));
           Placement rest = Placement.SUSPENSE.because("rest of " + item.name());
-          String key = items.nostro().name() + "/split/" + item.name();
+          String key = bank.nostro().name() + "/split/" + item.name();
           Optional<LocalDate> valueDate = finding.payment().flatMap(rows::forwardTo);
           rows.internal(key + "/part", signed, to.from(valueDate), item.day());
           rows.internal(key + "/rest", item.amount() - signed, rest.from(valueDate), item.day());
@@ -122,9 +122,8 @@ public final class ItemDecisions {
   private Evidence assignment(Finding finding, String member, long amount) {
     OpenItem item = items.worded(finding);
     String owner = member.toUpperCase(Locale.ROOT);
-    return items
-        .bank()
-        .warnIfBooked(original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
+    return bank.warnIfBooked(
+        original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
   }
 
   /** What the bank has reported, since the rows of a decision name an item only by its key. */
@@ -135,39 +134,33 @@ public final class ItemDecisions {
             .filter(one -> !one.isEmpty())
             .map(one -> ", \"" + one + '"')
             .collect(Collectors.joining());
+    String side = item.amount() < 0 ? "debit" : "credit";
     return Evidence.NONE.and(
         "Item %s: a %s of %s on %s%s."
-            .formatted(
-                item.name(),
-                item.amount() < 0 ? "debit" : "credit",
-                text(item.amount()),
-                item.day(),
-                details));
+            .formatted(item.name(), side, text(item.amount()), item.day(), details));
   }
 
   private String text(long amount) {
-    return money.text(Math.abs(amount), nostro.currency());
+    return money.text(Math.abs(amount), bank.nostro().currency());
   }
 
   private Placement owner(String member) {
     boolean hasAccount =
-        items.bank().tables().members().contains(member) && money.has(member, nostro.currency());
+        bank.tables().members().contains(member) && money.has(member, bank.nostro().currency());
     // The network has no collateral, and the currency desk need not list it as a member.
-    if (member.equals(NETWORK) && (!hasAccount || nostro.use() == Use.COLLATERAL)) {
-      money.ledger().open(List.of(items.bank().account().network()));
+    if (member.equals(NETWORK) && (!hasAccount || bank.nostro().use() == Use.COLLATERAL)) {
+      money.ledger().open(List.of(bank.account().network()));
       return Placement.of(Place.NETWORK, "");
     }
-    if (!items.bank().tables().members().contains(member)) {
+    if (!bank.tables().members().contains(member)) {
       throw TallystickException.of(
           ErrorKind.NOT_FOUND, "member_unknown", member + " is not in the table members");
     }
     if (!hasAccount) {
       throw refused(
           "currency_unknown",
-          member
-              + " has no account in "
-              + nostro.currency()
-              + ": add the currency in the table members, or return the money");
+          "%s has no account in %s: add the currency in the table members, or return the money"
+              .formatted(member, bank.nostro().currency()));
     }
     return Placement.of(Place.ASSIGNED, member);
   }
@@ -175,15 +168,7 @@ public final class ItemDecisions {
   /** States that an item is the same money as other items, a manual pay-in, a draw or an order. */
   public PaymentOutcome match(String name, List<String> others) {
     Standing standing = items.standingWith(others);
-    Finding item =
-        item(
-            standing,
-            name,
-            ItemKind.UNIDENTIFIED,
-            ItemKind.HELD_LINE,
-            ItemKind.HELD_NOTICE,
-            ItemKind.UNCONFIRMED,
-            ItemKind.GAP);
+    Finding item = item(standing, name, UNIDENTIFIED, HELD_LINE, HELD_NOTICE, UNCONFIRMED, GAP);
     Consumer<ItemRows> decision =
         new ItemMatch(items, standing, item, () -> owner(NETWORK)).with(others);
     return requests.submit(
@@ -199,52 +184,47 @@ public final class ItemDecisions {
    *     money is taken back
    */
   public PaymentOutcome dismiss(String name, boolean isCorrected) {
-    Standing standing = items.bank().standing();
+    Standing standing = bank.standing();
     Finding finding =
-        item(
-            standing,
-            name,
-            ItemKind.UNCONFIRMED,
-            ItemKind.HELD_NOTICE,
-            ItemKind.HELD_LINE,
-            ItemKind.CONFLICT,
-            ItemKind.INCOMPLETE);
+        item(standing, name, UNCONFIRMED, HELD_NOTICE, HELD_LINE, CONFLICT, INCOMPLETE);
     String why = finding.item().name() + " dismissed" + (isCorrected ? " as corrected" : "");
     if (finding.payment().isEmpty()) {
-      return requests.submit(
-          why, Evidence.NONE, rows -> rows.end(finding.key(), Dispute.End.DISMISSED));
+      return end(finding, why, Dispute.End.DISMISSED);
     }
-    Evidence shown = original(items.worded(finding));
-    Evidence evidence =
-        isCorrected
-            ? shown.and(
-                "The requester states that the member's account was corrected manually, so it stays as it is.")
-            : shown;
+    boolean isLine = finding.item().kind() == HELD_LINE;
+    if (isLine && !isCorrected) {
+      throw refused(
+          "item_on_statement",
+          "a statement has %s, so the bank has booked it: match, accept or assign it. If the member was credited manually, add --corrected"
+              .formatted(name));
+    }
+    Evidence evidence = original(items.worded(finding));
+    if (isCorrected) {
+      evidence =
+          evidence.and(
+              "The requester states that the member's account was corrected manually, so it stays as it is.");
+    }
     BankPayment payment = finding.payment().get();
-    if (finding.item().kind() == ItemKind.HELD_LINE) {
-      if (!isCorrected) {
-        throw refused(
-            "item_on_statement",
-            "a statement has "
-                + name
-                + ", so the bank has booked it: match, accept or assign it. If the member was credited manually, add --corrected");
-      }
-      return requests.submit(
-          why, evidence, rows -> rows.move(payment, Placement.closed("corrected manually")));
-    }
-    return requests.submit(
-        why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
+    return isLine
+        ? requests.submit(
+            why, evidence, rows -> rows.move(payment, Placement.closed("corrected manually")))
+        : requests.submit(
+            why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
+  }
+
+  private PaymentOutcome end(Finding dispute, String why, Dispute.End end) {
+    return requests.submit(why, Evidence.NONE, rows -> rows.end(dispute.key(), end));
   }
 
   private static void dismiss(
       ItemRows rows, BankPayment payment, boolean isCorrected, LocalDate today) {
-    Placement nowhere = Placement.VOID;
+
     rows.unconfirmed(payment, "");
     rows.release(payment, today);
     if (isCorrected && payment.place().isOfMember() && !payment.placement().isForward()) {
-      rows.record(payment, nowhere);
+      rows.record(payment, Placement.VOID);
     } else {
-      rows.move(payment, nowhere);
+      rows.move(payment, Placement.VOID);
     }
   }
 
@@ -253,18 +233,16 @@ public final class ItemDecisions {
    * that a forward-dated credit is available already.
    */
   public PaymentOutcome accept(String name) {
-    Standing standing = items.bank().standing();
+    Standing standing = bank.standing();
     Optional<BankPayment> forward =
         items.payment(standing, name).filter(one -> one.placement().isForward());
     if (forward.isPresent()) {
       return advance(forward.get());
     }
-    Finding finding =
-        item(standing, name, ItemKind.HELD_LINE, ItemKind.HELD_NOTICE, ItemKind.CONFLICT);
+    Finding finding = item(standing, name, HELD_LINE, HELD_NOTICE, CONFLICT);
     String why = finding.item().name() + " accepted";
     if (finding.payment().isEmpty()) {
-      return requests.submit(
-          why, Evidence.NONE, rows -> rows.end(finding.key(), Dispute.End.ACCEPTED));
+      return end(finding, why, Dispute.End.ACCEPTED);
     }
     Placement to = accepted(finding.item());
     return requests.submit(
@@ -274,17 +252,16 @@ public final class ItemDecisions {
   /** Being no repeat of another report, it may still be a manual pay-in. */
   private Placement accepted(OpenItem item) {
     String member = item.member();
-    if (member.isEmpty() || !money.has(member, nostro.currency())) {
+    if (member.isEmpty() || !money.has(member, bank.nostro().currency())) {
       return Placement.SUSPENSE;
     }
     boolean isTyped =
-        items.bank().manualPayIns(item.amount()).stream()
-            .anyMatch(one -> one.member().equals(member));
+        bank.manualPayIns(item.amount()).stream().anyMatch(one -> one.member().equals(member));
     return Placement.of(isTyped ? Place.SUSPENSE : Place.PAID_IN, member);
   }
 
   private PaymentOutcome advance(BankPayment credit) {
-    String name = items.bank().name(credit);
+    String name = bank.name(credit);
     if (credit.place() == Place.ORDER) {
       throw refused(
           "entry_of_order",
@@ -311,14 +288,12 @@ public final class ItemDecisions {
       throw refused(
           "entry_not_attributed", name + " cannot be taken back: " + Findings.describe(payment));
     }
+    String was = Findings.describe(payment.placement(), payment.amount() > 0);
     return requests.submit(
-        items.bank().name(payment) + " taken back",
+        bank.name(payment) + " taken back",
         Evidence.NONE,
         rows -> {
-          rows.move(
-              payment,
-              Placement.SUSPENSE.because(
-                  "taken back: " + Findings.describe(payment.placement(), payment.amount() > 0)));
+          rows.move(payment, Placement.SUSPENSE.because("taken back: " + was));
           rows.release(payment, standing.today());
         });
   }

@@ -15,7 +15,6 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.match.StatementLine;
 import io.tallystick.nostro.match.StatementPlan;
-import io.tallystick.nostro.match.StatementSum;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.message.StatementBalances.Balance;
@@ -84,7 +83,7 @@ final class AccountLoading {
     Pagination pages = new Pagination(statements, kept);
     for (Pagination.Joined joined : pages.statements()) {
       Page statement = joined.statement();
-      StatementSum.check(statement.name(), statement.balances(), statement.sum(), amounts);
+      statement.checkSum(amounts);
       checkDate(statement);
       names.refuseBooked(nostro, statement.balances(), statement::amounts, load::hasStatementOf);
     }
@@ -92,7 +91,7 @@ final class AccountLoading {
   }
 
   private void checkDate(Page statement) {
-    LocalDate day = statement.balances().closing().orElseThrow().date();
+    LocalDate day = statement.closed();
     if (day.isAfter(today.plusDays(DAYS_AHEAD_MAX))) {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
@@ -108,8 +107,7 @@ final class AccountLoading {
       notices(notices);
     }
     List<Pagination.Joined> statements = new ArrayList<>(pages.statements());
-    statements.sort(
-        Comparator.comparing(one -> one.statement().balances().closing().orElseThrow().date()));
+    statements.sort(Comparator.comparing(one -> one.statement().closed()));
     for (Pagination.Joined joined : statements) {
       statement(joined.statement());
       if (!joined.pages().isEmpty()) {
@@ -139,7 +137,7 @@ final class AccountLoading {
   private record Numbered(StatementLine line, byte[] entry, int position) {}
 
   private void statement(Page page) {
-    LocalDate day = page.balances().closing().orElseThrow().date();
+    LocalDate day = page.closed();
     List<Numbered> lines = new ArrayList<>();
     long early = 0;
     int payments = 0;

@@ -26,7 +26,8 @@ import java.util.Set;
  * The folder {@code bank} of a server: received files stay in {@code in} until they are loaded,
  * then move to {@code done} or, with a file stating the reason, to {@code refused}.
  */
-public final class BankFolder {
+public record BankFolder(
+    Path folder, BankFileLoading loading, QuietFiles quiet, BankFolder.Results results) {
   private static final String REASON = ".reason.txt";
 
   /** Leaves room for the suffix within the 255 bytes of a file's name. */
@@ -37,23 +38,11 @@ public final class BankFolder {
       EnumSet.of(
           ErrorKind.INVALID, ErrorKind.UNPROCESSABLE, ErrorKind.TOO_LARGE, ErrorKind.INTERNAL);
 
-  private final Path folder;
-  private final BankFileLoading loading;
-  private final QuietFiles quiet;
-  private final Results results;
-
   /** Receives the result of each file. */
   public interface Results {
     void loaded(String file, LoadedFile result);
 
     void refused(String file, TallystickException reason);
-  }
-
-  public BankFolder(Path folder, BankFileLoading loading, QuietFiles quiet, Results results) {
-    this.folder = folder;
-    this.loading = loading;
-    this.quiet = quiet;
-    this.results = results;
   }
 
   /** The folder of orders for the bank. */
@@ -74,15 +63,8 @@ public final class BankFolder {
     }
     files.sort(Comparator.comparing(BankFolder::time));
     for (Path file : files) {
-      String name = file.getFileName().toString();
       try {
-        results.loaded(name, load(file));
-        move(file, unused(file, "done"));
-      } catch (TallystickException e) {
-        if (!isRefusal(e)) {
-          throw e;
-        }
-        refuse(file, e);
+        take(file);
       } catch (NoSuchFileException ignored) {
         // Another copy of the server has moved it.
       }
@@ -110,25 +92,28 @@ public final class BankFolder {
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "file_not_loaded",
-          file.getFileName()
-              + " could not be loaded ("
-              + e
-              + "). Loading it again books nothing twice",
+          "%s could not be loaded (%s). Loading it again books nothing twice"
+              .formatted(file.getFileName(), e),
           e);
     }
   }
 
-  private void refuse(Path file, TallystickException reason) throws IOException {
+  private void take(Path file) throws IOException {
     String name = file.getFileName().toString();
-    results.refused(name, reason);
-    byte[] text = (reason.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
+    Path target;
     try {
-      Path target = unused(file, "refused");
+      results.loaded(name, load(file));
+      target = unused(file, "done");
+    } catch (TallystickException e) {
+      if (!isRefusal(e)) {
+        throw e;
+      }
+      results.refused(name, e);
+      target = unused(file, "refused");
+      byte[] text = (e.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
       WholeFile.write(reasonOf(target), out -> out.write(text));
-      move(file, target);
-    } catch (NoSuchFileException ignored) {
-      // Another copy of the server has moved it.
     }
+    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static Path reasonOf(Path file) {
@@ -155,9 +140,5 @@ public final class BankFolder {
       target = FileNames.of(place, number++ + "-", file, "");
     }
     return target;
-  }
-
-  private static void move(Path file, Path target) throws IOException {
-    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -47,7 +47,7 @@ final class PackedEntry {
 
   static BankEntry unpack(byte[] bytes) {
     try {
-      return read(new DataInputStream(new ByteArrayInputStream(bytes)), new ArrayList<>());
+      return read(new DataInputStream(new ByteArrayInputStream(bytes)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -62,17 +62,9 @@ final class PackedEntry {
     out.writeInt(Report.day(entry.bookingDate()));
     out.writeInt(Report.day(entry.valueDate()));
     Counterparty party = entry.counterparty();
-    List<String> fields =
-        new ArrayList<>(
-            List.of(
-                entry.bankReference(),
-                entry.uetr(),
-                party.account(),
-                party.bic(),
-                party.name(),
-                party.agent(),
-                entry.text(),
-                entry.endToEndId()));
+    List<String> fields = new ArrayList<>(List.of(entry.bankReference(), entry.uetr()));
+    fields.addAll(List.of(party.account(), party.bic(), party.name(), party.agent()));
+    fields.addAll(List.of(entry.text(), entry.endToEndId()));
     if (hasAddresses && (party.isCompany() || !party.address().isEmpty())) {
       fields.add(Boolean.toString(party.isCompany()));
       fields.addAll(party.address().parts());
@@ -109,19 +101,20 @@ final class PackedEntry {
     }
   }
 
-  private static BankEntry read(DataInputStream in, List<String> seen) throws IOException {
+  private static BankEntry read(DataInputStream in) throws IOException {
+    List<String> seen = new ArrayList<>();
     Side side = in.readBoolean() ? Side.CREDIT : Side.DEBIT;
     long amount = in.readLong();
     boolean isReversal = in.readBoolean();
-    Optional<LocalDate> bookingDate = date(in.readInt());
-    Optional<LocalDate> valueDate = date(in.readInt());
+    Optional<LocalDate> bookingDate = Report.date(in.readInt());
+    Optional<LocalDate> valueDate = Report.date(in.readInt());
     List<String> fields = texts(in, seen);
     List<String> references = texts(in, seen);
     List<String> identifiers = texts(in, seen);
     Optional<String> returnReason = texts(in, seen).stream().findFirst();
     List<BankEntry> details = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
-      details.add(read(in, new ArrayList<>()));
+      details.add(read(in));
     }
     return new BankEntry(
         side,
@@ -163,9 +156,5 @@ final class PackedEntry {
       texts.add(text);
     }
     return texts;
-  }
-
-  private static Optional<LocalDate> date(int day) {
-    return day == Report.UNDATED ? Optional.empty() : Optional.of(LocalDate.ofEpochDay(day));
   }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -41,9 +42,8 @@ record Page(
       throw TallystickException.of(
           ErrorKind.UNPROCESSABLE,
           "amount_too_large",
-          "amounts and their sums are limited to "
-              + AMOUNT_MAX
-              + " minor units: ask the bank for a correct file");
+          "amounts and their sums are limited to %s minor units: ask the bank for a correct file"
+              .formatted(AMOUNT_MAX));
     }
     return sum + amount;
   }
@@ -63,7 +63,6 @@ record Page(
             head.page(),
             head.number(),
             last.head.hasMorePages(),
-            head.ownPage(),
             head.isIso()),
         new StatementBalances(
             pages.stream().flatMap(page -> page.balances.opening().stream()).findFirst(),
@@ -97,6 +96,35 @@ record Page(
     return balances.opening().isPresent()
         && balances.closing().isPresent()
         && balances.opening().get().amount() + sum == balances.closing().get().amount();
+  }
+
+  /**
+   * Refuses a statement that does not {@linkplain #addsUp add up}.
+   *
+   * @param amounts formats minor units
+   */
+  void checkSum(LongFunction<String> amounts) {
+    if (balances.opening().isEmpty() || balances.closing().isEmpty()) {
+      String missing = balances.opening().isEmpty() ? "opening" : "closing";
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "statement_incomplete",
+          name() + " lacks its " + missing + " balance");
+    }
+    if (!addsUp()) {
+      String opening = amounts.apply(balances.opening().get().amount());
+      String closing = amounts.apply(balances.closing().get().amount());
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "statement_sum_wrong",
+          "%s opens with %s and its entries add up to %s, but it closes with %s: ask the bank for a correct one; none of its entries was booked"
+              .formatted(name(), opening, amounts.apply(sum), closing));
+    }
+  }
+
+  /** The closing day of a statement that is checked. */
+  LocalDate closed() {
+    return balances.closing().orElseThrow().date();
   }
 
   /** Identifies it by its content. */
@@ -147,7 +175,6 @@ record Page(
               page,
               number,
               in.readBoolean(),
-              page,
               /* isIso= */ true);
       StatementBalances balances =
           new StatementBalances(balance(in, nostro), balance(in, nostro), false, false);
@@ -163,10 +190,8 @@ record Page(
   }
 
   private static Optional<Balance> balance(DataInputStream in, Nostro nostro) throws IOException {
-    int day = in.readInt();
+    Optional<LocalDate> date = Report.date(in.readInt());
     long amount = in.readLong();
-    return day == Report.UNDATED
-        ? Optional.empty()
-        : Optional.of(new Balance(amount, nostro.currency(), LocalDate.ofEpochDay(day)));
+    return date.map(day -> new Balance(amount, nostro.currency(), day));
   }
 }

@@ -31,7 +31,7 @@ public final class BankPayment {
   /** Takes the place of statements that were dropped from memory: the earliest closing day. */
   private int droppedDay = Report.UNDATED;
 
-  private BankPayment batch;
+  private Optional<BankPayment> batch = Optional.empty();
   private List<BankPayment> parts = List.of();
 
   /**
@@ -41,15 +41,11 @@ public final class BankPayment {
    */
   public BankPayment(
       String key, Report report, Placement placement, LocalDate reported, long bookedNs) {
-    this(key, report, placement, Report.day(Optional.of(reported)), bookedNs);
-  }
 
-  private BankPayment(
-      String key, Report report, Placement placement, int reportedDay, long bookedNs) {
     this.key = key;
     this.reports = List.of(report);
     this.placement = placement;
-    this.reportedDay = reportedDay;
+    this.reportedDay = Report.day(Optional.of(reported));
     this.bookedNs = bookedNs;
   }
 
@@ -96,7 +92,7 @@ public final class BankPayment {
 
   /** The day on which the bank says it booked it. */
   public LocalDate day() {
-    return first().day() == Report.UNDATED ? reported() : LocalDate.ofEpochDay(first().day());
+    return Report.date(first().day()).orElseGet(this::reported);
   }
 
   public Placement placement() {
@@ -208,8 +204,8 @@ public final class BankPayment {
       parts = new ArrayList<>();
     }
     parts.add(part);
-    if (part.batch == null || !part.batch.isStated()) {
-      part.batch = this;
+    if (part.batch.filter(BankPayment::isStated).isEmpty()) {
+      part.batch = Optional.of(this);
     }
   }
 
@@ -241,7 +237,7 @@ public final class BankPayment {
       return Optional.of(LocalDate.ofEpochDay(droppedDay));
     }
     if (statements.isEmpty()) {
-      return batch == null ? Optional.empty() : batch.statedOn();
+      return batch.flatMap(BankPayment::statedOn);
     }
     return statements.size() == 1
         ? Optional.of(statements.get(0).head().closed())
@@ -250,7 +246,7 @@ public final class BankPayment {
 
   /** Whether a statement had it, and a corrected or reloaded one does not. */
   public boolean isDropped() {
-    return !isStated() && (confirmations > 0 || (batch != null && batch.isDropped()));
+    return !isStated() && (confirmations > 0 || batch.filter(BankPayment::isDropped).isPresent());
   }
 
   /** Whether a statement's line may still confirm it. */
@@ -314,10 +310,7 @@ public final class BankPayment {
     to.placement(placement);
     out.writeInt(reportedDay);
     out.writeLong(bookedNs);
-    out.writeInt(reports.size() - 1);
-    for (Report report : reports.subList(1, reports.size())) {
-      to.report(report);
-    }
+    to.all(reports.subList(1, reports.size()), to::report);
     out.writeInt(moves);
     out.writeBoolean(isMoved);
     out.writeBoolean(wasReleased);
@@ -329,10 +322,13 @@ public final class BankPayment {
   static BankPayment read(BooksReader from) throws IOException {
     DataInput in = from.in();
     BankPayment payment =
-        new BankPayment(in.readUTF(), from.report(), from.placement(), in.readInt(), in.readLong());
-    for (int left = in.readInt(); left > 0; left--) {
-      payment.append(from.report());
-    }
+        new BankPayment(
+            in.readUTF(),
+            from.report(),
+            from.placement(),
+            LocalDate.ofEpochDay(in.readInt()),
+            in.readLong());
+    from.all(from::report).forEach(payment::append);
     payment.moves = in.readInt();
     payment.isMoved = in.readBoolean();
     payment.wasReleased = in.readBoolean();
@@ -343,14 +339,13 @@ public final class BankPayment {
 
   void writeLinks(BooksWriter to) throws IOException {
     to.statements(statements);
-    to.payments(batch == null ? List.of() : List.of(batch));
+    to.payments(batch.stream().toList());
     to.payments(parts);
   }
 
   void readLinks(BooksReader from) throws IOException {
     statements = from.statements();
-    List<BankPayment> batches = from.payments();
-    batch = batches.isEmpty() ? null : batches.get(0);
+    batch = from.payments().stream().findFirst();
     parts = from.payments();
   }
 }

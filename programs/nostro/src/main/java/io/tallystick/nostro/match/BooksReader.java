@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Reads what {@link BooksWriter} has written, in the same order. */
 public final class BooksReader {
@@ -19,6 +18,11 @@ public final class BooksReader {
   private final Map<Integer, Statement> statements = new HashMap<>();
   private final List<Payer> payers = new ArrayList<>();
   private final List<Placement> placements = new ArrayList<>();
+
+  /** Reads one value. */
+  public interface Reader<T> {
+    T read() throws IOException;
+  }
 
   public BooksReader(DataInput in) {
     this.in = in;
@@ -38,35 +42,34 @@ public final class BooksReader {
     return statement;
   }
 
-  /** Payments of the books. The list cannot be changed if it is empty. */
-  public List<BankPayment> payments() throws IOException {
+  /** The list cannot be changed if it is empty. */
+  <T> List<T> all(Reader<T> reader) throws IOException {
     int count = in.readInt();
-    List<BankPayment> some = count == 0 ? List.of() : new ArrayList<>(count);
+    List<T> all = count == 0 ? List.of() : new ArrayList<>(count);
     for (int at = 0; at < count; at++) {
-      some.add(payments.get(in.readInt()));
+      all.add(reader.read());
     }
-    return some;
+    return all;
+  }
+
+  public List<BankPayment> payments() throws IOException {
+    return all(() -> payments.get(in.readInt()));
   }
 
   List<Statement> statements() throws IOException {
-    int count = in.readInt();
-    if (count == 1) {
-      return statements.get(in.readInt()).alone();
-    }
-    List<Statement> some = new ArrayList<>(count);
-    for (int at = 0; at < count; at++) {
-      some.add(statements.get(in.readInt()));
-    }
-    return List.copyOf(some);
+    List<Statement> some = all(() -> statements.get(in.readInt()));
+    return some.size() == 1 ? some.get(0).alone() : List.copyOf(some);
   }
 
   /** Texts in their order. */
   public List<String> texts() throws IOException {
-    List<String> texts = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      texts.add(in.readUTF());
+    return all(in::readUTF);
+  }
+
+  public <T> void fill(Map<String, T> map, Reader<T> reader) throws IOException {
+    for (String key : texts()) {
+      map.put(key, reader.read());
     }
-    return texts;
   }
 
   Report report() throws IOException {
@@ -99,9 +102,7 @@ public final class BooksReader {
               in.readUTF(),
               in.readUTF(),
               in.readBoolean(),
-              Optional.of(in.readInt())
-                  .filter(day -> day != Report.UNDATED)
-                  .map(day -> LocalDate.ofEpochDay(day))));
+              Report.date(in.readInt())));
     }
     return placements.get(position);
   }
@@ -126,15 +127,7 @@ public final class BooksReader {
         date(),
         in.readLong(),
         in.readUTF(),
-        numbers());
-  }
-
-  private List<Integer> numbers() throws IOException {
-    List<Integer> numbers = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      numbers.add(in.readInt());
-    }
-    return List.copyOf(numbers);
+        all(in::readInt));
   }
 
   private LocalDate date() throws IOException {

@@ -19,6 +19,11 @@ public final class BooksWriter {
   private final Map<Payer, Integer> payers = new HashMap<>();
   private final Map<Placement, Integer> placements = new HashMap<>();
 
+  /** Writes one value. */
+  public interface Writer<T> {
+    void write(T value) throws IOException;
+  }
+
   public BooksWriter(DataOutput out) {
     this.out = out;
   }
@@ -32,26 +37,33 @@ public final class BooksWriter {
     payments.put(payment, payments.size());
   }
 
-  /** Names payments of the books, which must have been written before. */
-  public void payments(Collection<BankPayment> some) throws IOException {
-    out.writeInt(some.size());
-    for (BankPayment payment : some) {
-      out.writeInt(payments.get(payment));
+  /** Writes the number of some values, then each. */
+  <T> void all(Collection<T> values, Writer<T> writer) throws IOException {
+    out.writeInt(values.size());
+    for (T value : values) {
+      writer.write(value);
     }
   }
 
+  /** Names payments of the books, which must have been written before. */
+  public void payments(Collection<BankPayment> some) throws IOException {
+    all(some, payment -> out.writeInt(payments.get(payment)));
+  }
+
   void statements(List<Statement> some) throws IOException {
-    out.writeInt(some.size());
-    for (Statement statement : some) {
-      out.writeInt(statement.number());
-    }
+    all(some, statement -> out.writeInt(statement.number()));
   }
 
   /** Writes texts in their order. */
   public void texts(Collection<String> texts) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      out.writeUTF(text);
+    all(texts, out::writeUTF);
+  }
+
+  /** Writes all keys, then all values. */
+  public <T> void map(Map<String, T> map, Writer<T> writer) throws IOException {
+    texts(map.keySet());
+    for (T value : map.values()) {
+      writer.write(value);
     }
   }
 
@@ -101,10 +113,7 @@ public final class BooksWriter {
     out.writeLong(dispute.day().toEpochDay());
     out.writeLong(dispute.amount());
     out.writeUTF(dispute.what());
-    out.writeInt(dispute.rivals().size());
-    for (int rival : dispute.rivals()) {
-      out.writeInt(rival);
-    }
+    all(dispute.rivals(), out::writeInt);
   }
 
   /** Writes the position of a value. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -38,8 +39,7 @@ public final class LineRule {
         new Pairing(Arrays.stream(fresh).mapToObj(at -> lines.get(at).report()).toList(), taken);
     BitSet ambiguous = confirm(whole);
     for (int at = 0; at < fresh.length; at++) {
-      int line = fresh[at];
-      whole.partner(at).ifPresent(notice -> verdicts[line] = Verdict.repeats(notice));
+      verdicts[fresh[at]] = whole.verdict(at, verdicts[fresh[at]]);
     }
     pairDetails(lines);
     ambiguous.or(doubt(whole));
@@ -82,10 +82,7 @@ public final class LineRule {
     BitSet doubtful = confirm(parts);
     doubtful.or(doubt(parts));
     IntFunction<Verdict> verdict =
-        at ->
-            doubtful.get(at)
-                ? Verdict.DOUBTFUL
-                : parts.partner(at).map(Verdict::repeats).orElse(Verdict.NEW);
+        at -> doubtful.get(at) ? Verdict.DOUBTFUL : parts.verdict(at, Verdict.NEW);
     firsts.forEach(
         (line, first) ->
             details.put(
@@ -116,24 +113,17 @@ public final class LineRule {
   private static boolean hasRival(Pairing lines, int at, PaymentIndex rest) {
     Report line = lines.report(at);
     Payer chosen = lines.partner(at).orElseThrow().first().payer();
-    return rest.first(
-            line,
-            one -> false,
-            one ->
-                one.resembles(line)
-                    && one.sharesDay(line)
-                    && one.first().payer().differsFrom(chosen))
-        .isPresent();
+    Predicate<BankPayment> isRival =
+        one ->
+            one.resembles(line) && one.sharesDay(line) && one.first().payer().differsFrom(chosen);
+    return rest.first(line, isRival).isPresent();
   }
 
   /** Returns the lines that neither a reference of the bank nor the payer has paired. */
   private static BitSet confirm(Pairing lines, List<BankPayment> notices) {
     BiPredicate<BankPayment, Report> sameDay =
         (one, line) -> one.admits(line) && one.sharesDay(line);
-    lines.pass(
-        notices,
-        line -> LongStream.of(line.references().uetr()).filter(one -> one != 0),
-        BankPayment::admits);
+    lines.pass(notices, PaymentIndex.by(line -> line.references().uetr()), BankPayment::admits);
     lines.pass(notices, LineRule::referenceAndPayer, sameDay.and(BankPayment::sharesBankReference));
     BitSet guessed = new BitSet();
     lines.pass(notices, PaymentIndex::references, sameDay.and(BankPayment::sharesBankReference));

@@ -172,12 +172,10 @@ public final class NostroBooks {
             .flatMap(payment -> payment.reports().stream())
             .mapToLong(report -> report.references().uetr())
             .filter(uetr -> uetr != 0);
-    past =
-        Optional.of(
-            new DroppedPast(
-                cut.closing(),
-                Math.max(cut.reachDay(), past.map(DroppedPast::reachDay).orElse(Long.MIN_VALUE)),
-                past.map(DroppedPast::uetrs).orElse(Traces.NONE).with(uetrs)));
+    long reachDay =
+        Math.max(cut.reachDay(), past.map(DroppedPast::reachDay).orElse(Long.MIN_VALUE));
+    Traces traces = past.map(DroppedPast::uetrs).orElse(Traces.NONE).with(uetrs);
+    past = Optional.of(new DroppedPast(cut.closing(), reachDay, traces));
   }
 
   public boolean isShortened() {
@@ -235,49 +233,31 @@ public final class NostroBooks {
    * its own day after a statement is not overdue: the bank may send another statement that day.
    */
   public Predicate<BankPayment> overdue() {
-    List<Statement> complete = statements().stream().filter(Statement::isComplete).toList();
-    LocalDate last =
-        complete.stream()
-            .map(one -> one.head().closed())
-            .max(Comparator.naturalOrder())
-            .orElse(LocalDate.MIN);
-    long lastNs =
-        complete.stream()
-            .filter(one -> one.head().closed().equals(last))
-            .mapToLong(Statement::recordedNs)
-            .max()
-            .orElse(0);
-    return payment ->
-        !payment.isStated()
-            && (payment.isDropped()
-                || payment.day().isBefore(last)
-                || (payment.day().equals(last)
-                    && (payment.bookedNs() < lastNs || payment.reported().isAfter(last))));
+    Optional<Statement> newest =
+        statements().stream()
+            .filter(Statement::isComplete)
+            .max(
+                Comparator.comparing((Statement one) -> one.head().closed())
+                    .thenComparingLong(Statement::recordedNs));
+    LocalDate last = newest.map(one -> one.head().closed()).orElse(LocalDate.MIN);
+    long lastNs = newest.map(Statement::recordedNs).orElse(0L);
+    Predicate<BankPayment> missedLast =
+        one -> one.day().equals(last) && (one.bookedNs() < lastNs || one.reported().isAfter(last));
+    return one ->
+        !one.isStated() && (one.isDropped() || one.day().isBefore(last) || missedLast.test(one));
   }
 
   /** Writes the books for a snapshot. */
   public void write(BooksWriter to) throws IOException {
-    to.out().writeInt(payments.size());
-    for (BankPayment payment : payments.values()) {
-      payment.write(to);
-    }
-    to.out().writeInt(statements.size());
-    for (Statement statement : statements.values()) {
-      statement.write(to);
-    }
+    to.all(payments.values(), payment -> payment.write(to));
+    to.all(statements.values(), statement -> statement.write(to));
     for (BankPayment payment : payments.values()) {
       payment.writeLinks(to);
     }
     to.payments(unconfirmed);
     to.payments(held);
-    to.out().writeInt(disputes.size());
-    for (Dispute dispute : disputes.values()) {
-      to.dispute(dispute);
-    }
-    to.texts(ends.keySet());
-    for (Dispute.End end : ends.values()) {
-      to.out().writeUTF(end.name());
-    }
+    to.all(disputes.values(), to::dispute);
+    to.map(ends, end -> to.out().writeUTF(end.name()));
     to.texts(accepted);
     to.out().writeInt(nextStatement);
     to.out().writeBoolean(past.isPresent());
@@ -288,25 +268,15 @@ public final class NostroBooks {
 
   /** Fills empty books from a snapshot. */
   public void read(BooksReader from) throws IOException {
-    for (int left = from.in().readInt(); left > 0; left--) {
-      BankPayment payment = BankPayment.read(from);
-      payments.put(payment.key(), payment);
-    }
-    for (int left = from.in().readInt(); left > 0; left--) {
-      Statement statement = Statement.read(from);
-      statements.put(statement.number(), statement);
-    }
+    from.all(() -> BankPayment.read(from)).forEach(one -> payments.put(one.key(), one));
+    from.all(() -> Statement.read(from)).forEach(one -> statements.put(one.number(), one));
     for (BankPayment payment : payments.values()) {
       payment.readLinks(from);
     }
     unconfirmed.addAll(from.payments());
     held.addAll(from.payments());
-    for (int left = from.in().readInt(); left > 0; left--) {
-      add(from.dispute());
-    }
-    for (String dispute : from.texts()) {
-      ends.put(dispute, Dispute.End.valueOf(from.in().readUTF()));
-    }
+    from.all(from::dispute).forEach(this::add);
+    from.fill(ends, () -> Dispute.End.valueOf(from.in().readUTF()));
     accepted.addAll(from.texts());
     nextStatement = from.in().readInt();
     past = from.in().readBoolean() ? Optional.of(DroppedPast.read(from.in())) : Optional.empty();

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
  * Decides whether a notice reports a new payment. A notice taken for a repeat by mistake is booked
@@ -19,8 +18,7 @@ public final class NoticeRule {
   /** A reference that more payments of one amount share identifies none of them. */
   private static final int SHARERS_MAX = 32;
 
-  private final PaymentIndex byFingerprint =
-      new PaymentIndex(report -> LongStream.of(report.fingerprint()).filter(one -> one != 0));
+  private final PaymentIndex byFingerprint = new PaymentIndex(PaymentIndex.by(Report::fingerprint));
   private final PaymentIndex byReference = new PaymentIndex(PaymentIndex::references, SHARERS_MAX);
 
   /** For each format, the payments that may lack a notice in it. */
@@ -67,12 +65,11 @@ public final class NoticeRule {
     }
     byFingerprint.add(payment, report);
     byReference.add(payment, report);
-    unnoticed.forEach(
-        (format, index) -> {
-          if (!payment.has(format)) {
-            index.add(payment, report);
-          }
-        });
+    for (Source format : unnoticed.keySet()) {
+      if (!payment.has(format)) {
+        unnoticed.get(format).add(payment, report);
+      }
+    }
     if (report.source().isNotice()) {
       byDay.add(payment, report);
       if (report.references().bank() == 0) {
@@ -88,7 +85,7 @@ public final class NoticeRule {
 
   public Verdict decide(Report notice) {
     return byFingerprint
-        .first(notice, one -> false, one -> isRecorded(one, notice))
+        .first(notice, one -> isRecorded(one, notice))
         .or(() -> repeated(notice))
         .map(Verdict::repeats)
         .orElseGet(() -> isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW);
@@ -114,10 +111,7 @@ public final class NoticeRule {
     PaymentIndex sameFormat = notice.references().bank() == 0 ? byDay : vague;
     return referenced(notice, one -> one.sharesDay(notice) || isQuotedNearby(one, notice))
         .or(() -> lacking(notice, one -> mayBeItsOtherReport(one, notice)))
-        .or(
-            () ->
-                sameFormat.first(
-                    notice, one -> false, one -> resembles(one, notice) && one.sharesDay(notice)))
+        .or(() -> sameFormat.first(notice, one -> resembles(one, notice) && one.sharesDay(notice)))
         .isPresent();
   }
 
@@ -140,19 +134,15 @@ public final class NoticeRule {
 
   private Optional<BankPayment> referenced(Report notice, Predicate<BankPayment> fits) {
     return byReference.first(
-        notice,
-        one -> false,
-        one -> !ofMessage.contains(one) && one.admits(notice) && fits.test(one));
+        notice, one -> !ofMessage.contains(one) && one.admits(notice) && fits.test(one));
   }
 
   /** A payment that has no notice in this format. */
   private Optional<BankPayment> lacking(Report notice, Predicate<BankPayment> fits) {
+    Source format = notice.source();
     return unnoticed
-        .get(notice.source())
-        .first(
-            notice,
-            one -> one.has(notice.source()),
-            one -> fits.test(one) && resembles(one, notice));
+        .get(format)
+        .first(notice, one -> one.has(format), fits.and(one -> resembles(one, notice)));
   }
 
   private boolean resembles(BankPayment payment, Report notice) {

@@ -66,14 +66,14 @@ final class Overlap {
     boolean isAround =
         common.size() == other.lines().size()
             && (sharesBalance || head.spans(other.head().closed()));
+
+    boolean follows =
+        other.closing() - sum == head.opening() && !head.closed().isBefore(other.head().closed());
+    boolean precedes =
+        head.closing() - sum == other.head().opening()
+            && !other.head().closed().isBefore(head.closed());
     // With a sum of 0 the balances would meet without any common line.
-    boolean isShifted =
-        sum != 0
-            && ((other.closing() - sum == head.opening()
-                    && !head.closed().isBefore(other.head().closed()))
-                || (head.closing() - sum == other.head().opening()
-                    && !other.head().closed().isBefore(head.closed())));
-    return isWithin || isAround || isShifted ? common : List.of();
+    return isWithin || isAround || (sum != 0 && (follows || precedes)) ? common : List.of();
   }
 
   /** All lines that agree with one of the other statement in amount, day and payer. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -47,11 +48,9 @@ final class Pairing {
     for (int at = 0; at < partners.length && !free.isEmpty(); at++) {
       Report report = reports.get(at);
       if (partners[at] == null) {
-        Optional<BankPayment> partner =
-            index.first(
-                report,
-                this::isTaken,
-                one -> one.amount() == report.amount() && fits.test(one, report));
+        Predicate<BankPayment> isPartner =
+            one -> one.amount() == report.amount() && fits.test(one, report);
+        Optional<BankPayment> partner = index.first(report, this::isTaken, isPartner);
         if (partner.isPresent()) {
           pair(at, partner.get());
           paired.set(at);
@@ -64,7 +63,7 @@ final class Pairing {
   /** Pairs lines with those of another statement that have their amount, day and payer. */
   Pairing withLines(Collection<BankPayment> lines) {
     BiPredicate<BankPayment, Report> fits = (one, line) -> one.admits(line) && one.sharesDay(line);
-    pass(lines, line -> LongStream.of(line.references().bank()).filter(one -> one != 0), fits);
+    pass(lines, PaymentIndex.by(line -> line.references().bank()), fits);
     pass(lines, PaymentIndex::payerAndDay, fits);
     pass(lines, Report::days, fits);
     return this;
@@ -100,12 +99,23 @@ final class Pairing {
     return Optional.ofNullable(partners[at]);
   }
 
-  Report report(int at) {
-    return reports.get(at);
+  /** A repeat of the report's partner, if it has one. */
+  Verdict verdict(int at, Verdict otherwise) {
+    return partner(at).map(Verdict::repeats).orElse(otherwise);
   }
 
-  int size() {
-    return partners.length;
+  /** The plan to book the reports; {@code unpaired} judges those without a partner. */
+  StatementPlan plan(
+      Function<Report, Verdict> unpaired, List<Statement> replaces, Optional<Statement> resumed) {
+    List<Verdict> verdicts =
+        IntStream.range(0, partners.length)
+            .mapToObj(at -> verdict(at, unpaired.apply(report(at))))
+            .toList();
+    return new StatementPlan(StatementPlan.Kind.BOOK, verdicts, replaces, resumed);
+  }
+
+  Report report(int at) {
+    return reports.get(at);
   }
 
   int paired() {

@@ -11,26 +11,15 @@ import java.util.TreeSet;
 /**
  * Finds the member that paid a credit: by the payer's account, by its BIC, or by a reference that
  * begins with {@code MEMBER/}. If these name several members, there is no match.
+ *
+ * @param instructions of one currency
+ * @param members short names of all members
  */
-public final class PayerRule {
+public record PayerRule(Collection<Instruction> instructions, Collection<String> members) {
   /** A BIC of eight characters names the same bank as one with the branch XXX. */
   private static final int BANK_CODE = 8;
 
   private static final String HEAD_OFFICE = "XXX";
-
-  private final Collection<Instruction> instructions;
-  private final Collection<String> members;
-
-  /**
-   * The rule for one currency.
-   *
-   * @param instructions of this currency
-   * @param members short names of all members
-   */
-  public PayerRule(Collection<Instruction> instructions, Collection<String> members) {
-    this.instructions = instructions;
-    this.members = members;
-  }
 
   /** The member, if exactly one is named. */
   public Optional<String> payer(BankEntry entry) {

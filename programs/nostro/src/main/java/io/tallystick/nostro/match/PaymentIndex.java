@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -33,6 +34,11 @@ final class PaymentIndex {
 
   static LongStream amount(Report report) {
     return LongStream.of(0);
+  }
+
+  /** One key of each report; 0 stands for none. */
+  static Function<Report, LongStream> by(ToLongFunction<Report> key) {
+    return report -> LongStream.of(key.applyAsLong(report)).filter(one -> one != 0);
   }
 
   static LongStream references(Report report) {
@@ -85,6 +91,10 @@ final class PaymentIndex {
       }
     }
     return Optional.empty();
+  }
+
+  Optional<BankPayment> first(Report report, Predicate<BankPayment> fits) {
+    return first(report, one -> false, fits);
   }
 
   /** All payments that share a key with the report. */

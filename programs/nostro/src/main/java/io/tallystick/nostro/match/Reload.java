@@ -1,6 +1,5 @@
 package io.tallystick.nostro.match;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,20 +67,14 @@ final class Reload {
     pairs.pass(own, PaymentIndex::references, (one, line) -> true);
     pairs.pass(own, PaymentIndex::amount, (one, line) -> true);
     boolean isSame = replaced.stream().anyMatch(one -> one.head().hasSameBalances(head));
-    if (isSame
-        && resumed.isEmpty()
-        && pairs.paired() == lines.size()
-        && own.stream().allMatch(pairs::isTaken)
-        && own.stream().allMatch(one -> one.unsplit() == 0)) {
+    boolean isAllBooked =
+        pairs.paired() == lines.size()
+            && own.stream().allMatch(one -> pairs.isTaken(one) && one.unsplit() == 0);
+    if (isSame && resumed.isEmpty() && isAllBooked) {
       return StatementPlan.REPEAT;
     }
-    List<Verdict> verdicts = new ArrayList<>();
-    for (int at = 0; at < lines.size(); at++) {
-      boolean isMissed = isSame || isOfSuspectDay(lines.get(at));
-      verdicts.add(
-          pairs.partner(at).map(Verdict::repeats).orElse(isMissed ? Verdict.MISSED : Verdict.NEW));
-    }
-    return new StatementPlan(StatementPlan.Kind.BOOK, verdicts, replaced, resumed);
+    return pairs.plan(
+        line -> isSame || isOfSuspectDay(line) ? Verdict.MISSED : Verdict.NEW, replaced, resumed);
   }
 
   /** A value date may lie before the day of the booking. */

@@ -31,21 +31,20 @@ public record Report(
 
   /** A report of an amount alone. */
   public static Report of(Source source, long amount, LocalDate day, Payer payer) {
+    int booked = day(Optional.of(day));
+    ReferenceSet none = new ReferenceSet(0, 0, LongStream.empty());
     return new Report(
-        source,
-        amount,
-        day(Optional.of(day)),
-        UNDATED,
-        day(Optional.of(day)),
-        new ReferenceSet(0, 0, LongStream.empty()),
-        payer,
-        /* isReversal= */ false,
-        0);
+        source, amount, booked, UNDATED, booked, none, payer, /* isReversal= */ false, 0);
   }
 
   /** A date as reports hold it. */
   public static int day(Optional<LocalDate> date) {
     return date.map(one -> Math.toIntExact(one.toEpochDay())).orElse(UNDATED);
+  }
+
+  /** The date of a {@link #day(Optional)}. */
+  public static Optional<LocalDate> date(int day) {
+    return day == UNDATED ? Optional.empty() : Optional.of(LocalDate.ofEpochDay(day));
   }
 
   /** The booking day, or else the value day. */

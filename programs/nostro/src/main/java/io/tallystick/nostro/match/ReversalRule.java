@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds the payment that a reversal takes back, in whichever order the two are reported. */
 public final class ReversalRule {
@@ -82,16 +83,19 @@ public final class ReversalRule {
             .map(one -> holders(one).size() == 1 ? holders(one).get(0) : one)
             .distinct()
             .toList();
-    boolean isClear =
-        left.size() == 1
-            || (left.stream().map(one -> one.placement().subject()).distinct().count() == 1
-                && left.stream()
-                    .noneMatch(
-                        one ->
-                            one.placement().subject().isEmpty() || one.place() == Place.SUSPENSE));
+    boolean isClear = left.size() == 1 || haveOneOwner(left);
     boolean isElsewhere =
         found.stream().anyMatch(one -> one.place() == Place.HELD && one.isStated());
     return isClear && !isElsewhere ? Optional.of(latest(left, reversal)) : Optional.empty();
+  }
+
+  private static boolean haveOneOwner(List<BankPayment> payments) {
+    List<String> owners =
+        payments.stream()
+            .map(one -> one.place() == Place.SUSPENSE ? "" : one.placement().subject())
+            .distinct()
+            .toList();
+    return owners.size() == 1 && !owners.contains("");
   }
 
   /** Prefers the reversal's value date, since it decides whether available money is taken back. */
@@ -140,15 +144,17 @@ public final class ReversalRule {
   }
 
   private static boolean fits(BankPayment payment, Report reversal) {
+    boolean isReversible =
+        payment.place() != Place.VOID && !payment.isDropped() && !payment.first().isReversal();
+    boolean isEarlier =
+        reversal.bookingDay() == Report.UNDATED
+            || payment.first().bookingDay() <= reversal.bookingDay();
+    Predicate<Report> differs =
+        one ->
+            one.differsInParty(reversal) || one.references().differsInUetr(reversal.references());
     return payment.amount() == -reversal.amount()
-        && payment.place() != Place.VOID
-        && !payment.isDropped()
-        && !payment.first().isReversal()
-        && (reversal.bookingDay() == Report.UNDATED
-            || payment.first().bookingDay() <= reversal.bookingDay())
-        && !payment.any(
-            one ->
-                one.differsInParty(reversal)
-                    || one.references().differsInUetr(reversal.references()));
+        && isReversible
+        && isEarlier
+        && !payment.any(differs);
   }
 }

@@ -15,6 +15,9 @@ public record StatementPlan(
   static final StatementPlan REPEAT =
       new StatementPlan(Kind.REPEAT, List.of(), List.of(), Optional.empty());
 
+  /** It may repeat entries, but contradicts no statement in particular. */
+  static final StatementPlan DOUBTFUL = conflict(List.of());
+
   public enum Kind {
     REPEAT,
     BOOK,

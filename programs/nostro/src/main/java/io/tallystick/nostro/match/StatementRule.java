@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -93,13 +92,9 @@ public final class StatementRule {
     }
     int end = chain().continuedBy(head);
     if (equal.stream().anyMatch(one -> chain().position(one) > end)) {
-      boolean isOtherPage =
-          equal.stream()
-              .allMatch(
-                  one ->
-                      head.isNextPageTo(one.head())
-                          || (head.isOtherPageOf(one.head()) && samePayments(one).isEmpty()));
-      return isOtherPage ? StatementPlan.conflict(List.of()) : StatementPlan.REPEAT;
+      return equal.stream().allMatch(this::isOtherPage)
+          ? StatementPlan.DOUBTFUL
+          : StatementPlan.REPEAT;
     }
     boolean isDoubtful = false;
     for (Statement other : equal) {
@@ -110,8 +105,13 @@ public final class StatementRule {
       isDoubtful |= pairs.isPresent();
     }
     return isDoubtful
-        ? StatementPlan.conflict(List.of())
+        ? StatementPlan.DOUBTFUL
         : book(new Pairing(lines), List.of(), Optional.empty());
+  }
+
+  private boolean isOtherPage(Statement equal) {
+    return head.isNextPageTo(equal.head())
+        || (head.isOtherPageOf(equal.head()) && samePayments(equal).isEmpty());
   }
 
   /** The lines paired with those of an equal statement; empty if a payer or a UETR differs. */
@@ -154,7 +154,7 @@ public final class StatementRule {
       } else if (resumed.isEmpty() && head.isNextPageTo(other.head())) {
         // Pages of one statement share no line, but a bank may give all statements one number.
         if (!differsInBankReference(common)) {
-          return StatementPlan.conflict(List.of());
+          return StatementPlan.DOUBTFUL;
         }
       } else if (!isBeside(other, resumed)) {
         shared.addAll(common);
@@ -166,17 +166,16 @@ public final class StatementRule {
           shared.addAll(common);
           mayFollow |= chain().links().get(chain().position(other)).gap() == 0;
         } else if (resumed.isEmpty()) {
-          return StatementPlan.conflict(List.of());
+          return StatementPlan.DOUBTFUL;
         }
       }
     }
-    rivals.removeIf(one -> !one.lines().isEmpty() && shared.containsAll(one.lines()));
-    rivals.removeIf(one -> isBeforeExtended(one, shared));
+    rivals.removeIf(one -> isRepeated(one, shared) || isBeforeExtended(one, shared));
     Pairing pairs = new Pairing(lines).resuming(resumed);
     pairs.withLines(shared);
     if (mayFollow && resumed.isEmpty() && pairs.partner(0).isEmpty()) {
       // The chain has no room for new lines before the shared ones.
-      return StatementPlan.conflict(List.of());
+      return StatementPlan.DOUBTFUL;
     }
     if (rivals.isEmpty() && pairs.paired() < shared.size() && resumed.isEmpty()) {
       near.stream()
@@ -193,12 +192,12 @@ public final class StatementRule {
   /** Whether a statement precedes another whose opening balance and lines the new one repeats. */
   private boolean isBeforeExtended(Statement earlier, Set<BankPayment> shared) {
     return near.stream()
-        .filter(
-            one ->
-                one.head().opening() == head.opening()
-                    && !one.lines().isEmpty()
-                    && shared.containsAll(one.lines()))
+        .filter(one -> one.head().opening() == head.opening() && isRepeated(one, shared))
         .anyMatch(one -> chain().position(earlier) < chain().position(one));
+  }
+
+  private static boolean isRepeated(Statement other, Set<BankPayment> shared) {
+    return !other.lines().isEmpty() && shared.containsAll(other.lines());
   }
 
   /** The usual case, which is decided without ordering all statements. */
@@ -272,10 +271,6 @@ public final class StatementRule {
 
   private static StatementPlan book(
       Pairing pairs, List<Statement> replaces, Optional<Statement> resumed) {
-    List<Verdict> verdicts =
-        IntStream.range(0, pairs.size())
-            .mapToObj(at -> pairs.partner(at).map(Verdict::repeats).orElse(Verdict.NEW))
-            .toList();
-    return new StatementPlan(StatementPlan.Kind.BOOK, verdicts, replaces, resumed);
+    return pairs.plan(line -> Verdict.NEW, replaces, resumed);
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.nostro.message;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,30 +27,26 @@ final class BankArchive {
   private static final Pattern SKIPPED =
       Pattern.compile("(?i)/$|(^|/)(\\.[^/]*|Thumbs\\.db)$|^__MACOSX/|\\.pdf$");
 
-  /** Reads one file of the archive. */
-  interface Content {
-    void read(InputStream in, String name) throws IOException;
-  }
-
   private BankArchive() {}
 
   /** Reads the files in the order of their names. */
-  static void read(Path file, String name, Content content) throws IOException {
+  static void read(Path file, MessageSource source) throws IOException {
     // Any bytes are a valid name in this charset; names that are marked as UTF-8 are read as such.
     try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
-      for (ZipEntry entry : files(zip, name)) {
+      for (ZipEntry entry : files(zip, source)) {
         // Checked first, so that damage is not reported as a fault of the message.
         verify(zip, entry);
-        try (InputStream in = zip.getInputStream(entry)) {
-          content.read(in, name + ", " + entry.getName());
+        try (InputStream in = new BufferedInputStream(zip.getInputStream(entry))) {
+          BankFile.read(in, source.part(entry.getName()));
         }
       }
     } catch (ZipException | EOFException e) {
-      throw damaged(name, e);
+      throw damaged(source.name(), e);
     }
   }
 
-  private static List<? extends ZipEntry> files(ZipFile zip, String name) {
+  private static List<? extends ZipEntry> files(ZipFile zip, MessageSource source) {
+    String name = source.name();
     if (zip.size() > FILES_MAX) {
       throw tooLarge(name + " holds more than " + FILES_MAX + " files");
     }
@@ -64,10 +61,7 @@ final class BankArchive {
       throw damaged(name, nameNotUtf8);
     }
     if (files.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "message_unsupported",
-          name + ": this ZIP archive holds no bank message");
+      throw source.refused("message_unsupported", "this ZIP archive holds no bank message");
     }
     if (files.stream().mapToDouble(ZipEntry::getSize).sum() > BYTES_MAX) {
       throw tooLarge(name + " unpacks to more than " + MEBIBYTES_MAX + " MiB");

@@ -1,7 +1,7 @@
 package io.tallystick.nostro.message;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.message.XmlDocument.Element;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,12 +10,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Year;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A file as a settlement bank delivers it. Its first bytes decide how it is read. */
-public final class BankFile {
+/**
+ * A file as a settlement bank delivers it. Its first bytes decide how it is read.
+ *
+ * @param scales decimal places of a currency
+ * @param now decides the century of two-digit years
+ */
+public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
   private static final int FIRST_BYTES = 4_096;
 
   /** A byte order mark, or two characters that each have a zero byte. */
@@ -26,21 +35,16 @@ public final class BankFile {
   private static final Pattern FIRST =
       Pattern.compile("^[^!-~]*<(?=[?!A-Za-z])|<(?=\\?xml|(\\w{1,20}:)?Document[\\s>])|:20:");
 
-  private final String name;
-  private final Path file;
-  private final ToIntFunction<String> scales;
-  private final Year now;
-
-  /**
-   * @param scales decimal places of a currency
-   * @param now decides the century of two-digit years
-   */
-  public BankFile(Path file, ToIntFunction<String> scales, Year now) {
-    this.name = file.getFileName().toString();
-    this.file = file;
-    this.scales = scales;
-    this.now = now;
-  }
+  private static final Map<String, BiConsumer<Element, MessageSource>> MESSAGES =
+      Map.of(
+          "BkToCstmrStmt",
+          CamtReader::readMessage,
+          "BkToCstmrDbtCdtNtfctn",
+          CamtReader::readMessage,
+          "FIToFIPmtStsRpt",
+          PacsReader::readMessage,
+          "PmtRtr",
+          PacsReader::readMessage);
 
   /**
    * Reads all messages; those of a ZIP archive in the order of its files' names. Can be called
@@ -51,41 +55,53 @@ public final class BankFile {
    *     (TOO_LARGE)
    */
   public void read(BankMessages messages) throws IOException {
+    MessageSource source = new MessageSource(file.getFileName().toString(), scales, now, messages);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       if (isArchive(start(in))) {
-        BankArchive.read(
-            file, name, (packed, named) -> read(new BufferedInputStream(packed), named, messages));
+        BankArchive.read(file, source);
       } else {
-        read(in, name, messages);
+        read(in, source);
       }
     }
   }
 
-  private void read(InputStream in, String named, BankMessages messages) throws IOException {
-    MessageAmounts units = new MessageAmounts(scales);
+  /** Reads a file that is no archive, from a stream that supports marks. */
+  static void read(InputStream in, MessageSource source) throws IOException {
     String start = start(in);
     boolean isUtf16 = UTF_16.matcher(start).lookingAt();
     Matcher first = FIRST.matcher(isUtf16 ? start.replace("\0", "") : start);
     if (start.isEmpty()) {
-      throw unsupported(named, "the file is empty");
+      throw unsupported(source, "the file is empty");
     } else if (isArchive(start)) {
-      throw unsupported(named, "this is an archive in an archive: unpack it");
+      throw unsupported(source, "this is an archive in an archive: unpack it");
     } else if (first.find() && first.group().endsWith("<")) {
       in.skipNBytes(isUtf16 ? 0 : first.end() - 1);
-      IsoMessages found =
-          new IsoMessages(
-              new CamtReader(named, units, messages), new PacsReader(named, units, messages));
-      XmlEvents.read(
-          new XmlText(in, isUtf16 ? utf16(start) : XmlText.declared(start)), named, found);
-      if (found.messages() == 0) {
-        throw unsupported(named, "this XML is not a camt.053, camt.054, pacs.002 or pacs.004");
-      }
+      readXml(new XmlText(in, isUtf16 ? utf16(start) : XmlText.declared(start)), source);
     } else if (isUtf16) {
-      throw unsupported(named, "this text is saved as UTF-16 (Unicode): save it as UTF-8");
-    } else if (!MtFields.read(
-        in, named, envelope -> new MtReader(named, envelope, units, now, messages))) {
+      throw unsupported(source, "this text is saved as UTF-16 (Unicode): save it as UTF-8");
+    } else if (!MtFields.read(in, source)) {
       throw unsupported(
-          named, "this is not a message from a bank: it holds no fields such as :20:");
+          source, "this is not a message from a bank: it holds no fields such as :20:");
+    }
+  }
+
+  /**
+   * Finds ISO 20022 messages by their first known element, since banks add their own envelopes and
+   * business headers.
+   */
+  private static void readXml(XmlText in, MessageSource source) {
+    Set<String> found = new HashSet<>();
+    XmlDocument.read(
+        in,
+        source,
+        element -> {
+          if (!element.isLeaf() && MESSAGES.containsKey(element.name())) {
+            found.add(element.name());
+            MESSAGES.get(element.name()).accept(element, source);
+          }
+        });
+    if (found.isEmpty()) {
+      throw unsupported(source, "this XML is not a camt.053, camt.054, pacs.002 or pacs.004");
     }
   }
 
@@ -108,13 +124,9 @@ public final class BankFile {
     return start.startsWith("PK\3\4") || start.startsWith("PK\5\6");
   }
 
-  private static TallystickException unsupported(String named, String what) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
+  private static TallystickException unsupported(MessageSource source, String what) {
+    return source.refused(
         "message_unsupported",
-        named
-            + ": "
-            + what
-            + "; the bank can send camt.053, camt.054, MT940, MT950, MT900 or MT910");
+        what + "; the bank can send camt.053, camt.054, MT940, MT950, MT900 or MT910");
   }
 }

@@ -2,8 +2,7 @@ package io.tallystick.nostro.message;
 
 import static io.tallystick.nostro.message.ElementTexts.first;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.message.XmlDocument.Element;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +16,8 @@ import java.util.stream.Stream;
 
 /** Collects the fields of one {@code Ntry}. */
 final class CamtEntry {
-  private static final String DETAILS = "NtryDtls/TxDtls/";
+  private static final String DETAIL = "NtryDtls/TxDtls";
+  private static final String DETAILS = DETAIL + '/';
 
   /** As a key of its own, it marks a payment with any return information. */
   private static final String RETURN = "RtrInf/";
@@ -35,6 +35,9 @@ final class CamtEntry {
           "RmtInf/Ustrd",
           "RmtInf/Strd/CdtrRefInf/Ref");
 
+  private static final String[] TEXTS = {
+    "RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref", "RmtInf/Strd/AddtlRmtInf", "AddtlTxInf"
+  };
   private static final List<String> ENTRY_IDENTIFIERS =
       List.of("AcctSvcrRef", "NtryRef", "NtryDtls/Btch/MsgId", "NtryDtls/Btch/PmtInfId");
 
@@ -67,8 +70,7 @@ final class CamtEntry {
   /** A payment has about 100 values at most. */
   private static final int VALUES_MAX = 2_000;
 
-  private final String name;
-  private final MessageAmounts units;
+  private final MessageSource source;
 
   /** Empty until the account or an earlier amount states it. */
   private final Optional<String> accountCurrency;
@@ -77,21 +79,24 @@ final class CamtEntry {
   private final List<Map<String, String>> details = new ArrayList<>();
   private boolean hasMoreDetails;
 
-  CamtEntry(String name, MessageAmounts units, Optional<String> accountCurrency) {
-    this.name = name;
-    this.units = units;
+  CamtEntry(MessageSource source, Optional<String> accountCurrency) {
+    this.source = source;
     this.accountCurrency = accountCurrency;
   }
 
-  void beginDetail() {
-    if (details.size() == DETAILS_MAX) {
-      hasMoreDetails = true;
-    } else {
-      details.add(new HashMap<>());
+  /** Takes an element at its place within the entry. */
+  void add(String place, Element element) {
+    if (place.equals(DETAIL)) {
+      hasMoreDetails = details.size() == DETAILS_MAX;
+      if (!hasMoreDetails) {
+        details.add(new HashMap<>());
+      }
+    } else if (element.isLeaf()) {
+      value(place, element.text(), element.currency());
     }
   }
 
-  void value(String place, String text, String currency) {
+  private void value(String place, String text, String currency) {
     boolean isDetail = place.startsWith(DETAILS);
     if (isDetail && hasMoreDetails) {
       return;
@@ -109,7 +114,7 @@ final class CamtEntry {
       part.put(RETURN, "");
     }
     if (part.size() > VALUES_MAX) {
-      throw malformed("an entry has more than " + VALUES_MAX + " different elements");
+      throw source.malformed("an entry has more than " + VALUES_MAX + " different elements");
     }
     if (!currency.isEmpty()) {
       part.putIfAbsent(key + "@Ccy", currency);
@@ -117,11 +122,11 @@ final class CamtEntry {
   }
 
   BankEntry read() {
-    Side side = side(values).orElseThrow(() -> malformed("an entry has no CdtDbtInd"));
+    Side side = side(values).orElseThrow(() -> source.malformed("an entry has no CdtDbtInd"));
     long amount =
         amount(values, "Amt")
             .orElseThrow(
-                () -> malformed("an entry has no amount in " + accountCurrency.orElse("")));
+                () -> source.malformed("an entry has no amount in " + accountCurrency.orElse("")));
     Map<String, String> only = details.size() == 1 ? details.get(0) : Map.of();
     Optional<String> bankReference =
         values.containsKey("AcctSvcrRef")
@@ -131,13 +136,9 @@ final class CamtEntry {
     boolean isExcerpt =
         first(values, "NtryDtls/Btch/NbOfTxs").filter(SEVERAL.asMatchPredicate()).isPresent()
             && !detailAmount(only).equals(Optional.of(amount));
+    Map<String, String> detail = isExcerpt ? Map.of() : only;
     return entry(
-        side,
-        amount,
-        bankReference,
-        first(only, "Refs/UETR"),
-        isExcerpt ? Map.of() : only,
-        batch(side, amount));
+        side, amount, bankReference, first(only, "Refs/UETR"), detail, batch(side, amount));
   }
 
   private BankEntry entry(
@@ -151,14 +152,7 @@ final class CamtEntry {
         first(values, "RvslInd")
             .filter(flag -> flag.equalsIgnoreCase("true") || flag.equals("1"))
             .isPresent();
-    Optional<String> returnReason = returnReason(detail);
-    Optional<String> text =
-        first(
-            detail,
-            "RmtInf/Ustrd",
-            "RmtInf/Strd/CdtrRefInf/Ref",
-            "RmtInf/Strd/AddtlRmtInf",
-            "AddtlTxInf");
+
     return new BankEntry(
         side,
         amount,
@@ -171,16 +165,16 @@ final class CamtEntry {
         references(detail, REFERENCES, List.of("NtryRef")),
         // In a reversal, the parties keep their roles from the original payment.
         ((side == Side.CREDIT) != isReversal ? DEBTOR : CREDITOR).in(detail),
-        text.or(() -> first(values, "AddtlNtryInf")).orElse(""),
+        first(detail, TEXTS).or(() -> first(values, "AddtlNtryInf")).orElse(""),
         batch,
         references(detail, DETAIL_IDENTIFIERS, ENTRY_IDENTIFIERS),
         first(detail, "Refs/EndToEndId").flatMap(References::stated).orElse(""),
-        returnReason);
+        returnReason(detail));
   }
 
   private boolean isBooked() {
     return first(values, "Sts/Cd", "Sts", "Sts/Prtry")
-        .orElseThrow(() -> malformed("an entry does not say whether it is booked (Sts)"))
+        .orElseThrow(() -> source.malformed("an entry does not say whether it is booked (Sts)"))
         .equals("BOOK");
   }
 
@@ -220,14 +214,8 @@ final class CamtEntry {
         return List.of();
       }
       rest -= part.get();
-      batch.add(
-          entry(
-              side,
-              part.get(),
-              first(detail, "Refs/AcctSvcrRef"),
-              first(detail, "Refs/UETR"),
-              detail,
-              List.of()));
+      Optional<String> reference = first(detail, "Refs/AcctSvcrRef");
+      batch.add(entry(side, part.get(), reference, first(detail, "Refs/UETR"), detail, List.of()));
     }
     return rest == 0 ? batch : List.of();
   }
@@ -242,7 +230,7 @@ final class CamtEntry {
       String currency = part.getOrDefault(place + "@Ccy", accountCurrency.orElse(""));
       // An amount in the payer's currency does not apply to this account.
       if (text != null && accountCurrency.map(currency::equals).orElse(true)) {
-        return Optional.of(units.read(text, currency, name));
+        return Optional.of(source.amount(text, currency));
       }
     }
     return Optional.empty();
@@ -312,9 +300,5 @@ final class CamtEntry {
           part.apply("TwnNm"),
           part.apply("Ctry"));
     }
-  }
-
-  private TallystickException malformed(String what) {
-    return TallystickException.of(ErrorKind.INVALID, "message_malformed", name + ": " + what);
   }
 }

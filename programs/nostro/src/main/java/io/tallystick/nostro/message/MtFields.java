@@ -1,13 +1,10 @@
 package io.tallystick.nostro.message;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,8 +26,7 @@ final class MtFields {
   private static final int FIELD_MAX = 100_000;
 
   private final MtLines lines;
-  private final String name;
-  private final Function<Envelope, Handler> handlers;
+  private final MessageSource source;
 
   /** Whether an opening balance was read, but not its closing balance. */
   private boolean isAmongEntries;
@@ -51,29 +47,20 @@ final class MtFields {
   record Envelope(Optional<String> type, Optional<String> uetr) {}
 
   /** A field that the next line may continue. */
-  private record OpenField(Handler message, String tag, int lineNumber, StringBuilder value) {
+  private record OpenField(MtReader message, String tag, int lineNumber, StringBuilder value) {
     void end() {
       message.field(tag, value.toString().stripTrailing(), lineNumber);
     }
   }
 
-  /** Receives one message field by field. */
-  interface Handler {
-    void field(String tag, String value, int lineNumber);
-
-    void end(int lineNumber);
-  }
-
-  private MtFields(MtLines lines, String name, Function<Envelope, Handler> handlers) {
+  private MtFields(MtLines lines, MessageSource source) {
     this.lines = lines;
-    this.name = name;
-    this.handlers = handlers;
+    this.source = source;
   }
 
-  /** Reads a file, with a new handler for each message. Returns whether it held a message. */
-  static boolean read(InputStream in, String name, Function<Envelope, Handler> handlers)
-      throws IOException {
-    MtFields fields = new MtFields(new MtLines(in), name, handlers);
+  /** Reads a file, with a new reader for each message. Returns whether it held a message. */
+  static boolean read(InputStream in, MessageSource source) throws IOException {
+    MtFields fields = new MtFields(new MtLines(in), source);
     fields.run();
     return fields.hasMessages;
   }
@@ -83,7 +70,9 @@ final class MtFields {
       if (!lines.isTooLong()) {
         take(lines.text());
       } else if (hasMessages) {
-        throw refused("a line is longer than " + MtLines.LINE_MAX + " characters");
+        throw source
+            .line(lines.number())
+            .malformed("a line is longer than " + MtLines.LINE_MAX + " characters");
       } else {
         return;
       }
@@ -149,8 +138,10 @@ final class MtFields {
       endMessage();
     }
     current.ifPresent(OpenField::end);
-    Handler message =
-        current.map(OpenField::message).orElseGet(() -> handlers.apply(new Envelope(type, uetr)));
+    MtReader message =
+        current
+            .map(OpenField::message)
+            .orElseGet(() -> new MtReader(source, new Envelope(type, uetr)));
     current =
         Optional.of(new OpenField(message, tag, lines.number(), new StringBuilder(firstLine)));
     hasMessages = true;
@@ -159,18 +150,12 @@ final class MtFields {
 
   private void endMessage() {
     if (current.isPresent()) {
-      OpenField last = current.get();
-      last.end();
-      last.message().end(last.lineNumber());
+      current.get().end();
+      current.get().message().end();
       current = Optional.empty();
       isAmongEntries = false;
       type = Optional.empty();
       uetr = Optional.empty();
     }
-  }
-
-  private TallystickException refused(String what) {
-    return TallystickException.of(
-        ErrorKind.INVALID, "message_malformed", name + " line " + lines.number() + ": " + what);
   }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads the counterparty in MT messages, and distinguishes its own BIC from that of its bank. */
 final class MtParty {
@@ -61,17 +60,9 @@ final class MtParty {
       }
     }
     boolean isCompany = !bic.isEmpty() && CUSTOMERS.contains(tag);
-    return new Counterparty(
-        account,
-        bic,
-        name,
-        "",
-        tag.equals("50F") ? numbered(address) : lines(address.stream()),
-        isCompany);
-  }
-
-  private static PostalAddress lines(Stream<String> lines) {
-    return new PostalAddress(PostalAddress.joined(lines), "", "", "");
+    PostalAddress stated =
+        tag.equals("50F") ? numbered(address) : PostalAddress.ofLines(address.stream());
+    return new Counterparty(account, bic, name, "", stated, isCompany);
   }
 
   /** The lines of field 50F: {@code 2/STREET}, then {@code 3/COUNTRY/TOWN}. */

@@ -1,11 +1,9 @@
 package io.tallystick.nostro.message;
 
 import com.prowidesoftware.swift.model.field.Field28C;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import java.time.LocalDate;
-import java.time.Year;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +17,7 @@ import java.util.regex.Pattern;
  * Reads one MT940, MT950, MT900 or MT910, with or without the envelope of the SWIFT network.
  * Processes field by field, in constant memory.
  */
-final class MtReader implements MtFields.Handler {
+final class MtReader {
   private static final Set<String> STATEMENTS = Set.of("940", "950");
   private static final Set<String> NOTICES = Set.of("900", "910");
 
@@ -36,13 +34,13 @@ final class MtReader implements MtFields.Handler {
   private static final int INFORMATION_FIELDS_MAX = 100;
   private static final int QUOTE_MAX = 80;
 
-  private final String name;
+  private final MessageSource source;
   private final MtFields.Envelope envelope;
-  private final MessageAmounts units;
-  private final Year now;
-  private final BankMessages messages;
 
   private final Map<String, String> head = new HashMap<>();
+
+  /** Of the latest field, for refusals. */
+  private int fieldLine;
 
   private Optional<Stated> opening = Optional.empty();
   private Optional<Stated> closing = Optional.empty();
@@ -55,31 +53,20 @@ final class MtReader implements MtFields.Handler {
   private record Stated(
       long amount, String currency, Optional<LocalDate> date, boolean isIntermediate) {}
 
-  /**
-   * @param now decides the century of dates
-   */
-  MtReader(
-      String name,
-      MtFields.Envelope envelope,
-      MessageAmounts units,
-      Year now,
-      BankMessages messages) {
-    this.name = name;
+  MtReader(MessageSource source, MtFields.Envelope envelope) {
+    this.source = source;
     this.envelope = envelope;
-    this.units = units;
-    this.now = now;
-    this.messages = messages;
   }
 
-  @Override
-  public void field(String tag, String value, int lineNumber) {
+  void field(String tag, String value, int lineNumber) {
+    fieldLine = lineNumber;
     switch (tag) {
-      case "60F", "60M", "60" -> open(tag, value, lineNumber);
-      case "61" -> beginLine(value, lineNumber);
+      case "60F", "60M", "60" -> open(tag, value);
+      case "61" -> beginLine(value);
       case "62F", "62M", "62" -> {
-        requireOpening(lineNumber);
+        requireOpening();
         finishLine();
-        closing = Optional.of(balance(tag, value, lineNumber));
+        closing = Optional.of(balance(tag, value));
       }
       case "86" ->
           pending
@@ -98,79 +85,76 @@ final class MtReader implements MtFields.Handler {
     }
   }
 
-  private void open(String tag, String value, int lineNumber) {
+  private void open(String tag, String value) {
     if (!mayBeStatement()) {
-      throw unsupported(lineNumber);
+      throw unsupported();
     }
     if (opening.isPresent()) {
       endStatement();
     }
-    opening = Optional.of(balance(tag, value, lineNumber));
+    opening = Optional.of(balance(tag, value));
     Field28C number =
         new Field28C(firstLine(head.getOrDefault("28C", head.getOrDefault("28", ""))));
     int page =
         ReportHead.pageNumber(Optional.ofNullable(number.getSequenceNumber()).map(String::strip));
-    messages.begin(
-        new ReportHead(
-            ReportKind.STATEMENT,
-            head.getOrDefault("20", ""),
-            account(lineNumber),
-            opening.get().currency(),
-            page,
-            Optional.ofNullable(number.getStatementNumber()).orElse("")));
+    begin(
+        ReportKind.STATEMENT,
+        opening.get().currency(),
+        page,
+        Optional.ofNullable(number.getStatementNumber()).orElse(""));
   }
 
-  private void requireOpening(int lineNumber) {
+  private void requireOpening() {
     if (opening.isPresent()) {
       return;
     }
     // Only an interim report (MT942) has a floor limit.
     throw mayBeStatement() && !head.containsKey("34F")
-        ? malformed(lineNumber, "the statement lacks its opening balance (field 60F)")
-        : unsupported(lineNumber);
+        ? here().malformed("the statement lacks its opening balance (field 60F)")
+        : unsupported();
   }
 
-  private void beginLine(String value, int lineNumber) {
-    requireOpening(lineNumber);
+  private void beginLine(String value) {
+    requireOpening();
     finishLine();
     MtStatementLine line =
         MtStatementLine.of(value)
-            .orElseThrow(() -> malformed(lineNumber, quoted(value) + " is not an entry"));
-    long amount = units.read(line.amount(), opening.orElseThrow().currency(), place(lineNumber));
+            .orElseThrow(() -> here().malformed(quoted(value) + " is not an entry"));
+    long amount = here().amount(line.amount(), opening.orElseThrow().currency());
     pending = Optional.of(new PendingLine(line, amount, new ArrayList<>()));
   }
 
   private void finishLine() {
-    pending.ifPresent(
-        last ->
-            messages.entry(MtEntries.ofLine(last.line(), last.information(), last.amount(), now)));
+    pending
+        .map(last -> MtEntries.ofLine(last.line(), last.information(), last.amount(), source.now()))
+        .ifPresent(source.messages()::entry);
     pending = Optional.empty();
   }
 
-  @Override
-  public void end(int lineNumber) {
+  void end() {
     if (opening.isPresent()) {
       endStatement();
     } else if (head.containsKey("32A")) {
-      notice(lineNumber);
+      notice();
     } else if (head.containsKey("34F") || !(mayBeStatement() || isNotice())) {
-      throw unsupported(lineNumber);
+      throw unsupported();
     } else if (head.containsKey("20") || head.containsKey("25")) {
-      throw malformed(
-          lineNumber,
-          "the message ends before its balances or its amount: ask the bank for a complete MT940, MT950, MT900 or MT910");
+      throw here()
+          .malformed(
+              "the message ends before its balances or its amount: ask the bank for a complete MT940, MT950, MT900 or MT910");
     }
   }
 
   private void endStatement() {
     finishLine();
     Optional<LocalDate> closingDay = closing.flatMap(Stated::date);
-    messages.end(
+    StatementBalances balances =
         new StatementBalances(
             opening.flatMap(one -> dated(one, one.date().or(() -> closingDay))),
             closing.flatMap(one -> dated(one, closingDay)),
             opening.filter(Stated::isIntermediate).isPresent(),
-            closing.filter(Stated::isIntermediate).isPresent()));
+            closing.filter(Stated::isIntermediate).isPresent());
+    source.messages().end(balances);
     opening = Optional.empty();
     closing = Optional.empty();
   }
@@ -179,29 +163,31 @@ final class MtReader implements MtFields.Handler {
     return date.map(day -> new Balance(balance.amount(), balance.currency(), day));
   }
 
-  private String account(int lineNumber) {
-    String account = firstLine(head.getOrDefault("25", head.getOrDefault("25P", "")));
+  private void begin(ReportKind kind, String currency, int page, String number) {
+    String account =
+        firstLine(head.getOrDefault("25", head.getOrDefault("25P", ""))).replace(" ", "");
     if (account.isEmpty()) {
-      throw malformed(lineNumber, "the message names no account (field 25)");
+      throw here().malformed("the message names no account (field 25)");
     }
-    return account.replace(" ", "");
+    String id = head.getOrDefault("20", "");
+    source.messages().begin(new ReportHead(kind, id, account, currency, page, number));
   }
 
-  private Stated balance(String tag, String value, int lineNumber) {
+  private Stated balance(String tag, String value) {
     Matcher field = BALANCE.matcher(firstLine(value));
     if (!field.matches() || (field.group(3) == null && opening.isEmpty())) {
-      throw malformed(lineNumber, quoted(value) + " is not a balance");
+      throw here().malformed(quoted(value) + " is not a balance");
     }
-    Optional<LocalDate> date = MessageDates.swift(field.group(2), now);
+    Optional<LocalDate> date = MessageDates.swift(field.group(2), source.now());
     if (date.isEmpty() && !(opening.isEmpty() && field.group(2).equals(NO_DATE))) {
-      throw malformed(lineNumber, quoted(value) + " is not a balance: its date does not exist");
+      throw here().malformed(quoted(value) + " is not a balance: its date does not exist");
     }
     String currency = opening.map(Stated::currency).orElse(field.group(3));
     if (field.group(3) != null && !field.group(3).equals(currency)) {
-      throw malformed(
-          lineNumber, "the statement opens in " + currency + " but closes in " + field.group(3));
+      throw here()
+          .malformed("the statement opens in " + currency + " but closes in " + field.group(3));
     }
-    long amount = units.read(field.group(4), currency, place(lineNumber));
+    long amount = here().amount(field.group(4), currency);
     return new Stated(
         field.group(1).equals("D") ? -amount : amount, currency, date, tag.endsWith("M"));
   }
@@ -216,31 +202,28 @@ final class MtReader implements MtFields.Handler {
   }
 
   /** MT900 and MT910 have the same fields: only the envelope distinguishes debit and credit. */
-  private void notice(int lineNumber) {
+  private void notice() {
     if (envelope.type().isEmpty()) {
-      throw refused(
-          lineNumber,
-          "message_type_missing",
-          "this notice lacks the blocks {1:…} and {2:…}, which distinguish a debit (MT900)"
-              + " from a credit (MT910): export the complete message");
+      throw here()
+          .refused(
+              "message_type_missing",
+              "this notice lacks the blocks {1:…} and {2:…}, which distinguish a debit (MT900)"
+                  + " from a credit (MT910): export the complete message");
     }
     if (!isNotice()) {
-      throw unsupported(lineNumber);
+      throw unsupported();
     }
     Matcher field = VALUE.matcher(firstLine(head.get("32A")));
     if (!field.matches()) {
-      throw malformed(lineNumber, quoted(head.get("32A")) + " is not a date, currency and amount");
+      throw here().malformed(quoted(head.get("32A")) + " is not a date, currency and amount");
     }
     String currency = field.group(2);
-    long amount = units.read(field.group(3), currency, place(lineNumber));
+    long amount = here().amount(field.group(3), currency);
     Side side = envelope.type().orElseThrow().equals("910") ? Side.CREDIT : Side.DEBIT;
-    messages.begin(
-        new ReportHead(
-            ReportKind.NOTICE, head.getOrDefault("20", ""), account(lineNumber), currency, 1, ""));
-    messages.entry(
-        MtEntries.ofNotice(
-            head, envelope.uetr(), side, amount, MessageDates.swift(field.group(1), now)));
-    messages.end(StatementBalances.NONE);
+    begin(ReportKind.NOTICE, currency, 1, "");
+    Optional<LocalDate> valueDate = MessageDates.swift(field.group(1), source.now());
+    source.messages().entry(MtEntries.ofNotice(head, envelope.uetr(), side, amount, valueDate));
+    source.messages().end(StatementBalances.NONE);
   }
 
   /** Header lines of the next message may follow a field. */
@@ -253,23 +236,15 @@ final class MtReader implements MtFields.Handler {
     return '"' + text.substring(0, Math.min(text.length(), QUOTE_MAX)) + '"';
   }
 
-  private String place(int lineNumber) {
-    return name + " line " + lineNumber;
+  private MessageSource here() {
+    return source.line(fieldLine);
   }
 
-  private TallystickException unsupported(int lineNumber) {
+  private TallystickException unsupported() {
     String stated = envelope.type().orElse("942");
-    return refused(
-        lineNumber,
-        "message_unsupported",
-        "MT" + stated + " is not read: send MT940, MT950, MT900 or MT910");
-  }
-
-  private TallystickException malformed(int lineNumber, String what) {
-    return refused(lineNumber, "message_malformed", what);
-  }
-
-  private TallystickException refused(int lineNumber, String code, String what) {
-    return TallystickException.of(ErrorKind.INVALID, code, place(lineNumber) + ": " + what);
+    return here()
+        .refused(
+            "message_unsupported",
+            "MT" + stated + " is not read: send MT940, MT950, MT900 or MT910");
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.message;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.message.XmlDocument.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,32 +13,25 @@ import java.util.Optional;
  * only from its own group. A group that no transaction refers to is an answer itself, since each of
  * our messages contains one order.
  */
-final class PacsReader implements XmlEvents.Handler {
+final class PacsReader {
   private static final int GROUPS_MAX = 100_000;
 
   /** A transaction has about 200 values at most. */
   private static final int VALUES_MAX = 2_000;
 
-  private final String name;
-  private final MessageAmounts units;
-  private final BankMessages messages;
+  private final MessageSource source;
 
-  /** Groups of the current message, by {@code OrgnlMsgId}. One without it has the empty key. */
+  /** Groups of the message, by {@code OrgnlMsgId}. One without it has the empty key. */
   private final Map<String, Part> groups = new LinkedHashMap<>();
 
-  private Part header = Part.missing();
-
-  /** Empty between parts. */
-  private Optional<Part> current = Optional.empty();
-
-  private record Charge(String currency, String amount) {}
+  private Part header = new Part();
 
   /** A child of the message's element: its header, a group or a transaction. */
   private static final class Part {
-    private final String path;
+
     private final Map<String, String> values = new HashMap<>();
     private final List<String> reasons = new ArrayList<>();
-    private final List<Charge> charges = new ArrayList<>();
+    private final List<Element> charges = new ArrayList<>();
     private int count;
 
     /** Of a group: whether a transaction answers for its order. */
@@ -47,15 +39,6 @@ final class PacsReader implements XmlEvents.Handler {
 
     /** Of a group: reasons of the last transaction under it that names another instruction. */
     private List<String> otherReasons = List.of();
-
-    private Part(String path) {
-      this.path = path;
-    }
-
-    /** An empty header or group, for a message that has none. */
-    private static Part missing() {
-      return new Part("");
-    }
 
     private Optional<String> get(String place) {
       return ElementTexts.first(values, place);
@@ -70,63 +53,64 @@ final class PacsReader implements XmlEvents.Handler {
     }
   }
 
-  PacsReader(String name, MessageAmounts units, BankMessages messages) {
-    this.name = name;
-    this.units = units;
-    this.messages = messages;
+  private PacsReader(MessageSource source) {
+    this.source = source;
   }
 
-  @Override
-  public void open(String path) {
-    if (current.isEmpty()) {
-      current = Optional.of(new Part(path));
+  static void readMessage(Element message, MessageSource source) {
+    new PacsReader(source).read(message);
+  }
+
+  private void read(Element message) {
+    message.read(this::child);
+    groups.forEach(
+        (id, group) -> {
+          if (!group.isAnswered) {
+            OriginalOrder original = new OriginalOrder("", id, "", "", Optional.empty());
+            if (message.name().equals("PmtRtr")) {
+              groupReturned(original, group);
+            } else {
+              groupStatus(original, group);
+            }
+          }
+        });
+  }
+
+  private void child(Element child) {
+    Part part = new Part();
+    child.read(element -> value(part, element.placeIn(child), element));
+    switch (child.isLeaf() ? "" : child.name()) {
+      case "GrpHdr" -> header = part;
+      case "OrgnlGrpInfAndSts", "OrgnlGrpInf" -> addGroup(part);
+      case "TxInfAndSts" -> status(part);
+      case "TxInf" -> returned(part);
+      default -> {
+        // Supplementary data says nothing about an order.
+      }
     }
   }
 
-  @Override
-  public void value(String path, String text, String currency) {
-    if (current.isEmpty() || path.equals(current.get().path)) {
-      current = Optional.empty();
+  private void value(Part part, String place, Element element) {
+    if (!element.isLeaf()) {
       return;
     }
-    Part part = current.get();
     if (++part.count > VALUES_MAX) {
-      throw malformed("a transaction has more than " + VALUES_MAX + " elements");
+      throw source.malformed("a transaction has more than " + VALUES_MAX + " elements");
     }
-    String place = path.substring(part.path.length() + 1);
     switch (place) {
       case "StsRsnInf/Rsn/Cd", "StsRsnInf/Rsn/Prtry", "RtrRsnInf/Rsn/Cd", "RtrRsnInf/Rsn/Prtry" ->
-          part.reasons.add(text);
-      case "ChrgsInf/Amt" -> part.charges.add(new Charge(currency, text));
+          part.reasons.add(element.text());
+      case "ChrgsInf/Amt" -> part.charges.add(element);
       default -> {
-        part.values.putIfAbsent(place, text);
-        part.values.putIfAbsent(place + "@Ccy", currency);
+        part.values.putIfAbsent(place, element.text());
+        part.values.putIfAbsent(place + "@Ccy", element.currency());
       }
-    }
-  }
-
-  @Override
-  public void close(String path) {
-    if (current.isEmpty()) {
-      endMessage(path.endsWith("/PmtRtr"));
-    } else if (path.equals(current.get().path)) {
-      Part part = current.get();
-      switch (path.substring(path.lastIndexOf('/') + 1)) {
-        case "GrpHdr" -> header = part;
-        case "OrgnlGrpInfAndSts", "OrgnlGrpInf" -> addGroup(part);
-        case "TxInfAndSts" -> status(part);
-        case "TxInf" -> returned(part);
-        default -> {
-          // Supplementary data says nothing about an order.
-        }
-      }
-      current = Optional.empty();
     }
   }
 
   private void addGroup(Part group) {
     if (groups.size() == GROUPS_MAX) {
-      throw malformed("a message answers more than " + GROUPS_MAX + " groups");
+      throw source.malformed("a message answers more than " + GROUPS_MAX + " groups");
     }
     groups.put(group.reference("OrgnlMsgId").orElse(""), group);
   }
@@ -141,7 +125,7 @@ final class PacsReader implements XmlEvents.Handler {
       return named;
     }
     if (message.isPresent() || groups.size() != 1) {
-      return Part.missing();
+      return new Part();
     }
     Part only = groups.values().iterator().next();
     only.isAnswered |= instruction.isEmpty();
@@ -162,7 +146,7 @@ final class PacsReader implements XmlEvents.Handler {
 
   private Optional<Amount> amount(Part from, String place) {
     String currency = from.get(place + "@Ccy").orElse("");
-    return from.get(place).map(text -> new Amount(units.read(text, currency, name), currency));
+    return from.get(place).map(text -> new Amount(source.amount(text, currency), currency));
   }
 
   private void status(Part part) {
@@ -172,7 +156,7 @@ final class PacsReader implements XmlEvents.Handler {
     if (status.equals(group.get("GrpSts"))) {
       reasons.addAll(group.reasons);
     }
-    messages.status(new OrderStatus(original(part, group), status.orElse(""), reasons));
+    source.messages().status(new OrderStatus(original(part, group), status.orElse(""), reasons));
   }
 
   private void returned(Part part) {
@@ -181,53 +165,31 @@ final class PacsReader implements XmlEvents.Handler {
     group.isAnswered = true;
     Amount amount =
         amount(part, "RtrdIntrBkSttlmAmt")
-            .orElseThrow(() -> malformed("a return has no amount (RtrdIntrBkSttlmAmt)"));
+            .orElseThrow(() -> source.malformed("a return has no amount (RtrdIntrBkSttlmAmt)"));
     long charges = 0;
-    for (Charge charge : part.charges) {
+    for (Element charge : part.charges) {
       if (charge.currency().equals(amount.currency())) {
-        charges += units.read(charge.amount(), amount.currency(), name);
+        charges += source.amount(charge.text(), amount.currency());
         if (charges < 0) {
-          throw malformed("the charges of a return are too large");
+          throw source.malformed("the charges of a return are too large");
         }
       }
     }
     String id = part.get("RtrId").or(() -> header.get("MsgId")).orElse("");
-    messages.returned(
+    String reason = part.firstReason().or(group::firstReason).orElse("");
+    OrderReturn money =
         new OrderReturn(
-            original(part, group),
-            id,
-            amount.minorUnits(),
-            amount.currency(),
-            charges,
-            part.firstReason().or(group::firstReason).orElse("")));
+            original(part, group), id, amount.minorUnits(), amount.currency(), charges, reason);
+    source.messages().returned(money);
     header.isAnswered = true;
-  }
-
-  private void endMessage(boolean isReturn) {
-    groups.forEach(
-        (message, group) -> {
-          if (!group.isAnswered) {
-            OriginalOrder original = new OriginalOrder("", message, "", "", Optional.empty());
-            if (isReturn) {
-              groupReturned(original, group);
-            } else {
-              groupStatus(original, group);
-            }
-          }
-        });
-    groups.clear();
-    header = Part.missing();
   }
 
   private void groupStatus(OriginalOrder original, Part group) {
     Optional<String> status = group.get("GrpSts");
     // PART refers to the statuses of the transactions.
     if (status.isPresent() && !status.get().equals("PART")) {
-      messages.status(
-          new OrderStatus(
-              original,
-              status.get(),
-              group.reasons.isEmpty() ? group.otherReasons : group.reasons));
+      List<String> reasons = group.reasons.isEmpty() ? group.otherReasons : group.reasons;
+      source.messages().status(new OrderStatus(original, status.get(), reasons));
     }
   }
 
@@ -239,18 +201,12 @@ final class PacsReader implements XmlEvents.Handler {
     Amount amount =
         amount(header, "TtlRtrdIntrBkSttlmAmt")
             .filter(total -> groups.size() == 1)
-            .orElseThrow(() -> malformed("a return has no amount (TtlRtrdIntrBkSttlmAmt)"));
-    messages.returned(
+            .orElseThrow(() -> source.malformed("a return has no amount (TtlRtrdIntrBkSttlmAmt)"));
+    String id = header.get("MsgId").orElse("");
+    String reason = group.firstReason().orElse("");
+    OrderReturn money =
         new OrderReturn(
-            original,
-            header.get("MsgId").orElse(""),
-            amount.minorUnits(),
-            amount.currency(),
-            /* charges= */ 0,
-            group.firstReason().orElse("")));
-  }
-
-  private TallystickException malformed(String what) {
-    return TallystickException.of(ErrorKind.INVALID, "message_malformed", name + ": " + what);
+            original, id, amount.minorUnits(), amount.currency(), /* charges= */ 0, reason);
+    source.messages().returned(money);
   }
 }

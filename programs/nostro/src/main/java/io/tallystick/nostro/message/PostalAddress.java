@@ -18,6 +18,11 @@ public record PostalAddress(String street, String postCode, String town, String 
     return new PostalAddress(parts.get(0), parts.get(1), parts.get(2), parts.get(3));
   }
 
+  /** An address without parts. */
+  static PostalAddress ofLines(Stream<String> lines) {
+    return new PostalAddress(joined(lines), "", "", "");
+  }
+
   /** The four parts as they are stored. */
   public List<String> parts() {
     return List.of(street, postCode, town, country);

@@ -12,8 +12,6 @@ import java.util.Optional;
  * @param number of the statement; empty if the bank does not count them
  * @param hasMorePages whether the header announces another page; in MT only the closing balance
  *     does
- * @param ownPage the page that the report itself states, without regard to the pages of its
- *     message; ids of stored entries derive from it
  * @param isIso true for camt, false for MT
  */
 public record ReportHead(
@@ -24,21 +22,11 @@ public record ReportHead(
     int page,
     String number,
     boolean hasMorePages,
-    int ownPage,
     boolean isIso) {
   /** The header of an MT message. */
   public ReportHead(
       ReportKind kind, String id, String account, String currency, int page, String number) {
-    this(
-        kind,
-        id,
-        account,
-        currency,
-        page,
-        number,
-        /* hasMorePages= */ false,
-        page,
-        /* isIso= */ false);
+    this(kind, id, account, currency, page, number, /* hasMorePages= */ false, /* isIso= */ false);
   }
 
   /** A report without a usable page number is the first page. */

@@ -83,10 +83,8 @@ public final class OrderAnswers {
     }
     return new OrderAnswer(
         Optional.empty(),
-        "the bank's answer ("
-            + what
-            + ") changes nothing, since it fits several orders: "
-            + String.join(", ", orders.stream().map(Placed::payOut).toList()));
+        "the bank's answer (%s) changes nothing, since it fits several orders: %s"
+            .formatted(what, String.join(", ", orders.stream().map(Placed::payOut).toList())));
   }
 
   private OrderAnswer record(Placed found, OrderEvent event, String why) {
@@ -112,8 +110,7 @@ public final class OrderAnswers {
     throw TallystickException.of(
         ErrorKind.UNAVAILABLE,
         "order_changing",
-        "the order "
-            + order.payOut()
-            + " changed while an answer was recorded; load the file again");
+        "the order %s changed while an answer was recorded; load the file again"
+            .formatted(order.payOut()));
   }
 }

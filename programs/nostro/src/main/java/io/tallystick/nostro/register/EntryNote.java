@@ -169,7 +169,7 @@ public record EntryNote(
   }
 
   private static String date(int day) {
-    return day == Report.UNDATED ? "" : LocalDate.ofEpochDay(day).toString();
+    return Report.date(day).map(LocalDate::toString).orElse("");
   }
 
   /** Reads what {@link #write} has written; {@code payers} may replace a payer by an equal one. */

@@ -41,11 +41,13 @@ import java.util.stream.LongStream;
  */
 public final class FormerEntries {
   private static final String ASSIGNED = "assigned to ";
+  private static final Set<Purpose> OF_MEMBERS =
+      Set.of(Purpose.PAY_IN, Purpose.PERHAPS_TYPED, Purpose.PAY_IN_TAKEN_BACK);
 
   private final NostroAccount account;
   private final NostroBooks books;
   private final UnaryOperator<Payer> payers;
-  private final Map<LocalDate, List<BankPayment>> linesByDay = new TreeMap<>();
+  private final Map<String, List<BankPayment>> linesByDay = new TreeMap<>();
 
   /** Batches by the keys of their details, which are booked after them. */
   private final Map<String, BankPayment> batches = new TreeMap<>();
@@ -70,18 +72,14 @@ public final class FormerEntries {
     String key = note.path("entry").asText();
     String subject = note.path("subject").asText();
     LocalDate reported = Notes.date(note, "reported").orElseThrow();
+    Report report = report(row, note, purpose);
     BankPayment payment =
-        new BankPayment(
-            key,
-            report(row, note, purpose),
-            placement(purpose, subject),
-            reported,
-            row.timestampNs());
+        new BankPayment(key, report, placement(purpose, subject), reported, row.timestampNs());
     books.add(payment);
     if (batches.containsKey(key)) {
       batches.get(key).addPart(payment);
     } else if (payment.first().source() == Source.STATEMENT) {
-      linesByDay.computeIfAbsent(reported, day -> new ArrayList<>()).add(payment);
+      linesOf(reported).add(payment);
     }
     String payIn = subject + '/' + Math.abs(payment.amount());
     switch (purpose) {
@@ -95,15 +93,19 @@ public final class FormerEntries {
   }
 
   private static void reverse(Deque<BankPayment> credits, BankPayment reversal) {
-    credits.stream()
-        .filter(credit -> credit.sharesReference(reversal.first()))
-        .findFirst()
-        .or(() -> Optional.ofNullable(credits.peekLast()))
-        .ifPresent(
-            credit -> {
-              credits.remove(credit);
-              credit.move(Placement.closed("pay-in of " + credit.placement().subject()), 0);
-            });
+    if (!credits.isEmpty()) {
+      BankPayment credit =
+          credits.stream()
+              .filter(one -> one.sharesReference(reversal.first()))
+              .findFirst()
+              .orElseGet(credits::getLast);
+      credits.remove(credit);
+      credit.move(Placement.closed("pay-in of " + credit.placement().subject()), 0);
+    }
+  }
+
+  private List<BankPayment> linesOf(LocalDate day) {
+    return linesByDay.computeIfAbsent(day.toString(), any -> new ArrayList<>());
   }
 
   private void findDetails(BankPayment batch) {
@@ -117,13 +119,8 @@ public final class FormerEntries {
   private Report report(Settled row, JsonNode note, Purpose purpose) {
     long amount = purpose == Purpose.BATCH ? row.data().data64() : row.movement().amount();
     Optional<LocalDate> reported = Notes.date(note, "reported");
-    boolean isOfMember =
-        purpose == Purpose.PAY_IN
-            || purpose == Purpose.PERHAPS_TYPED
-            || purpose == Purpose.PAY_IN_TAKEN_BACK;
-    Payer payer =
-        new Payer(
-            0, 0, note.path("name").asText(), isOfMember ? note.path("subject").asText() : "");
+    String member = OF_MEMBERS.contains(purpose) ? note.path("subject").asText() : "";
+    Payer payer = new Payer(0, 0, note.path("name").asText(), member);
     return new Report(
         isLine(row) ? Source.STATEMENT : Source.NOTICE,
         row.movement().credit().equals(account.bank()) ? amount : -amount,
@@ -161,20 +158,18 @@ public final class FormerEntries {
     if (row.data().data64() == 0 || batches.containsKey(row.note())) {
       return;
     }
-    books
-        .payment(row.note())
-        .filter(payment -> payment.first().source() == Source.NOTICE)
-        .ifPresent(
-            notice -> {
-              LocalDate day = LocalDate.ofEpochDay(row.data().data64());
-              notice.add(Report.of(Source.STATEMENT, notice.amount(), day, notice.first().payer()));
-              linesByDay.computeIfAbsent(day, one -> new ArrayList<>()).add(notice);
-            });
+    Optional<BankPayment> found = books.payment(row.note());
+    if (found.isPresent() && found.get().first().source() == Source.NOTICE) {
+      BankPayment notice = found.get();
+      LocalDate day = LocalDate.ofEpochDay(row.data().data64());
+      notice.add(Report.of(Source.STATEMENT, notice.amount(), day, notice.first().payer()));
+      linesOf(day).add(notice);
+    }
   }
 
   void statement(Settled row) {
     List<BankPayment> lines =
-        Optional.ofNullable(linesByDay.remove(head(row, 0).closed())).orElse(List.of());
+        Optional.ofNullable(linesByDay.remove(head(row, 0).closed().toString())).orElse(List.of());
     Statement statement = books.add(head(row, lines.size()), List.of(), row.timestampNs());
     lines.forEach(statement::add);
   }
@@ -230,27 +225,17 @@ public final class FormerEntries {
   /** Writes what later rows depend on, after the books. */
   void write(BooksWriter to) throws IOException {
     to.payments(open);
-    to.texts(linesByDay.keySet().stream().map(LocalDate::toString).toList());
-    for (List<BankPayment> lines : linesByDay.values()) {
-      to.payments(lines);
-    }
+    to.map(linesByDay, to::payments);
     to.texts(batches.keySet());
     to.payments(batches.values());
-    to.texts(payIns.keySet());
-    for (Deque<BankPayment> credits : payIns.values()) {
-      to.payments(credits);
-    }
+    to.map(payIns, to::payments);
   }
 
   void read(BooksReader from) throws IOException {
     open.addAll(from.payments());
-    for (String day : from.texts()) {
-      linesByDay.put(LocalDate.parse(day), new ArrayList<>(from.payments()));
-    }
+    from.fill(linesByDay, () -> new ArrayList<>(from.payments()));
     Iterator<String> details = from.texts().iterator();
     from.payments().forEach(batch -> batches.put(details.next(), batch));
-    for (String payIn : from.texts()) {
-      payIns.put(payIn, new ArrayDeque<>(from.payments()));
-    }
+    from.fill(payIns, () -> new ArrayDeque<>(from.payments()));
   }
 }

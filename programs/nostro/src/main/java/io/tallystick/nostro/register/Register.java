@@ -143,9 +143,7 @@ public final class Register implements Projection.State {
     BooksReader from = new BooksReader(in);
     books.read(from);
     former.read(from);
-    for (String key : from.texts()) {
-      uses.put(key, in.readInt());
-    }
+    from.fill(uses, in::readInt);
     matchedTyped.addAll(from.texts());
     members.addAll(from.texts());
     turns = in.readInt();
@@ -158,10 +156,7 @@ public final class Register implements Projection.State {
     BooksWriter to = new BooksWriter(out);
     books.write(to);
     former.write(to);
-    to.texts(uses.keySet());
-    for (int count : uses.values()) {
-      out.writeInt(count);
-    }
+    to.map(uses, out::writeInt);
     to.texts(matchedTyped);
     to.texts(members);
     out.writeInt(turns);

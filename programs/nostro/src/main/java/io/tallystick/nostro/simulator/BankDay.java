@@ -4,18 +4,14 @@ import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOut;
 import io.tallystick.nostro.desk.PayOuts;
-import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
-import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.cli.Money;
@@ -44,8 +40,6 @@ public final class BankDay {
   private final Path folder;
   private final LocalDate day;
   private final InstantSource clock;
-  private final BankFileLoading loading;
-  private final PayOuts payOuts;
   private final Map<Nostro, SimulatedBank> banks = new LinkedHashMap<>();
   private final Map<Nostro, Integer> reported = new LinkedHashMap<>();
   private int files;
@@ -61,27 +55,14 @@ public final class BankDay {
     this.folder = folder;
     this.day = day;
     this.clock = clock;
-    this.loading =
-        new BankFileLoading(
-            program.money(ledger), tables, currency -> program.scale(ledger, currency), clock);
-    this.payOuts =
-        new PayOuts(
-            ledger,
-            program,
-            tables,
-            new OrderFolder(BankFolder.orders(folder), ShippedCalendars.read()));
     String run = Long.toString(clock.millis(), RADIX).toUpperCase(Locale.ROOT);
     for (Nostro nostro : tables.nostros()) {
-      banks.put(nostro, new SimulatedBank(nostro, balance(nostro), run));
+      banks.put(nostro, new SimulatedBank(nostro, books(nostro).standing().chain().closing(), run));
     }
   }
 
-  private Standing standing(Nostro nostro) {
-    return new BankLedger(program.money(ledger), nostro, tables).standing();
-  }
-
-  private long balance(Nostro nostro) {
-    return standing(nostro).chain().closing();
+  private BankLedger books(Nostro nostro) {
+    return new BankLedger(program.money(ledger), nostro, tables);
   }
 
   private Nostro nostro(String currency) {
@@ -98,14 +79,8 @@ public final class BankDay {
     // The money is meant to count at once, although the day may not have begun at a bank further
     // west.
     LocalDate today = LocalDate.ofInstant(clock.instant(), nostro.zone());
-    banks
-        .get(nostro)
-        .receive(
-            day,
-            today.isBefore(day) ? today : day,
-            amount,
-            new Counterparty(payer.account(), payer.bic(), member),
-            reference);
+    Counterparty party = new Counterparty(payer.account(), payer.bic(), member);
+    banks.get(nostro).receive(day, today.isBefore(day) ? today : day, amount, party, reference);
   }
 
   /** The bank debits a fee, which its next statement reports. */
@@ -120,14 +95,10 @@ public final class BankDay {
       int from = reported.getOrDefault(one.getKey(), 0);
       if (bookings.size() > from) {
         Path file = next();
+        List<BankBooking> fresh = bookings.subList(from, bookings.size());
         CamtFile.notices(
-            file,
-            one.getValue(),
-            files,
-            bookings.subList(from, bookings.size()),
-            scale(one.getKey()),
-            /* hasReferences= */ true);
-        loading.load(file);
+            file, one.getValue(), files, fresh, scale(one.getKey()), /* hasReferences= */ true);
+        program.loading(ledger, tables, clock).load(file);
         reported.put(one.getKey(), bookings.size());
       }
     }
@@ -144,31 +115,28 @@ public final class BankDay {
 
   /** Orders a payment to a member, which the bank executes. */
   public void pay(PayOut payOut, String who) throws IOException {
-    payOuts.pay(payOut, nostro(payOut.currency()), who);
+    OrderFolder out = new OrderFolder(BankFolder.orders(folder), ShippedCalendars.read());
+    new PayOuts(ledger, program, tables, out).pay(payOut, nostro(payOut.currency()), who);
     execute(payOut);
   }
 
   /** The bank executes a payment that the program has ordered. */
   public void execute(PayOut payOut) {
-    Nostro nostro = nostro(payOut.currency());
-    Placed placed =
-        OrderBook.of(program.money(ledger))
-            .find(PaymentOrder.payOut(payOut.member(), payOut.currency(), payOut.reference()))
-            .orElseThrow();
-    banks.get(nostro).execute(day, placed.order(), placed.name());
+    Placed placed = OrderBook.of(program.money(ledger)).find(payOut.key()).orElseThrow();
+    banks.get(nostro(payOut.currency())).execute(day, placed.order(), placed.name());
   }
 
   /** Sends the day's statements (camt.053), loads them and compares both books. */
   public List<Reconciliation> close() throws IOException {
     List<Reconciliation> results = new ArrayList<>();
-    MemberMoney money = program.money(ledger);
+
     for (Map.Entry<Nostro, SimulatedBank> one : banks.entrySet()) {
       Nostro nostro = one.getKey();
       Path file = next();
-      int number = standing(nostro).books().nextStatement();
+      int number = books(nostro).standing().books().nextStatement();
       CamtFile.statement(file, one.getValue(), number, day, scale(nostro));
-      loading.load(file);
-      results.add(new Reconciler(new BankLedger(money, nostro, tables)).on(day));
+      program.loading(ledger, tables, clock).load(file);
+      results.add(new Reconciler(books(nostro)).on(day));
     }
     return results;
   }

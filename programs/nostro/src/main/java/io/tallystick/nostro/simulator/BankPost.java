@@ -28,36 +28,8 @@ public final class BankPost {
   private Start previous;
 
   /** A file, and what it reports or answers. */
-  public static final class Letter {
-    private final byte[] bytes;
-    private final boolean isIso;
-    private final List<BankReport> reports;
-    private final List<BankAnswer> answers;
-
-    private Letter(
-        byte[] bytes, boolean isIso, List<BankReport> reports, List<BankAnswer> answers) {
-      this.bytes = bytes;
-      this.isIso = isIso;
-      this.reports = reports;
-      this.answers = answers;
-    }
-
-    public byte[] bytes() {
-      return bytes.clone();
-    }
-
-    public boolean isIso() {
-      return isIso;
-    }
-
-    public List<BankReport> reports() {
-      return reports;
-    }
-
-    public List<BankAnswer> answers() {
-      return answers;
-    }
-  }
+  public record Letter(
+      byte[] bytes, boolean isIso, List<BankReport> reports, List<BankAnswer> answers) {}
 
   private record Start(int entry, LocalDate day, long balance) {}
 
@@ -112,16 +84,10 @@ public final class BankPost {
     for (int page = 1; page <= count; page++) {
       int first = start.entry() + (page - 1) * size;
       List<BankBooking> bookings = all.subList(first, Math.min(all.size(), first + size));
+      LocalDate from = page == 1 ? start.day() : day;
       pages.add(
           new BankReport(
-              ReportKind.STATEMENT,
-              statements,
-              page,
-              count,
-              page == 1 ? start.day() : day,
-              day,
-              opening,
-              bookings));
+              ReportKind.STATEMENT, statements, page, count, from, day, opening, bookings));
       opening = pages.get(page - 1).closing();
     }
     return pages;

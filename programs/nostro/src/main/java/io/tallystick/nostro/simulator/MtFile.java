@@ -81,10 +81,8 @@ public final class MtFile {
   }
 
   private void account() {
-    line(
-        ":25:"
-            + nostro.account()
-            + (bank.has(Habit.CURRENCY_AFTER_ACCOUNT) ? nostro.currency() : ""));
+    String currency = bank.has(Habit.CURRENCY_AFTER_ACCOUNT) ? nostro.currency() : "";
+    line(":25:" + nostro.account() + currency);
   }
 
   private void line(String line) {
@@ -97,14 +95,8 @@ public final class MtFile {
   }
 
   private void balance(String tag, long amount, LocalDate day) {
-    line(
-        ':'
-            + tag
-            + ':'
-            + (amount < 0 ? "D" : "C")
-            + DATE.format(day)
-            + nostro.currency()
-            + amount(amount));
+    String side = amount < 0 ? "D" : "C";
+    line(':' + tag + ':' + side + DATE.format(day) + nostro.currency() + amount(amount));
   }
 
   private void entry(BankBooking booking) {
@@ -153,16 +145,8 @@ public final class MtFile {
     Counterparty party = booking.party();
     String reference = stated("/EREF/", booking.names().endToEndId());
     if (bank.has(Habit.CNTP)) {
-      return reference
-          + "/CNTP/"
-          + party.account()
-          + '/'
-          + bankOf(party)
-          + '/'
-          + party.name()
-          + "///REMI/USTD//"
-          + booking.text()
-          + '/';
+      return "%s/CNTP/%s/%s/%s///REMI/USTD//%s/"
+          .formatted(reference, party.account(), bankOf(party), party.name(), booking.text());
     }
     return reference
         + (booking.isPartyDebtor() ? "/ORDP/" : "/BENM/")

@@ -1,48 +1,21 @@
 package io.tallystick.nostro.simulator;
 
 import io.tallystick.base.WholeFile;
-import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.file.XmlTree;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import javax.xml.stream.XMLStreamException;
 
 /** Writes a bank's responses to payment orders: pacs.002.001.10 and pacs.004.001.09. */
-public final class PacsFile {
+public record PacsFile(XmlTree xml, SimulatedBank bank, BankAnswer answer) {
   private static final String STATUS = "pacs.002.001.10";
 
-  private PacsFile() {}
-
-  /**
-   * Writes the status of an order.
-   *
-   * @param status such as {@code ACSP} or {@code RJCT}
-   * @param reason ISO 20022 code; empty for none
-   */
-  public static void status(Path file, OrderName order, String status, String reason)
-      throws IOException {
-    byte[] bytes =
-        XmlTree.bytes(
-            xml ->
-                xml.message(
-                    STATUS,
-                    "FIToFIPmtStsRpt/TxInfAndSts",
-                    () -> {
-                      names(xml, order);
-                      xml.optional("TxSts", status);
-                      xml.optional("StsRsnInf/Rsn/Cd", reason);
-                    }));
-    WholeFile.write(file, out -> out.write(bytes));
-  }
-
-  /** Writes the return of an order's money. */
-  public static void returned(Path file, PaymentOrder order, OrderName name, String reason)
-      throws IOException {
-    BankAnswer answer = new BankAnswer(order, name, "", reason, 0);
-    byte[] bytes = XmlTree.bytes(xml -> returned(xml, new SimulatedBank(order.nostro()), answer));
+  /** Writes one answer of a bank without habits. */
+  public static void write(Path file, BankAnswer answer) throws IOException {
+    byte[] bytes = bytes(new SimulatedBank(answer.order().nostro()), List.of(answer));
     WholeFile.write(file, out -> out.write(bytes));
   }
 
@@ -54,17 +27,21 @@ public final class PacsFile {
   private static void messages(XmlTree xml, SimulatedBank bank, List<BankAnswer> answers)
       throws XMLStreamException {
     for (BankAnswer answer : answers) {
-      if (answer.isReturn()) {
-        returned(xml, bank, answer);
-      } else if (bank.has(Habit.ANSWERS_BY_MESSAGE)) {
-        groupStatus(xml, answer);
-      } else {
-        status(xml, bank, answer);
-      }
+      new PacsFile(xml, bank, answer).message();
     }
   }
 
-  private static void groupStatus(XmlTree xml, BankAnswer answer) throws XMLStreamException {
+  private void message() throws XMLStreamException {
+    if (answer.isReturn()) {
+      returned();
+    } else if (bank.has(Habit.ANSWERS_BY_MESSAGE)) {
+      groupStatus();
+    } else {
+      status();
+    }
+  }
+
+  private void groupStatus() throws XMLStreamException {
     xml.message(
         STATUS,
         "FIToFIPmtStsRpt/OrgnlGrpInfAndSts",
@@ -75,56 +52,45 @@ public final class PacsFile {
         });
   }
 
-  private static void status(XmlTree xml, SimulatedBank bank, BankAnswer answer)
-      throws XMLStreamException {
+  private void status() throws XMLStreamException {
     xml.message(
         STATUS,
         "FIToFIPmtStsRpt/TxInfAndSts",
         () -> {
-          original(xml, bank, answer);
+          original();
           xml.optional("TxSts", answer.status());
           xml.optional("StsRsnInf/Rsn/Cd", answer.reason());
-          amount(xml, "OrgnlTxRef/IntrBkSttlmAmt", answer.order(), answer.order().amount());
+          amount("OrgnlTxRef/IntrBkSttlmAmt", answer.order().amount());
         });
   }
 
-  private static void returned(XmlTree xml, SimulatedBank bank, BankAnswer answer)
-      throws XMLStreamException {
-    PaymentOrder order = answer.order();
+  private void returned() throws XMLStreamException {
     xml.message(
         "pacs.004.001.09",
         "PmtRtr/TxInf",
         () -> {
-          original(xml, bank, answer);
-          amount(xml, "RtrdIntrBkSttlmAmt", order, order.amount() - answer.charges());
+          original();
+          amount("RtrdIntrBkSttlmAmt", answer.order().amount() - answer.charges());
           if (answer.charges() > 0) {
-            amount(xml, "ChrgsInf/Amt", order, answer.charges());
+            amount("ChrgsInf/Amt", answer.charges());
           }
           xml.optional("RtrRsnInf/Rsn/Cd", answer.reason());
         });
   }
 
-  private static void original(XmlTree xml, SimulatedBank bank, BankAnswer answer)
-      throws XMLStreamException {
+  private void original() throws XMLStreamException {
     if (bank.has(Habit.ANSWERS_BY_MESSAGE)) {
       xml.optional("OrgnlGrpInf/OrgnlMsgId", answer.name().instruction());
     } else if (bank.has(Habit.ANSWERS_BY_REFERENCE)) {
       xml.optional("OrgnlEndToEndId", answer.order().reference());
     } else {
-      names(xml, answer.name());
+      xml.optional("OrgnlInstrId", answer.name().instruction());
+      xml.optional("OrgnlUETR", answer.name().uetr());
     }
   }
 
-  private static void names(XmlTree xml, OrderName order) throws XMLStreamException {
-    xml.optional("OrgnlInstrId", order.instruction());
-    xml.optional("OrgnlUETR", order.uetr());
-  }
-
-  private static void amount(XmlTree xml, String path, PaymentOrder order, long minorUnits)
-      throws XMLStreamException {
-    xml.amount(
-        path,
-        order.payee().currency(),
-        BigDecimal.valueOf(minorUnits, order.scale()).toPlainString());
+  private void amount(String path, long minorUnits) throws XMLStreamException {
+    PaymentOrder order = answer.order();
+    xml.amount(path, order.payee().currency(), MinorUnits.format(minorUnits, order.scale()));
   }
 }

@@ -91,13 +91,8 @@ public final class SimulatedBank {
   /** Reverses an incorrect credit. */
   public BankBooking reverse(LocalDate day, BankBooking credit) {
     Names names = new Names(credit.reference(), "", "");
-    return book(
-        day,
-        -credit.signed(),
-        Kind.REVERSAL,
-        names,
-        credit.party(),
-        "reversal of " + credit.reference());
+    String text = "reversal of " + credit.reference();
+    return book(day, -credit.signed(), Kind.REVERSAL, names, credit.party(), text);
   }
 
   private BankBooking book(
@@ -124,7 +119,7 @@ public final class SimulatedBank {
   public BankBooking batch(LocalDate day, List<BankBooking> payments) {
     drafts++;
     long sum = payments.stream().mapToLong(BankBooking::amount).sum();
-    BankBooking batch =
+    return book(
         new BankBooking(
             drafts,
             day,
@@ -136,9 +131,7 @@ public final class SimulatedBank {
             Names.NONE,
             Counterparty.UNKNOWN,
             "batch",
-            payments);
-    bookings.add(batch);
-    return batch;
+            payments));
   }
 
   private String reference() {
@@ -187,7 +180,7 @@ public final class SimulatedBank {
     return openingBalance
         + bookings.stream()
             .filter(booking -> booking.day().isBefore(day))
-            .mapToLong(booking -> booking.signed())
+            .mapToLong(BankBooking::signed)
             .sum();
   }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * Reads rows of the tables {@code nostros} and {@code settlement-instructions}. Each program stores
  * these tables together with its others.
  */
-public final class BankRow {
+public record BankRow(BankRow.Fields fields) {
   public static final List<String> NOSTRO_COLUMNS =
       List.of(
           "nostro",
@@ -44,8 +44,6 @@ public final class BankRow {
 
   static final Pattern LIKE_IBAN = Pattern.compile("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}");
 
-  private final Fields fields;
-
   /** The fields of a row. */
   public interface Fields {
     /** A trimmed field; empty if the file does not have it. */
@@ -53,10 +51,6 @@ public final class BankRow {
 
     /** The refusal of a field, which names its file and line. */
     TallystickException malformed(String column, String rule);
-  }
-
-  public BankRow(Fields fields) {
-    this.fields = fields;
   }
 
   /**
@@ -67,7 +61,7 @@ public final class BankRow {
   public Nostro nostro(int scale) {
     return new Nostro(
         matching("nostro", NAME, "up to 16 capitals, digits and -, such as EUR-1"),
-        fields.text("currency").toUpperCase(Locale.ROOT),
+        capitals("currency"),
         use(),
         bic("bic"),
         account(),
@@ -81,19 +75,23 @@ public final class BankRow {
   /** A member's settlement instruction. */
   public Instruction instruction() {
     return new Instruction(
-        fields.text("member").toUpperCase(Locale.ROOT),
-        fields.text("currency").toUpperCase(Locale.ROOT),
+        capitals("member"),
+        capitals("currency"),
         bic("bic"),
         fields.text("agent").isEmpty() ? "" : bic("agent"),
         account());
   }
 
   private String matching(String column, Pattern form, String rule) {
-    String text = fields.text(column).toUpperCase(Locale.ROOT);
+    String text = capitals(column);
     if (!form.matcher(text).matches()) {
       throw fields.malformed(column, rule);
     }
     return text;
+  }
+
+  private String capitals(String column) {
+    return fields.text(column).toUpperCase(Locale.ROOT);
   }
 
   private String bic(String column) {
@@ -119,7 +117,7 @@ public final class BankRow {
 
   private Use use() {
     try {
-      return Use.valueOf(fields.text("use").toUpperCase(Locale.ROOT));
+      return Use.valueOf(capitals("use"));
     } catch (IllegalArgumentException e) {
       throw fields.malformed("use", "settlement, collateral or fx");
     }
@@ -128,9 +126,7 @@ public final class BankRow {
   private ZoneId zone() {
     String zone = fields.text("zone");
     try {
-      return zone.isEmpty()
-          ? SettlementZones.of(fields.text("currency").toUpperCase(Locale.ROOT))
-          : ZoneId.of(zone);
+      return zone.isEmpty() ? SettlementZones.of(capitals("currency")) : ZoneId.of(zone);
     } catch (DateTimeException e) {
       throw fields.malformed(
           "zone", "a time zone such as Europe/Brussels, or empty for that of the currency");

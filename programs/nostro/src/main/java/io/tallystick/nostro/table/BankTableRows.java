@@ -32,16 +32,21 @@ public final class BankTableRows {
    * @param scaleOf decimal places of a currency
    */
   public static List<Column> nostroColumns(ToIntFunction<String> scaleOf) {
-    return BankRow.NOSTRO_COLUMNS.stream().map(name -> nostroColumn(name, scaleOf)).toList();
+    return BankRow.NOSTRO_COLUMNS.stream()
+        .map(
+            name ->
+                name.equals("opening_balance")
+                    ? Column.amount(name, "currency", scaleOf).optional()
+                    : column(name))
+        .toList();
   }
 
-  private static Column nostroColumn(String name, ToIntFunction<String> scaleOf) {
+  private static Column column(String name) {
     return switch (name) {
       case "currency" -> Column.currency(name);
       case "from" -> Column.date(name);
       case "account" -> Column.name(name);
-      case "opening_balance" -> Column.amount(name, "currency", scaleOf).optional();
-      case "service", "zone" -> Column.text(name).optional();
+      case "service", "zone", "agent" -> Column.text(name).optional();
       default -> Column.text(name);
     };
   }
@@ -62,26 +67,15 @@ public final class BankTableRows {
     }
     if (cell.apply("service").isEmpty()) {
       warnings.add(
-          row
-              + " has no service, so its orders name "
-              + Nostro.USUAL_SERVICE
-              + ". Ask the bank which service it expects, and state it");
+          "%s has no service, so its orders name %s. Ask the bank which service it expects, and state it"
+              .formatted(row, Nostro.USUAL_SERVICE));
     }
     return warnings;
   }
 
   /** The columns of {@code settlement-instructions}. */
   public static List<Column> instructionColumns() {
-    return BankRow.INSTRUCTION_COLUMNS.stream().map(BankTableRows::instructionColumn).toList();
-  }
-
-  private static Column instructionColumn(String name) {
-    return switch (name) {
-      case "currency" -> Column.currency(name);
-      case "account" -> Column.name(name);
-      case "agent" -> Column.text(name).optional();
-      default -> Column.text(name);
-    };
+    return BankRow.INSTRUCTION_COLUMNS.stream().map(BankTableRows::column).toList();
   }
 
   /**

@@ -151,8 +151,8 @@ final class CamtReaderTest {
     assertThat(
             Taken.from(folder, "<All>" + three.replace("<?xml version=\"1.0\"?>", "") + "</All>")
                 .heads)
-        .extracting(ReportHead::page, ReportHead::hasMorePages, ReportHead::ownPage)
-        .containsExactly(tuple(2, true, 1), tuple(3, false, 3), tuple(1, false, 1));
+        .extracting(ReportHead::page, ReportHead::hasMorePages)
+        .containsExactly(tuple(2, true), tuple(3, false), tuple(1, false));
   }
 
   @ParameterizedTest

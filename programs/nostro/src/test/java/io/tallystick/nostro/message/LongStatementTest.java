@@ -2,7 +2,7 @@ package io.tallystick.nostro.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.nostro.match.StatementSum;
+import io.tallystick.base.Checks;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import java.io.IOException;
 import java.io.Writer;
@@ -40,7 +40,10 @@ class LongStatementTest {
 
                 @Override
                 public void end(StatementBalances balances) {
-                  StatementSum.check("statement", balances, entries.getSum(), Long::toString);
+                  Checks.that(
+                      balances.opening().orElseThrow().amount() + entries.getSum()
+                          == balances.closing().orElseThrow().amount(),
+                      "the statement adds up");
                   Balance closing = balances.closing().orElseThrow();
                   System.out.print(
                       entries.getCount() + " " + closing.amount() + ' ' + closing.currency());

@@ -1,0 +1,57 @@
+package io.tallystick.nostro.message;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.program.currency.MinorUnits;
+import java.math.BigDecimal;
+import java.time.Year;
+import java.util.OptionalLong;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+
+/**
+ * What every reader of a file requires.
+ *
+ * @param name of the file, or of a place in it, for refusals
+ * @param scales decimal places of a currency
+ * @param now decides the century of two-digit years
+ * @param messages receives what is read
+ */
+record MessageSource(String name, ToIntFunction<String> scales, Year now, BankMessages messages) {
+  /** ISO 20022 allows 18 digits, SWIFT 15. */
+  private static final int DIGITS_MAX = 24;
+
+  /**
+   * An {@code xs:decimal} may have a plus sign, and lack the digits on either side of its point.
+   */
+  private static final Pattern NUMBER = Pattern.compile("[+]?([0-9]+([.][0-9]*)?|[.][0-9]+)");
+
+  /** Returns a copy for a part of this source, such as a file in an archive. */
+  MessageSource part(String part) {
+    return new MessageSource(name + ", " + part, scales, now, messages);
+  }
+
+  MessageSource line(int number) {
+    return new MessageSource(name + " line " + number, scales, now, messages);
+  }
+
+  /** Parses an amount with a decimal point, or a comma as in SWIFT messages, into minor units. */
+  long amount(String text, String currency) {
+    String plain = text.strip().replace(',', '.');
+    boolean isNumber = plain.length() <= DIGITS_MAX && NUMBER.matcher(plain).matches();
+    OptionalLong minor =
+        isNumber
+            ? MinorUnits.exact(new BigDecimal(plain), scales.applyAsInt(currency))
+            : OptionalLong.empty();
+    return minor.orElseThrow(
+        () -> refused(MinorUnits.MALFORMED, '"' + text + "\" is not an amount in " + currency));
+  }
+
+  TallystickException malformed(String what) {
+    return refused("message_malformed", what);
+  }
+
+  TallystickException refused(String code, String what) {
+    return TallystickException.of(ErrorKind.INVALID, code, name + ": " + what);
+  }
+}
