@@ -12,6 +12,7 @@ import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.reconcile.Reconciler;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.program.ledger.ForwardingLedger;
@@ -106,6 +107,19 @@ final class LongHistoryTest {
   @Test
   void tenTimesTheHistoryIsNotRead() throws IOException {
     assertThat(rowsOfNextDay(3_000)).isPositive().isEqualTo(rowsOfNextDay(300));
+  }
+
+  @Test
+  void aFurtherFigureOfTheFundsReadsNoTransferAgain() throws IOException {
+    TestBank bank = bankAfter(8);
+    CountingLedger ledger = new CountingLedger(bank.ledger);
+    PlainMoney money = bank.money.on(ledger);
+    assertThat(new NostroFunds(money).cash(TestBank.NOSTRO, bank.tables)).isEqualTo(1_000_00);
+    long rows = ledger.rows;
+
+    assertThat(new NostroFunds(money).cash(TestBank.NOSTRO, bank.tables)).isEqualTo(1_000_00);
+
+    assertThat(ledger.rows).isPositive().isEqualTo(rows);
   }
 
   /**

@@ -67,14 +67,12 @@ final class ForgottenEntries {
 
   /** Whether the entry must settle by itself, since it and its neighbours may share an order. */
   boolean concerns(ReportedEntry entry) {
-    return trace(entry, "")
-        .filter(
-            trace ->
-                !known(trace).isEmpty()
-                    || !trace.isDebit()
-                    || !trace.names().isEmpty()
-                    || tables.members().stream().anyMatch(trace::mayPay))
-        .isPresent();
+    return trace(entry, "").filter(this::mayShareOrder).isPresent();
+  }
+
+  private boolean mayShareOrder(BankTrace trace) {
+    boolean isNamed = !known(trace).isEmpty() || !trace.names().isEmpty();
+    return isNamed || !trace.isDebit() || tables.members().stream().anyMatch(trace::mayPay);
   }
 
   /** Where an entry goes; empty if the usual rules apply. */
@@ -98,10 +96,9 @@ final class ForgottenEntries {
     if (trace.payOut().isEmpty()) {
       return open("may be the debit of a forgotten order: " + terms.key());
     }
-    if (!payOuts.traces().awaits(terms, trace)
-        || !money.has(terms.member(), nostro.currency())
-        || nostro.use() == Nostro.Use.COLLATERAL
-        || isContradicted(terms, entry)) {
+    boolean canDebit =
+        money.has(terms.member(), nostro.currency()) && nostro.use() != Nostro.Use.COLLATERAL;
+    if (!payOuts.traces().awaits(terms, trace) || !canDebit || isContradicted(terms, entry)) {
       return open("debit for a forgotten order: " + terms.key());
     }
     Placement assigned =
@@ -128,11 +125,10 @@ final class ForgottenEntries {
   private Optional<BankTrace> trace(ReportedEntry reported, String key) {
     BankEntry entry = reported.entry();
     boolean isDebit = entry.side() == Side.DEBIT;
-    if (entry.amount() == 0
-        || !entry.details().isEmpty()
-        || (isDebit && entry.isReversal())
-        || !isRecent(entry.bookingDate().orElse(reported.reported()))
-        || orders.isNamed(nostro, entry)) {
+    boolean isOnePayment =
+        entry.amount() != 0 && entry.details().isEmpty() && !(isDebit && entry.isReversal());
+    LocalDate day = entry.bookingDate().orElse(reported.reported());
+    if (!isOnePayment || !isRecent(day) || orders.isNamed(nostro, entry)) {
       return Optional.empty();
     }
     if (!isRead) {

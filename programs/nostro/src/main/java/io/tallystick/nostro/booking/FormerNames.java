@@ -103,13 +103,9 @@ public final class FormerNames {
 
   private List<Booked> readBooked() {
     String prefix = NostroAccount.bankPrefix(money);
+    Feed feed = Feed.ofCodes(Codes.BANK_STATEMENT);
     KeptTransfers statements =
-        money
-            .books()
-            .kept(
-                money.ledger(),
-                "former-statements-1/" + prefix,
-                Feed.ofCodes(Codes.BANK_STATEMENT));
+        money.books().kept(money.ledger(), "former-statements-1/" + prefix, feed);
     List<Booked> all = new ArrayList<>();
     for (Settled row : statements.between(0, Long.MAX_VALUE)) {
       String bank = row.movement().credit();

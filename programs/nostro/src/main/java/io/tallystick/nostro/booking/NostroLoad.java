@@ -187,10 +187,7 @@ public final class NostroLoad {
     recallIf(books -> books.mayLack(day));
     return batch().books().statements().stream()
         .map(Statement::head)
-        .anyMatch(
-            one ->
-                one.closed().equals(day)
-                    || (one.opened().isBefore(day) && one.closed().isAfter(day)));
+        .anyMatch(one -> one.covers(day));
   }
 
   /** Whether a page is part of a statement that was loaded. */

@@ -26,73 +26,62 @@ public record ReportedEntry(
   private static final int DETAIL_BITS = 20;
 
   /**
-   * An entry with its reports.
+   * What the entries of one statement or notice have in common.
    *
-   * @param position within the file, from 0
-   * @param origin identifies a notice's message and its place in it; 0 for a statement's line
    * @param members finds the member that an entry names
    */
-  public static ReportedEntry of(
-      int position,
-      BankEntry entry,
-      Source source,
-      long origin,
-      LocalDate reported,
-      PayerRule members) {
-    List<Report> details = new ArrayList<>();
-    for (BankEntry detail : entry.details()) {
-      long place = origin == 0 ? 0 : Hashes.of(origin, details.size() + 1);
-      details.add(report(detail, source, place, reported, members));
+  public record Message(Source source, LocalDate reported, PayerRule members) {
+    /**
+     * An entry with its reports.
+     *
+     * @param position within the file, from 0
+     * @param origin identifies a notice's message and its place in it; 0 for a statement's line
+     */
+    public ReportedEntry entry(int position, BankEntry entry, long origin) {
+      List<Report> details = new ArrayList<>();
+      for (BankEntry detail : entry.details()) {
+        details.add(report(detail, origin == 0 ? 0 : Hashes.of(origin, details.size() + 1)));
+      }
+      long number = (long) position << DETAIL_BITS;
+      return new ReportedEntry(
+          number, entry, report(entry, origin), List.copyOf(details), reported);
     }
-    return new ReportedEntry(
-        (long) position << DETAIL_BITS,
-        entry,
-        report(entry, source, origin, reported, members),
-        List.copyOf(details),
-        reported);
-  }
 
-  private static Report report(
-      BankEntry entry, Source source, long origin, LocalDate reported, PayerRule members) {
-    long amount = entry.signed();
-    Payer payer =
-        entry.details().isEmpty()
-            ? Payer.of(entry.counterparty(), members.payer(entry).orElse(""))
-            : Payer.SEVERAL;
-    ReferenceSet references =
-        new ReferenceSet(
-            Hashes.of(entry.bankReference()),
-            Hashes.of(entry.uetr()),
-            entry.identifiers().stream().mapToLong(Hashes::of));
-    boolean isUndatedLine =
-        source == Source.STATEMENT && entry.bookingDate().isEmpty() && entry.valueDate().isEmpty();
-    int bookingDay = Report.day(entry.bookingDate());
-    int valueDay = Report.day(isUndatedLine ? Optional.of(reported) : entry.valueDate());
-    long fingerprint =
-        origin == 0
-            ? 0
-            : LongStream.concat(
-                        LongStream.of(
-                            amount,
-                            bookingDay,
-                            valueDay,
-                            payer.account(),
-                            payer.bank(),
-                            Hashes.of(payer.name()),
-                            Hashes.of(entry.text())),
-                        references.all())
-                    .reduce(origin, Hashes::of)
-                | 1;
-    return new Report(
-        source,
-        amount,
-        bookingDay,
-        valueDay,
-        Report.day(Optional.of(reported)),
-        references,
-        payer,
-        entry.isReversal(),
-        fingerprint);
+    private Report report(BankEntry entry, long origin) {
+      long amount = entry.signed();
+      Payer payer =
+          entry.details().isEmpty()
+              ? Payer.of(entry.counterparty(), members.payer(entry).orElse(""))
+              : Payer.SEVERAL;
+      LongStream others = entry.identifiers().stream().mapToLong(Hashes::of);
+      ReferenceSet references =
+          new ReferenceSet(Hashes.of(entry.bankReference()), Hashes.of(entry.uetr()), others);
+      boolean isUndatedLine =
+          source == Source.STATEMENT
+              && entry.bookingDate().isEmpty()
+              && entry.valueDate().isEmpty();
+      int reportedDay = Report.day(Optional.of(reported));
+      int bookingDay = Report.day(entry.bookingDate());
+      int valueDay = isUndatedLine ? reportedDay : Report.day(entry.valueDate());
+      long fingerprint = 0;
+      if (origin != 0) {
+        long name = Hashes.of(payer.name());
+        long text = Hashes.of(entry.text());
+        LongStream content =
+            LongStream.of(amount, bookingDay, valueDay, payer.account(), payer.bank(), name, text);
+        fingerprint = LongStream.concat(content, references.all()).reduce(origin, Hashes::of) | 1;
+      }
+      return new Report(
+          source,
+          amount,
+          bookingDay,
+          valueDay,
+          reportedDay,
+          references,
+          payer,
+          entry.isReversal(),
+          fingerprint);
+    }
   }
 
   /** A payment of this batch, from 0. */

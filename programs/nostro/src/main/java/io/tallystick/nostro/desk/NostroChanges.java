@@ -120,7 +120,7 @@ public record NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
   }
 
   private boolean isInUse(Nostro nostro) {
-    Balances balance = money.balances(new NostroAccount(money, nostro).bank());
+    Balances balance = money.ledger().balance(new NostroAccount(money, nostro).bank());
     return balance.debitsPosted() != 0
         || balance.creditsPosted() != 0
         || OrderBook.of(money).hasOrders(nostro);

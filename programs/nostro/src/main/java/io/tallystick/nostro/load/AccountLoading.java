@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.booking.FormerNames;
 import io.tallystick.nostro.booking.NostroLoad;
 import io.tallystick.nostro.booking.ReportedEntry;
+import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.match.ItemKind;
@@ -138,6 +139,7 @@ final class AccountLoading {
 
   private void statement(Page page) {
     LocalDate day = page.closed();
+    Message statement = new Message(Source.STATEMENT, day, members);
     List<Numbered> lines = new ArrayList<>();
     long early = 0;
     int payments = 0;
@@ -148,7 +150,7 @@ final class AccountLoading {
         early += entry.signed();
         result.addEarly();
       } else {
-        ReportedEntry line = line(position, entry, day);
+        ReportedEntry line = statement.entry(position, entry, 0);
         lines.add(
             new Numbered(new StatementLine(line.report(), line.details()), packed, position++));
         payments += 1 + line.details().size();
@@ -166,15 +168,11 @@ final class AccountLoading {
         load.statement(
             head(page, early, reports),
             reports,
-            at -> line(lines.get(at).position(), unpack(lines.get(at).entry()), day));
+            at -> statement.entry(lines.get(at).position(), unpack(lines.get(at).entry()), 0));
     if (kind != StatementPlan.Kind.CONFLICT) {
       result.addStatement();
       result.addRepeated(payments - (result.bookedCount() - before));
     }
-  }
-
-  private ReportedEntry line(int at, BankEntry entry, LocalDate day) {
-    return ReportedEntry.of(at, entry, Source.STATEMENT, 0, day, members);
   }
 
   /**
@@ -199,11 +197,10 @@ final class AccountLoading {
         closed = earlier(closed, Math.max(last, opened.toEpochDay()));
       }
     }
+    boolean isPart = balances.isOpeningIntermediate() || balances.isClosingIntermediate();
     return StatementHead.of(
         page.name(),
-        balances.isOpeningIntermediate() || balances.isClosingIntermediate()
-            ? Math.max(1, page.head().page())
-            : 0,
+        isPart ? Math.max(1, page.head().page()) : 0,
         new Balance(opening.amount() + early, opening.currency(), opened),
         new Balance(closing.amount(), closing.currency(), closed),
         lines);
@@ -246,17 +243,11 @@ final class AccountLoading {
   }
 
   private Stream<ReportedEntry> entries(Page notice, int first) {
-    Source source = notice.head().isIso() ? Source.ISO_NOTICE : Source.MT_NOTICE;
-    long message = Hashes.of(Hashes.of(notice.head().id()), notice.head().page());
-    return IntStream.range(0, notice.entries().size())
-        .mapToObj(
-            at ->
-                ReportedEntry.of(
-                    first + at,
-                    unpack(notice.entries().get(at)),
-                    source,
-                    Hashes.of(message, at) | 1,
-                    today,
-                    members));
+    Message message =
+        new Message(notice.head().isIso() ? Source.ISO_NOTICE : Source.MT_NOTICE, today, members);
+    long id = Hashes.of(Hashes.of(notice.head().id()), notice.head().page());
+    List<byte[]> packed = notice.entries();
+    return IntStream.range(0, packed.size())
+        .mapToObj(at -> message.entry(first + at, unpack(packed.get(at)), Hashes.of(id, at) | 1));
   }
 }

@@ -32,13 +32,11 @@ final class Pagination {
     Map<String, Page> loose = new LinkedHashMap<>();
     for (List<Page> run : runs(pages)) {
       Page whole = Page.join(run);
-      boolean isWhole = whole.head().page() == 1 && !whole.head().hasMorePages();
+      boolean isWhole =
+          !whole.head().isIso() || (whole.head().page() == 1 && !whole.head().hasMorePages());
       boolean hasOwnBalances =
           whole.balances().isClosingIntermediate() && whole.balances().isOpeningIntermediate();
-      if (!whole.head().isIso()
-          || isWhole
-          || hasOwnBalances
-          || (whole.addsUp() && !repeatsBalances(run, kept))) {
+      if (isWhole || hasOwnBalances || (whole.addsUp() && !repeatsBalances(run, kept))) {
         statements.add(new Joined(whole, List.of()));
       } else {
         run.forEach(page -> loose.put(page.key(), page));

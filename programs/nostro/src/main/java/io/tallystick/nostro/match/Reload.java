@@ -44,12 +44,11 @@ final class Reload {
 
   private boolean isWithin(Statement other) {
     StatementHead theirs = other.head();
+    boolean isPassed = overlap.passes(theirs.opening()) && overlap.passes(theirs.closing());
+    boolean liesInside =
+        isPassed && !theirs.adjoins(head) && !theirs.closed().isAfter(head.closed());
     return theirs.hasSameBalances(head)
-        || (overlap.passes(theirs.opening())
-            && overlap.passes(theirs.closing())
-            && !theirs.adjoins(head)
-            && !theirs.closed().isAfter(head.closed())
-            && (theirs.sharesDay(head) || overlap.pairs(other).paired() > 0));
+        || (liesInside && (theirs.sharesDay(head) || overlap.pairs(other).paired() > 0));
   }
 
   StatementPlan plan(Optional<Statement> resumed) {

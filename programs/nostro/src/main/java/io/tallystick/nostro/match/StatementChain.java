@@ -138,7 +138,7 @@ public final class StatementChain {
     LocalDate day = empty.head().closed();
     return !outer.lines().isEmpty()
         && (empty.isComplete() || outer.number() > empty.number())
-        && (outer.head().spans(day) || outer.head().closed().equals(day))
+        && outer.head().covers(day)
         && Arrays.stream(outer.balances()).anyMatch(one -> one == empty.closing());
   }
 

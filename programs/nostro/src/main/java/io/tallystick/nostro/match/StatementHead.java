@@ -100,6 +100,11 @@ public record StatementHead(
     return opened.isBefore(day) && closed.isAfter(day);
   }
 
+  /** Whether it closes on a day, or {@link #spans} it. */
+  public boolean covers(LocalDate day) {
+    return closed.equals(day) || spans(day);
+  }
+
   /** Whether one opens where the other closes, and they differ in a balance. */
   boolean adjoins(StatementHead other) {
     return (opening == other.closing || closing == other.opening) && !hasSameBalances(other);

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.message;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.message.XmlDocument.Element;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,9 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Year;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,16 +32,8 @@ public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
   private static final Pattern FIRST =
       Pattern.compile("^[^!-~]*<(?=[?!A-Za-z])|<(?=\\?xml|(\\w{1,20}:)?Document[\\s>])|:20:");
 
-  private static final Map<String, BiConsumer<Element, MessageSource>> MESSAGES =
-      Map.of(
-          "BkToCstmrStmt",
-          CamtReader::readMessage,
-          "BkToCstmrDbtCdtNtfctn",
-          CamtReader::readMessage,
-          "FIToFIPmtStsRpt",
-          PacsReader::readMessage,
-          "PmtRtr",
-          PacsReader::readMessage);
+  private static final Set<String> CAMT = Set.of("BkToCstmrStmt", "BkToCstmrDbtCdtNtfctn");
+  private static final Set<String> PACS = Set.of("FIToFIPmtStsRpt", "PmtRtr");
 
   /**
    * Reads all messages; those of a ZIP archive in the order of its files' names. Can be called
@@ -95,9 +84,12 @@ public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
         in,
         source,
         element -> {
-          if (!element.isLeaf() && MESSAGES.containsKey(element.name())) {
+          if (!element.isLeaf() && CAMT.contains(element.name())) {
             found.add(element.name());
-            MESSAGES.get(element.name()).accept(element, source);
+            CamtReader.readMessage(element, source);
+          } else if (!element.isLeaf() && PACS.contains(element.name())) {
+            found.add(element.name());
+            new PacsReader(source).read(element);
           }
         });
     if (found.isEmpty()) {

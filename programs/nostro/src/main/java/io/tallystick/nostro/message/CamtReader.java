@@ -112,26 +112,21 @@ final class CamtReader {
     hasBegun = true;
     String account =
         first(head, "Acct/Id/IBAN", "Acct/Id/Othr/Id")
-            .orElseThrow(() -> source.malformed("a report names no account (Acct/Id)"));
+            .orElseThrow(() -> source.malformed("a report names no account (Acct/Id)"))
+            .replace(" ", "");
     Optional<String> ownPage = first(head, "StmtPgntn/PgNb", "NtfctnPgntn/PgNb");
     Optional<String> isLast =
         ownPage.isEmpty()
             ? first(messagePage, "LastPgInd")
             : first(head, "StmtPgntn/LastPgInd", "NtfctnPgntn/LastPgInd");
-    source
-        .messages()
-        .begin(
-            new ReportHead(
-                kind,
-                first(head, "Id").orElse(""),
-                account.replace(" ", ""),
-                currency().orElse(""),
-                ReportHead.pageNumber(ownPage.or(() -> first(messagePage, "PgNb"))),
-                first(head, "LglSeqNb", "ElctrncSeqNb").orElse(""),
-                /* hasMorePages= */ isLast
-                    .filter(text -> text.matches("(?i)false|0|no"))
-                    .isPresent(),
-                /* isIso= */ true));
+    String id = first(head, "Id").orElse("");
+    String number = first(head, "LglSeqNb", "ElctrncSeqNb").orElse("");
+    int page = ReportHead.pageNumber(ownPage.or(() -> first(messagePage, "PgNb")));
+    boolean hasMore = isLast.filter(text -> text.matches("(?i)false|0|no")).isPresent();
+    ReportHead report =
+        new ReportHead(
+            kind, id, account, currency().orElse(""), page, number, hasMore, /* isIso= */ true);
+    source.messages().begin(report);
   }
 
   /** Banks may leave it out of the account: then the first amount determines it. */

@@ -12,9 +12,8 @@ import java.util.Optional;
  * @param amount of the order, not of its return
  */
 public record OriginalOrder(
-    String instruction, String messageId, String endToEndId, String uetr, Optional<Amount> amount) {
-  /** The instruction's id, or else the message's. */
-  public String name() {
-    return instruction.isEmpty() ? messageId : instruction;
-  }
-}
+    String instruction,
+    String messageId,
+    String endToEndId,
+    String uetr,
+    Optional<Amount> amount) {}

@@ -53,15 +53,12 @@ final class PacsReader {
     }
   }
 
-  private PacsReader(MessageSource source) {
+  PacsReader(MessageSource source) {
     this.source = source;
   }
 
-  static void readMessage(Element message, MessageSource source) {
-    new PacsReader(source).read(message);
-  }
-
-  private void read(Element message) {
+  /** Reads the one message of this reader. */
+  void read(Element message) {
     message.read(this::child);
     groups.forEach(
         (id, group) -> {

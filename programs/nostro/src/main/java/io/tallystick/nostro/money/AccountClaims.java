@@ -26,7 +26,7 @@ public record AccountClaims(MemberMoney money) {
   public void refuseShared(List<Nostro> before, List<Nostro> after) {
     String other = money.program().equals("fx") ? "cards" : "fx";
     for (Nostro nostro : after) {
-      if (!has(before, nostro) && money.balances(account(other, nostro)).net() > 0) {
+      if (!has(before, nostro) && money.ledger().balance(account(other, nostro)).net() > 0) {
         throw TallystickException.of(
             ErrorKind.UNPROCESSABLE,
             "nostro_shared",
@@ -49,7 +49,7 @@ public record AccountClaims(MemberMoney money) {
 
   private void set(Nostro nostro, boolean isClaimed) {
     String account = account(money.program(), nostro);
-    Balances balance = money.balances(account);
+    Balances balance = money.ledger().balance(account);
     if ((balance.net() > 0) == isClaimed) {
       return;
     }

@@ -54,14 +54,7 @@ public final class Approvals {
 
   /** What became of a chain; throws the {@link #refusal} if it neither waits nor has settled. */
   public static PaymentOutcome outcome(List<RowResult> results, String what) {
-    RowResult first = results.get(0);
-    if (first.isWaiting()) {
-      return PaymentOutcome.WAITING;
-    }
-    if (!first.isSettled()) {
-      throw refusal(results, what);
-    }
-    return first.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE;
+    return PaymentOutcome.of(results.get(0)).orElseThrow(() -> refusal(results, what));
   }
 
   /** The error for a refused chain, with the result of the row that broke it. */

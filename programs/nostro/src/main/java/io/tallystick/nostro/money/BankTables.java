@@ -20,20 +20,16 @@ public record BankTables(
     List<Nostro> nostros, List<Instruction> instructions, Collection<String> members) {
   /** The nostro account of a statement or notice. */
   public Nostro ofAccount(String account, String currency) {
-    return nostros.stream()
-        .filter(nostro -> nostro.isAccount(account))
-        .filter(nostro -> currency.isEmpty() || nostro.currency().equals(currency))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.UNPROCESSABLE,
-                    "nostro_unknown",
-                    "no row of nostros has the account "
-                        + account
-                        + (currency.isEmpty() ? "" : " in " + currency)
-                        + ": state it there as the bank does, or load the file with the program"
-                        + " that uses the account"));
+    for (Nostro nostro : nostros) {
+      if (nostro.isAccount(account) && (currency.isEmpty() || nostro.currency().equals(currency))) {
+        return nostro;
+      }
+    }
+    throw TallystickException.of(
+        ErrorKind.UNPROCESSABLE,
+        "nostro_unknown",
+        "no row of nostros has the account %s: state it there as the bank does, or load the file with the program that uses the account"
+            .formatted(currency.isEmpty() ? account : account + " in " + currency));
   }
 
   /** The account from which members are paid in a currency; empty without bank files. */

@@ -89,7 +89,7 @@ public final class Debts {
   private List<Posting> repayment(
       String member, String currency, String account, long amount, String key) {
     String owes = account(member, currency);
-    if (!owing.computeIfAbsent(owes, name -> money.balances(name).net() < 0)) {
+    if (!owing.computeIfAbsent(owes, name -> ledger.balance(name).net() < 0)) {
       return List.of();
     }
     return List.of(
@@ -135,7 +135,7 @@ public final class Debts {
     String account = money.account(debt.member(), debt.currency());
     String owes = account(debt.member(), debt.currency());
     // Two programs that read the same debt use the same id, so that only one of them collects.
-    Balances owed = money.balances(owes);
+    Balances owed = ledger.balance(owes);
     String key = "collected/" + owes + '/' + owed.creditsPosted() + '/';
     long amount = Math.min(-owed.net(), own(debt.member(), debt.currency(), account));
     if (amount == 0) {
@@ -167,6 +167,6 @@ public final class Debts {
 
   /** The member's own money in an account, 0 or more: neither on hold nor its credit line. */
   private long own(String member, String currency, String account) {
-    return Math.max(0, money.balances(account).available() - money.creditLine(member, currency));
+    return Math.max(0, ledger.balance(account).available() - money.creditLine(member, currency));
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.nostro.money;
 
-import io.tallystick.client.Balances;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Ledger;
@@ -29,11 +28,6 @@ public interface MemberMoney {
 
   default BankIds ids() {
     return new BankIds(program());
-  }
-
-  /** The current balances of one account. */
-  default Balances balances(String account) {
-    return ledger().balances(List.of(account), Ledger.NOW).get(account);
   }
 
   /** Minor units as messages show them, such as {@code 12.50 EUR}. */

@@ -33,6 +33,11 @@ public record NostroAccount(MemberMoney money, Nostro nostro) {
     return money.program() + "-bank:";
   }
 
+  /** Names one of its projections, whose {@code kind} has the version of its snapshot. */
+  public String projection(String kind) {
+    return String.join("/", kind, money.program(), nostro.currency(), nostro.name());
+  }
+
   /** Counterpart of {@link #bank}. */
   public String world() {
     return money.program() + "-world:" + nostro.name();

@@ -82,6 +82,17 @@ public record OrderProgress(OrderState state, long refunded, Set<Fact> facts) {
     return (awaitsCredit() ? refunded : 0) - (awaitsDebit() ? amount : 0);
   }
 
+  /** Why something is {@link #unbooked}. */
+  public String describeUnbooked() {
+    if (isInDoubt()) {
+      return "order rejected, but possibly paid";
+    }
+    if (isRefundInDoubt()) {
+      return "order refunded, although the bank has paid it";
+    }
+    return awaitsCredit() ? "return not booked by the bank" : "order not executed";
+  }
+
   public OrderProgress with(Fact fact) {
     Set<Fact> more = EnumSet.of(fact);
     more.addAll(facts);

@@ -1,15 +1,14 @@
 package io.tallystick.nostro.order;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.order.OrderProgress.Fact;
 import io.tallystick.program.file.IsoText;
-import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -20,31 +19,31 @@ import java.util.Set;
  * @param why the bank's reason, the entry, or who decided
  */
 public record StepNote(String payOut, OrderProgress progress, String why) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
   private static final int WHY_MAX = 100;
 
+  /** The note's fields in their order. */
+  private record Stored(
+      String payOut, OrderState state, String refunded, List<Fact> facts, String why) {}
+
   public String write() {
-    ObjectNode note = JSON.createObjectNode();
-    note.put("pay_out", payOut)
-        .put("state", progress.state().name())
-        .put("refunded", Long.toString(progress.refunded()));
-    ArrayNode facts = note.putArray("facts");
-    progress.facts().stream().sorted().forEach(fact -> facts.add(fact.name()));
-    return note.put("why", IsoText.of(why.replaceAll("\\p{Cc}+", " "), WHY_MAX)).toString();
+    List<Fact> facts = progress.facts().stream().sorted().toList();
+    String line = IsoText.of(why.replaceAll("\\p{Cc}+", " "), WHY_MAX);
+    return JSON.valueToTree(
+            new Stored(payOut, progress.state(), Long.toString(progress.refunded()), facts, line))
+        .toString();
   }
 
   public static StepNote read(String text) {
     try {
-      JsonNode note = JSON.readTree(text);
-      Set<Fact> facts = EnumSet.noneOf(Fact.class);
-      note.path("facts").forEach(fact -> facts.add(Fact.valueOf(fact.asText())));
-      return new StepNote(
-          note.required("pay_out").asText(),
-          new OrderProgress(
-              OrderState.valueOf(note.required("state").asText()),
-              Long.parseLong(note.required("refunded").asText()),
-              facts),
-          note.path("why").asText());
+      Stored note = JSON.readValue(text, Stored.class);
+      OrderProgress progress =
+          new OrderProgress(note.state, Long.parseLong(note.refunded), Set.copyOf(note.facts));
+      return new StepNote(note.payOut, progress, note.why);
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw TallystickException.of(
           ErrorKind.INTERNAL,

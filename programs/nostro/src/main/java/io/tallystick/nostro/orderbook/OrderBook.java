@@ -41,7 +41,6 @@ import java.util.stream.Stream;
 public final class OrderBook {
 
   private final MemberMoney money;
-  private final String debited;
   private final Projection<OrderIndex> orders;
   private final ForgottenOrders forgotten;
   private final OrderSearch search = new OrderSearch(this);
@@ -113,15 +112,22 @@ public final class OrderBook {
       String remark,
       boolean isAlarm) {}
 
-  /**
-   * An order for which the bank has yet to book something.
-   *
-   * @param name used in commands
-   * @param amount minor units, negative for a debit
-   * @param isOpenItem whether the bank has rejected it, but may have paid
-   */
-  public record InFlight(
-      String payOut, String name, String what, long amount, boolean isOpenItem) {}
+  /** An order for which the bank had yet to book something, with its progress at that time. */
+  public record InFlight(Placed order, OrderProgress progress) {
+    /** Minor units, negative for a debit. */
+    public long amount() {
+      return progress.unbooked(order.order().amount());
+    }
+
+    /** Whether the bank has rejected it, but may have paid. */
+    public boolean isOpenItem() {
+      return progress.isInDoubt() || progress.isRefundInDoubt();
+    }
+
+    public String what() {
+      return progress.describeUnbooked() + ": " + order.payOut();
+    }
+  }
 
   /** The process's one book of orders. */
   public static OrderBook of(MemberMoney money) {
@@ -137,8 +143,7 @@ public final class OrderBook {
 
   private OrderBook(MemberMoney money, boolean isWhole) {
     this.money = money;
-    this.debited = money.approval().credit();
-    this.orders = new Projection<>(money.ledger(), new OrderIndex.Definition(debited, isWhole));
+    this.orders = OrderIndex.projection(money, isWhole);
     this.forgotten = new ForgottenOrders(money);
   }
 
@@ -182,8 +187,8 @@ public final class OrderBook {
     if (!mayLack.test(orders.state())) {
       return query(query);
     }
-    OrderIndex.Definition whole = new OrderIndex.Definition(debited, /* isWhole= */ true);
-    recalled = recalled.or(() -> Optional.of(new Projection<>(money.ledger(), whole)));
+
+    recalled = recalled.or(() -> Optional.of(OrderIndex.projection(money, /* isWhole= */ true)));
     return query.apply(recalled.orElseThrow().state());
   }
 
@@ -223,8 +228,10 @@ public final class OrderBook {
     if (!records.mayBeFormer()) {
       return records.placed;
     }
-    return Optional.ofNullable(
-        former.computeIfAbsent(records, any -> find(records.payOut).orElse(null)));
+    if (!former.containsKey(records)) {
+      find(records.payOut).ifPresent(order -> former.put(records, order));
+    }
+    return Optional.ofNullable(former.get(records));
   }
 
   /** Whether money has ever moved for an order from an account. */
@@ -256,27 +263,11 @@ public final class OrderBook {
 
   /** Orders by which members' money differed from the bank's balance at a time. */
   public List<InFlight> inFlight(Nostro nostro, long atNs) {
-    List<InFlight> all = new ArrayList<>();
-    for (Placed order : activeSince(nostro, atNs).filter(one -> one.orderedNs() <= atNs).toList()) {
-      OrderProgress progress = order.progressAt(atNs);
-      long amount = progress.unbooked(order.order().amount());
-      if (amount != 0) {
-        String name = order.name().instruction();
-        boolean isOpenItem = progress.isInDoubt() || progress.isRefundInDoubt();
-        all.add(new InFlight(order.payOut(), name, what(progress), amount, isOpenItem));
-      }
-    }
-    return all;
-  }
-
-  private static String what(OrderProgress progress) {
-    if (progress.isInDoubt()) {
-      return "order rejected, but possibly paid";
-    }
-    if (progress.isRefundInDoubt()) {
-      return "order refunded, although the bank has paid it";
-    }
-    return progress.awaitsCredit() ? "return not booked by the bank" : "order not executed";
+    return activeSince(nostro, atNs)
+        .filter(order -> order.orderedNs() <= atNs)
+        .map(order -> new InFlight(order, order.progressAt(atNs)))
+        .filter(order -> order.amount() != 0)
+        .toList();
   }
 
   /** The number of orders that the bank has neither answered nor executed. */

@@ -3,6 +3,7 @@ package io.tallystick.nostro.orderbook;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.match.Traces;
 import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderNote;
 import io.tallystick.nostro.order.OrderProgress;
@@ -16,6 +17,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
+import io.tallystick.program.projection.Projection.Definition;
 import io.tallystick.program.projection.SettledBytes;
 import io.tallystick.protocol.Id;
 import java.io.DataInput;
@@ -34,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -59,41 +62,30 @@ final class OrderIndex implements Projection.State {
   private Traces dropped = Traces.NONE;
   private boolean needsReplay;
 
-  /**
-   * @param debited the account that the program's records debit
-   */
-  record Definition(String debited, boolean isWhole) implements Projection.Definition<OrderIndex> {
-    @Override
-    public String name() {
-      return (isWhole ? "all-orders-1/" : "recent-orders-1/") + debited;
-    }
-
-    /** Card clearing and the currency desk may share control. */
-    @Override
-    public Feed feed() {
-      return Feed.ofAccount(Ops.CONTROL)
-          .where(row -> CODES.contains(row.code()) && row.movement().debit().equals(debited));
-    }
-
-    @Override
-    public OrderIndex empty() {
-      return new OrderIndex(isWhole);
-    }
-
-    @Override
-    public OrderIndex read(DataInput in) throws IOException {
-      OrderIndex index = empty();
-      SettledBytes.readAll(in).forEach(index::apply);
-      for (int left = in.readInt(); left > 0; left--) {
-        index.turns.put(in.readUTF(), in.readInt());
-      }
-      index.dropped = Traces.read(in);
-      return index;
-    }
-  }
-
   private OrderIndex(boolean isWhole) {
     this.isWhole = isWhole;
+  }
+
+  /** Reads nothing yet. */
+  static Projection<OrderIndex> projection(MemberMoney money, boolean isWhole) {
+    // Card clearing and the currency desk may share control.
+    String debited = money.none().debit();
+    Feed feed =
+        Feed.ofAccount(Ops.CONTROL)
+            .where(row -> CODES.contains(row.code()) && row.movement().debit().equals(debited));
+    String name = (isWhole ? "all-orders-1/" : "recent-orders-1/") + debited;
+    Supplier<OrderIndex> empty = () -> new OrderIndex(isWhole);
+    return new Projection<>(
+        money.ledger(), Definition.of(name, feed, empty, in -> empty.get().read(in)));
+  }
+
+  private OrderIndex read(DataInput in) throws IOException {
+    SettledBytes.readAll(in).forEach(this::apply);
+    for (int left = in.readInt(); left > 0; left--) {
+      turns.put(in.readUTF(), in.readInt());
+    }
+    dropped = Traces.read(in);
+    return this;
   }
 
   @Override

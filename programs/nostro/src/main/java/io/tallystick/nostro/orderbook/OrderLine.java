@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -62,50 +63,31 @@ public record OrderLine(
   public static List<OrderLine> unpaid(MemberMoney money) {
     OrderRequests requests = new OrderRequests(money);
     List<Unpaid> before = requests.unpaid();
-    if (before.stream().noneMatch(one -> one.stage() == Stage.AWAITING_APPROVAL)) {
-      return before.stream().map(OrderLine::line).toList();
+    Set<Unpaid> ended =
+        before.stream()
+            .filter(one -> one.stage() == Stage.AWAITING_APPROVAL)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (ended.isEmpty()) {
+      return before.stream().map(one -> line(one, /* isEnded= */ false)).toList();
     }
     Set<String> waiting =
         money.ledger().awaitingApproval().stream()
             .map(WaitingRow::note)
             .collect(Collectors.toSet());
+    ended.removeIf(one -> waiting.contains(OrderNote.write(one.order())));
     // Read again, so that an order which was approved or requested meanwhile does not look ended.
-    Set<Unpaid> earlier = Set.copyOf(before);
-    return requests.unpaid().stream()
-        .map(
-            one ->
-                one.stage() == Stage.AWAITING_APPROVAL
-                        && earlier.contains(one)
-                        && !waiting.contains(OrderNote.write(one.order()))
-                    ? notApproved(one)
-                    : line(one))
-        .toList();
+    return requests.unpaid().stream().map(one -> line(one, ended.contains(one))).toList();
   }
 
-  private static OrderLine notApproved(Unpaid unpaid) {
-    return new OrderLine(
-        unpaid.order(),
-        unpaid.name(),
-        NOT_APPROVED,
-        unpaid.requestedNs(),
-        /* isOpen= */ true,
-        0,
-        "declined or expired: bank order withdraw ends it");
-  }
-
-  private static OrderLine line(Unpaid unpaid) {
-    String remark = "";
+  private static OrderLine line(Unpaid unpaid, boolean isEnded) {
+    String remark = isEnded ? "declined or expired: bank order withdraw ends it" : "";
     if (unpaid.stage() == Stage.APPROVED) {
       remark = unpaid.isDue() ? "not paid yet" : "not paid in seven days: repeat the command";
     }
+    String state = isEnded ? NOT_APPROVED : unpaid.stage().text();
+    boolean isOpen = unpaid.stage() != Stage.WITHDRAWN;
     return new OrderLine(
-        unpaid.order(),
-        unpaid.name(),
-        unpaid.stage().text(),
-        unpaid.requestedNs(),
-        unpaid.stage() != Stage.WITHDRAWN,
-        0,
-        remark);
+        unpaid.order(), unpaid.name(), state, unpaid.requestedNs(), isOpen, 0, remark);
   }
 
   private static OrderLine line(Placed placed) {

@@ -44,7 +44,13 @@ public final class OrderRequests {
    * @param isDue whether a server tries to pay it
    */
   public record Unpaid(
-      PaymentOrder order, OrderName name, Stage stage, long requestedNs, boolean isDue) {}
+      PaymentOrder order, OrderName name, Stage stage, long requestedNs, boolean isDue) {
+    boolean isCalled(String text) {
+      return name.isNamedBy(text.toUpperCase(Locale.ROOT))
+          || order.payOut().equals(text)
+          || order.reference().equals(text);
+    }
+  }
 
   public enum Stage {
     AWAITING_APPROVAL,
@@ -122,16 +128,15 @@ public final class OrderRequests {
   private Unpaid unpaid(PayOutRecords records, List<Request> requests, long validFromNs) {
     Request last =
         requests.stream().max(Comparator.comparingLong(Request::requestedNs)).orElseThrow();
+    OrderName name = OrderName.of(rows.digest(last.order()));
+    if (records.isWithdrawn) {
+      return new Unpaid(
+          last.order(), name, Stage.WITHDRAWN, last.requestedNs(), /* isDue= */ false);
+    }
     Stage stage = last.approvedNs().isPresent() ? Stage.APPROVED : Stage.AWAITING_APPROVAL;
-    return new Unpaid(
-        last.order(),
-        OrderName.of(rows.digest(last.order())),
-        records.isWithdrawn ? Stage.WITHDRAWN : stage,
-        last.requestedNs(),
-        !records.isWithdrawn
-            && requests.stream()
-                .flatMapToLong(one -> one.approvedNs().stream())
-                .anyMatch(approvedNs -> approvedNs >= validFromNs));
+    boolean isDue =
+        requests.stream().anyMatch(one -> one.approvedNs().orElse(Long.MIN_VALUE) >= validFromNs);
+    return new Unpaid(last.order(), name, stage, last.requestedNs(), isDue);
   }
 
   /**
@@ -142,11 +147,7 @@ public final class OrderRequests {
   public String called(String text) {
     List<String> payOuts =
         unpaid().stream()
-            .filter(
-                one ->
-                    one.name().isNamedBy(text.toUpperCase(Locale.ROOT))
-                        || one.order().payOut().equals(text)
-                        || one.order().reference().equals(text))
+            .filter(one -> one.isCalled(text))
             .map(one -> one.order().payOut())
             .distinct()
             .toList();
@@ -157,9 +158,8 @@ public final class OrderRequests {
       throw TallystickException.of(
           ErrorKind.NOT_FOUND,
           "order_not_found",
-          "no unpaid order is named "
-              + text
-              + ": bank order list lists them. Once an order is sent, only the bank can stop it");
+          "no unpaid order is named %s: bank order list lists them. Once an order is sent, only the bank can stop it"
+              .formatted(text));
     }
     return payOuts.get(0);
   }

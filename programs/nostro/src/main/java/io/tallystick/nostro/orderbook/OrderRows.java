@@ -110,12 +110,9 @@ record OrderRows(MemberMoney money) {
     long refund = next.refunded() - placed.progress().refunded();
     // Two people may take a refund back, after which a real return can still come.
     String key = placed.payOut() + " step " + number;
-    if (refund != 0 && placed.order().isToPayer()) {
-      rows.addAll(reopen(placed.order(), refund, key));
-    } else if (refund > 0) {
-      rows.addAll(refund(placed.order(), refund, key));
-    } else if (refund < 0) {
-      rows.addAll(takeBack(placed.order(), -refund, key));
+    if (refund != 0) {
+      PaymentOrder order = placed.order();
+      rows.addAll(order.isToPayer() ? reopen(order, refund, key) : refund(order, refund, key));
     }
     return rows;
   }
@@ -138,37 +135,24 @@ record OrderRows(MemberMoney money) {
         .opening("back " + key, amount, payer, text);
   }
 
-  private List<Posting> refund(PaymentOrder order, long amount, String key) {
+  /** A refund repays the member's debt first; taking one back makes a debt of all of it. */
+  private List<Posting> refund(PaymentOrder order, long change, String key) {
     String member = order.payee().member();
     Nostro nostro = order.nostro();
+    String outside = SharedAccounts.outside(member, order.payee().currency()).name();
+    Movement movement =
+        new NostroAccount(money, nostro).between(outside, money.account(member, nostro), change);
+    Posting row = Posting.of(money.ids().back(key), Codes.BANK_BACK, movement);
     List<Posting> rows = new ArrayList<>();
-    rows.add(
-        Posting.of(money.ids().back(key), Codes.BANK_BACK, in(order, amount))
-            .with("pay-out " + order.reference() + " came back"));
-    rows.addAll(money.beside(true, amount, nostro, "back " + key));
-    rows.addAll(new Debts(money).repayment(member, nostro, amount, "back " + key));
+    if (change > 0) {
+      rows.add(row.with("pay-out " + order.reference() + " came back"));
+      rows.addAll(money.beside(true, change, nostro, "back " + key));
+      rows.addAll(new Debts(money).repayment(member, nostro, change, "back " + key));
+    } else {
+      rows.addAll(new Debts(money).charge(member, nostro, -change, "paid " + key));
+      rows.add(row.with("pay-out " + order.reference() + " was paid after all"));
+      rows.addAll(money.beside(false, -change, nostro, "paid " + key));
+    }
     return rows;
-  }
-
-  private List<Posting> takeBack(PaymentOrder order, long amount, String key) {
-    String member = order.payee().member();
-    Nostro nostro = order.nostro();
-    List<Posting> rows =
-        new ArrayList<>(new Debts(money).charge(member, nostro, amount, "paid " + key));
-    rows.add(
-        Posting.of(money.ids().back(key), Codes.BANK_BACK, in(order, amount).back())
-            .with("pay-out " + order.reference() + " was paid after all"));
-    rows.addAll(money.beside(false, amount, nostro, "paid " + key));
-    return rows;
-  }
-
-  private Movement in(PaymentOrder order, long amount) {
-    String member = order.payee().member();
-    String currency = order.payee().currency();
-    return new Movement(
-        SharedAccounts.outside(member, currency).name(),
-        money.account(member, order.nostro()),
-        amount,
-        currency);
   }
 }

@@ -161,10 +161,8 @@ record OrderSearch(OrderBook book) {
     return TallystickException.of(
         ErrorKind.CONFLICT,
         "order_ambiguous",
-        "several orders have the reference "
-            + text
-            + ": name one of "
-            + String.join(", ", payOuts));
+        "several orders have the reference %s: name one of %s"
+            .formatted(text, String.join(", ", payOuts)));
   }
 
   private List<Placed> named(List<String> names) {

@@ -34,8 +34,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The ledger's view of one nostro account. Members' money is not kept by bank account, so it is
@@ -182,20 +180,20 @@ public final class BankLedger {
   }
 
   private Finding finding(InFlight order) {
-    OrderBook.Placed placed = orders.find(order.payOut()).orElseThrow();
+    OrderBook.Placed placed = order.order();
     Instruction payee = placed.order().payee();
     OpenItem item =
         new OpenItem(
-            order.name(),
+            placed.name().instruction(),
             ItemKind.ORDER,
             nostro.dayAt(placed.orderedNs()),
             order.amount(),
             new Counterparty(payee.account(), payee.bic(), payee.member()),
             placed.order().reference(),
-            order.what() + ": " + order.payOut(),
+            order.what(),
             payee.member(),
-            /* isAlarm= */ placed.progress().isRefundInDoubt());
-    return new Finding(item, order.payOut(), Optional.empty());
+            /* isAlarm= */ order.progress().isRefundInDoubt());
+    return new Finding(item, placed.payOut(), Optional.empty());
   }
 
   /** Orders for which the bank had yet to book something at a time. */
@@ -220,19 +218,18 @@ public final class BankLedger {
    * @param amount minor units, negative for a debit
    */
   public Evidence warnIfBooked(Evidence evidence, long amount, String payee) {
-    String booked =
-        Stream.concat(
-                duplicates().manualPayIns(member -> !member.equals(payee), amount).stream()
-                    .map(payIn -> "the manual pay-in " + payIn.name()),
-                draws().stream()
-                    .filter(draw -> draw.amount() == amount)
-                    .map(draw -> "the draw " + draw.member() + '/' + draw.reference()))
-            .collect(Collectors.joining(" or "));
+    List<String> booked = new ArrayList<>();
+    duplicates()
+        .manualPayIns(member -> !member.equals(payee), amount)
+        .forEach(payIn -> booked.add("the manual pay-in " + payIn.name()));
+    draws().stream()
+        .filter(draw -> draw.amount() == amount)
+        .forEach(draw -> booked.add("the draw " + draw.member() + '/' + draw.reference()));
     return booked.isEmpty()
         ? evidence
         : evidence.and(
             "Warning: this entry may be %s, which no entry of the bank is matched with. If it is, this step counts the money twice: decline it, and have the two matched."
-                .formatted(booked));
+                .formatted(String.join(" or ", booked)));
   }
 
   /**

@@ -11,6 +11,7 @@ import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.InFlight;
 import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
@@ -84,8 +85,9 @@ public record NostroFunds(MemberMoney money) {
     long underWay =
         OrderBook.of(money)
             .activeSince(nostro, atNs)
-            .filter(one -> one.progressAt(atNs).awaitsDebit())
-            .mapToLong(one -> one.progressAt(atNs).unbooked(one.order().amount()))
+            .map(order -> new InFlight(order, order.progressAt(atNs)))
+            .filter(order -> order.progress().awaitsDebit())
+            .mapToLong(InFlight::amount)
             .sum();
     long typed =
         new BankLedger(money, nostro, tables, registers)

@@ -9,7 +9,8 @@ import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.money.MemberMoney.Typed;
-import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.order.OrderName;
+import io.tallystick.nostro.orderbook.OrderBook.InFlight;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -89,26 +90,27 @@ public final class Reconciler {
     }
     onlyLedger.addAll(unreported(standing, day));
     long closing = ofDay.get(ofDay.size() - 1).closing();
+    long explained = Reconciliation.sum(onlyBank) - Reconciliation.sum(onlyLedger);
     return new Reconciliation(
         bank.nostro().name(),
         bank.nostro().currency(),
         day,
         ofDay.get(0).head().opening(),
         closing,
-        closing
-            - Reconciliation.sum(onlyBank)
-            + Reconciliation.sum(onlyLedger)
-            - standing.difference(),
-        matched(standing, day),
+        closing - explained - standing.difference(),
+        lines(
+            standing, one -> one.place().isAttributed() && one.statedOn().equals(Optional.of(day))),
         onlyBank,
         onlyLedger,
         inDoubt,
-        forward(standing, isLatest ? LocalDate.MAX : day));
+        lines(
+            standing,
+            one -> one.placement().isForward() && (isLatest || !one.reported().isAfter(day))));
   }
 
-  private List<Line> forward(Standing standing, LocalDate day) {
+  private List<Line> lines(Standing standing, Predicate<BankPayment> which) {
     return standing.books().payments().stream()
-        .filter(one -> one.placement().isForward() && !one.reported().isAfter(day))
+        .filter(which)
         .map(one -> new Line(bank.name(one), Findings.describe(one), one.amount()))
         .toList();
   }
@@ -141,13 +143,6 @@ public final class Reconciler {
     return payment.statedOn().filter(stated -> !stated.isAfter(day)).isPresent();
   }
 
-  private List<Line> matched(Standing standing, LocalDate day) {
-    return standing.books().payments().stream()
-        .filter(one -> one.place().isAttributed() && one.statedOn().equals(Optional.of(day)))
-        .map(one -> new Line(bank.name(one), Findings.describe(one), one.amount()))
-        .toList();
-  }
-
   /** Orders and manual entries from before the day's statement that the bank has not booked. */
   private List<Line> unreported(Standing standing, LocalDate day) {
     long atNs =
@@ -156,20 +151,15 @@ public final class Reconciler {
             .mapToLong(Statement::recordedNs)
             .max()
             .orElseThrow();
-    Set<String> earlier =
-        standing.orders().isEmpty()
-            ? Set.of()
-            : bank.inFlight(atNs).stream()
-                .map(OrderBook.InFlight::payOut)
-                .collect(Collectors.toSet());
+    List<InFlight> before = standing.orders().isEmpty() ? List.of() : bank.inFlight(atNs);
+    Set<OrderName> earlier =
+        before.stream().map(one -> one.order().name()).collect(Collectors.toSet());
     List<Line> lines = new ArrayList<>();
-    for (OrderBook.InFlight order : standing.orders()) {
+    for (InFlight order : standing.orders()) {
+      OrderName name = order.order().name();
       Line line =
-          new Line(
-              order.isOpenItem() ? order.name() : "",
-              order.what() + ": " + order.payOut(),
-              order.amount());
-      addIf(order.isOpenItem() || earlier.contains(order.payOut()), lines, line);
+          new Line(order.isOpenItem() ? name.instruction() : "", order.what(), order.amount());
+      addIf(order.isOpenItem() || earlier.contains(name), lines, line);
     }
     for (Typed typed : standing.typed()) {
       String what =

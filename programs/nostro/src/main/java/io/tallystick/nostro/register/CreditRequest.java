@@ -45,6 +45,17 @@ public record CreditRequest(String member, long amount, String reference, Id dec
         .with(new EndNote(key, isPayIn() ? "typed pay-in" : "decision on an item").write());
   }
 
+  /** Takes an id of the request's chain, in favour of the chain that has the id {@code by}. */
+  Posting superseded(NostroAccount account, Id id, Id by) {
+    String note =
+        isPayIn()
+            ? "the bank's report replaces the pay-in " + reference
+            : "a manual pay-in replaces a decision on an open item";
+    return Posting.of(id, Codes.BANK_SUPERSEDED, account.into(account.suspense(), 0))
+        .with(new UserData(by, amount, 0))
+        .with(note);
+  }
+
   static CreditRequest read(Settled row) {
     String key = EndNote.read(row.note()).entry();
     int slash = key.indexOf('/');

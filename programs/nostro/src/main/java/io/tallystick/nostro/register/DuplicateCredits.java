@@ -2,8 +2,6 @@ package io.tallystick.nostro.register;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.Lazy;
-import io.tallystick.client.UserData;
-import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.program.ledger.Codes;
@@ -17,6 +15,7 @@ import io.tallystick.program.projection.KeptTransfers;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -68,31 +67,23 @@ public final class DuplicateCredits {
 
   private Moment read() {
     long nowNs = account.ledger().newestNs();
+    List<Typed> booked = account.money().typedPayIns(account.nostro(), 0, nowNs);
+    Map<Long, List<CreditRequest>> announced = new HashMap<>();
+    for (Settled row : announcements().between(nowNs - ANNOUNCED_NS, nowNs)) {
+      CreditRequest request = CreditRequest.read(row);
+      announced.computeIfAbsent(request.amount(), any -> new ArrayList<>()).add(request);
+    }
     return new Moment(
-        nowNs,
-        account.money().typedPayIns(account.nostro(), 0, nowNs).stream()
-            .collect(Collectors.groupingBy(Typed::amount)),
-        announcements().between(nowNs - ANNOUNCED_NS, nowNs).stream()
-            .map(CreditRequest::read)
-            .collect(
-                Collectors.groupingBy(
-                    CreditRequest::amount, Collectors.toCollection(ArrayList::new))));
+        nowNs, booked.stream().collect(Collectors.groupingBy(Typed::amount)), announced);
   }
 
   private KeptTransfers announcements() {
-    MemberMoney money = account.money();
-    String name =
-        String.join(
-            "/",
-            "credit-requests-1",
-            money.program(),
-            account.nostro().currency(),
-            account.nostro().name());
+    String name = account.projection("credit-requests-1");
     Movement none = account.into(account.suspense(), 0);
     Feed feed =
         Feed.ofAccount(none.credit())
             .where(row -> row.code() == Codes.BANK_REFERENCE && row.movement().equals(none));
-    return money.books().kept(money.ledger(), name, feed, DuplicateCredits::recent);
+    return account.money().books().kept(account.ledger(), name, feed, DuplicateCredits::recent);
   }
 
   /** Records a request before it is made. */
@@ -153,16 +144,7 @@ public final class DuplicateCredits {
       // A load has many credits in one chain, and an id can be taken only once.
       moment.get().announced().get(amount).removeAll(ended);
     }
-    return ended.stream()
-        .map(
-            request ->
-                Posting.of(id(request), Codes.BANK_SUPERSEDED, account.into(account.suspense(), 0))
-                    .with(new UserData(by, amount, 0))
-                    .with(
-                        request.isPayIn()
-                            ? "the bank's report replaces the pay-in " + request.reference()
-                            : "a manual pay-in replaces a decision on an open item"))
-        .toList();
+    return ended.stream().map(request -> request.superseded(account, id(request), by)).toList();
   }
 
   private List<CreditRequest> unsettled(long amount, Predicate<CreditRequest> which) {

@@ -16,6 +16,7 @@ import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.EntryNote.Wording;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
@@ -67,12 +68,10 @@ public record EntryRows(NostroAccount account) {
   public List<Posting> opening(String key, long amount, Counterparty party, String text) {
     LocalDate today = account.nostro().dayAt(account.ledger().newestNs());
     Placement open = Placement.SUSPENSE.because(text);
-    return List.of(
-        entry(EntryNote.internal(key, amount, open, today, new Wording("", party, text))),
-        Posting.of(
-            account.ids().of("money/" + key),
-            Codes.BANK_MONEY,
-            account.into(account.suspense(), amount)));
+    Posting entry =
+        entry(EntryNote.internal(key, amount, open, today, new Wording("", party, text)));
+    Movement in = account.into(account.suspense(), amount);
+    return List.of(entry, Posting.of(account.ids().of("money/" + key), Codes.BANK_MONEY, in));
   }
 
   /** A further report of a payment. */
@@ -182,19 +181,8 @@ public record EntryRows(NostroAccount account) {
     ObjectNode note = Notes.object().put("why", EntryNote.line(why, WHY_MAX));
     note.put("type", "use").put("key", key);
     Notes.put(note, "typed", typed);
-    return record(
-        account
-            .ids()
-            .of(
-                "use/"
-                    + account.nostro().currency()
-                    + '/'
-                    + account.nostro().use()
-                    + '/'
-                    + key
-                    + '/'
-                    + number),
-        note);
+    String pool = account.nostro().currency() + '/' + account.nostro().use();
+    return record(account.ids().of("use/" + pool + '/' + key + '/' + number), note);
   }
 
   /** A part of a stored page, from 0. */

@@ -46,13 +46,7 @@ public record MoneyRows(NostroAccount account, Debts debts, Guard guard) {
     List<Posting> rows = new ArrayList<>();
     from.valueDate()
         .ifPresent(date -> rows.add(waiting("forward-out/" + key, in.back(), date, text)));
-    rows.addAll(
-        moveAvailable(
-            amount,
-            from.isForward() ? Placement.HELD : from,
-            to.isForward() ? Placement.HELD : to,
-            key,
-            text));
+    rows.addAll(moveAvailable(amount, available(from), available(to), key, text));
     to.valueDate().ifPresent(date -> rows.add(waiting("forward-in/" + key, in, date, text)));
     if (amount > 0 && to.place().isOfMember() && !from.place().isOfMember()) {
       // First, since the audit of card clearing expects the record of a move right after its money.
@@ -68,6 +62,10 @@ public record MoneyRows(NostroAccount account, Debts debts, Guard guard) {
         .with(text);
   }
 
+  private static Placement available(Placement placement) {
+    return placement.isForward() ? Placement.HELD : placement;
+  }
+
   private List<Posting> moveAvailable(
       long amount, Placement from, Placement to, String key, String text) {
     Checks.that(
@@ -81,12 +79,8 @@ public record MoneyRows(NostroAccount account, Debts debts, Guard guard) {
     }
     if (from.place() == Place.ASSIGNED || to.place() == Place.ASSIGNED) {
       boolean isTo = to.place() == Place.ASSIGNED;
-      rows.addAll(
-          assigned(
-              (isTo ? to : from).subject(),
-              isTo ? amount : -amount,
-              leg(amount, from, to, key, text),
-              key));
+      Posting leg = leg(amount, from, to, key, text);
+      rows.addAll(assigned((isTo ? to : from).subject(), isTo ? amount : -amount, leg, key));
     } else if (!name(from).equals(name(to))) {
       rows.add(leg(amount, from, to, key, text));
     }

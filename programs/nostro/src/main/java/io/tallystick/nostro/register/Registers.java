@@ -8,8 +8,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
-import java.io.DataInput;
-import java.io.IOException;
+import io.tallystick.program.projection.Projection.Definition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -18,65 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The projection of each nostro account's {@link Register}. Not thread-safe. */
 public final class Registers {
   private final MemberMoney money;
   private final Map<Nostro, Projection<Register>> projections = new HashMap<>();
   private final Set<Nostro> recalled = new HashSet<>();
-
-  private record Definition(NostroAccount account, boolean isWhole)
-      implements Projection.Definition<Register> {
-    @Override
-    public String name() {
-      String kind = isWhole ? "nostro-books-2" : "recent-nostro-books-1";
-      return String.join(
-          "/",
-          kind,
-          account.money().program(),
-          account.nostro().currency(),
-          account.nostro().name());
-    }
-
-    @Override
-    public Feed feed() {
-      return this::records;
-    }
-
-    /** Releases up to b8628f67 recorded decisions on the suspense account alone. */
-    private Feed.Progress records(Ledger from, long fromNs, long toNs, Consumer<Settled> each) {
-      Deque<Settled> decisions = new ArrayDeque<>();
-      Feed.Progress suspense =
-          Feed.ofAccount(account.suspense())
-              .where(row -> row.code() == Codes.BANK_ASSIGNED)
-              .read(from, fromNs, toNs, decisions::add);
-      from.transfersOf(
-          account.bank(),
-          fromNs,
-          toNs,
-          row -> {
-            while (!decisions.isEmpty() && decisions.peek().timestampNs() < row.timestampNs()) {
-              each.accept(decisions.remove());
-            }
-            if (row.code() != Codes.BANK_ASSIGNED) {
-              each.accept(row);
-            }
-          });
-      decisions.forEach(each);
-      // A register reads only up to a time that has settled.
-      return new Feed.Progress(toNs, suspense.skipped());
-    }
-
-    @Override
-    public Register empty() {
-      return new Register(account, isWhole);
-    }
-
-    @Override
-    public Register read(DataInput in) throws IOException {
-      return empty().read(in);
-    }
-  }
 
   /** Registers of their own, for a reader that keeps the books between two calls. */
   public Registers(MemberMoney money) {
@@ -132,8 +79,38 @@ public final class Registers {
   }
 
   private Projection<Register> projection(Nostro nostro) {
+    NostroAccount account = new NostroAccount(money, nostro);
+    boolean isWhole = recalled.contains(nostro);
+    String name = account.projection(isWhole ? "nostro-books-2" : "recent-nostro-books-1");
+    Supplier<Register> empty = () -> new Register(account, isWhole);
+    Feed feed = (ledger, fromNs, toNs, each) -> records(account, fromNs, toNs, each);
     return new Projection<>(
-        money.ledger(),
-        new Definition(new NostroAccount(money, nostro), recalled.contains(nostro)));
+        money.ledger(), Definition.of(name, feed, empty, in -> empty.get().read(in)));
+  }
+
+  /** Releases up to b8628f67 recorded decisions on the suspense account alone. */
+  private static Feed.Progress records(
+      NostroAccount account, long fromNs, long toNs, Consumer<Settled> each) {
+    Ledger from = account.ledger();
+    Deque<Settled> decisions = new ArrayDeque<>();
+    Feed.Progress suspense =
+        Feed.ofAccount(account.suspense())
+            .where(row -> row.code() == Codes.BANK_ASSIGNED)
+            .read(from, fromNs, toNs, decisions::add);
+    from.transfersOf(
+        account.bank(),
+        fromNs,
+        toNs,
+        row -> {
+          while (!decisions.isEmpty() && decisions.peek().timestampNs() < row.timestampNs()) {
+            each.accept(decisions.remove());
+          }
+          if (row.code() != Codes.BANK_ASSIGNED) {
+            each.accept(row);
+          }
+        });
+    decisions.forEach(each);
+    // A register reads only up to a time that has settled.
+    return new Feed.Progress(toNs, suspense.skipped());
   }
 }

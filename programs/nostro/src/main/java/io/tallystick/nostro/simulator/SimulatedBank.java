@@ -64,13 +64,8 @@ public final class SimulatedBank {
 
   /** Executes a payment order. */
   public BankBooking execute(LocalDate day, PaymentOrder order, OrderName name) {
-    return book(
-        day,
-        -order.amount(),
-        Kind.PAYMENT,
-        Names.of(order, name),
-        payee(order),
-        "payment executed");
+    Names names = Names.of(order, name);
+    return book(day, -order.amount(), Kind.PAYMENT, names, payee(order), "payment executed");
   }
 
   /** Returns the money of an order. */

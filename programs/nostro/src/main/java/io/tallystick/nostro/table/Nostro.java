@@ -1,6 +1,6 @@
 package io.tallystick.nostro.table;
 
-import java.math.BigDecimal;
+import io.tallystick.program.currency.MinorUnits;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -63,7 +63,7 @@ public record Nostro(
         service,
         zone.getId(),
         from.toString(),
-        BigDecimal.valueOf(openingBalance, scale).toPlainString());
+        MinorUnits.format(openingBalance, scale));
   }
 
   /**

@@ -74,7 +74,15 @@ final class PacsReaderTest {
             String.join(
                 ", ",
                 read.stream()
-                    .map(one -> one.original().name() + ' ' + one.status() + ' ' + one.reasons())
+                    .map(
+                        one ->
+                            (one.original().instruction().isEmpty()
+                                    ? one.original().messageId()
+                                    : one.original().instruction())
+                                + ' '
+                                + one.status()
+                                + ' '
+                                + one.reasons())
                     .toList()))
         .isEqualTo(expected);
   }
