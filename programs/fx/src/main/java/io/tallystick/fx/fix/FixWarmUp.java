@@ -64,12 +64,15 @@ public final class FixWarmUp implements Closeable, FixEvents {
   private static final String COMP_ID = "WARM-UP";
   private static final Instant TRADED = Instant.parse("2026-01-05T12:00:00Z");
   private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final int TURNS_OF_ROUND = 100;
-  private static final int DEALS_OF_TURN = 10;
+  private static final int TURNS_OF_ROUND = 40;
+  private static final int DEALS_OF_TURN = 25;
 
-  /** From 571 on; the arguments are the deal, the side and the counterparty. */
+  /** Venues differ in their ids, and code that was compiled for one kind is discarded at the next. */
+  private static final List<String> IDS = List.of("", "17=%1$d|", "", "17=%1$d|1003=%1$d|1903=U%1$d|");
+
+  /** The arguments are the deal, the side and the counterparty. */
   private static final String REPORT =
-      "571=%1$d|487=0|17=%1$d|55=EUR/USD|32=%1$d.50|31=1.1|75=20260105|60=20260105-12:00:00|"
+      "571=%1$d|487=0|570=N|55=EUR/USD|32=%1$d.50|31=1.1|75=20260105|60=20260105-12:00:00|"
           + "64=20260107|552=1|54=%2$d|37=%1$d|453=1|448=%3$s|447=D|452=17|15=EUR";
 
   private final FixSettings own;
@@ -112,8 +115,9 @@ public final class FixWarmUp implements Closeable, FixEvents {
   private void turn() throws IOException, InterruptedException {
     for (int deal = 0; deal < DEALS_OF_TURN; deal++) {
       deals++;
-      clients.get(0).send("AE", String.format(Locale.ROOT, REPORT, deals, 1, BANKS.get(1)));
-      clients.get(1).send("AE", String.format(Locale.ROOT, REPORT, deals, 2, BANKS.get(0)));
+      String report = IDS.get(deals % IDS.size()) + REPORT;
+      clients.get(0).send("AE", String.format(Locale.ROOT, report, deals, 1, BANKS.get(1)));
+      clients.get(1).send("AE", String.format(Locale.ROOT, report, deals, 2, BANKS.get(0)));
     }
     for (long left = 2L * DEALS_OF_TURN; left > 0; ) {
       long served = queue.serve(PATIENCE);
