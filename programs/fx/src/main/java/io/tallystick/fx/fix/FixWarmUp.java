@@ -67,8 +67,11 @@ public final class FixWarmUp implements Closeable, FixEvents {
   private static final int TURNS_OF_ROUND = 40;
   private static final int DEALS_OF_TURN = 25;
 
-  /** Venues differ in their ids, and code that was compiled for one kind is discarded at the next. */
-  private static final List<String> IDS = List.of("", "17=%1$d|", "", "17=%1$d|1003=%1$d|1903=U%1$d|");
+  /**
+   * Venues differ in their ids, and code that was compiled for one kind is discarded at the next.
+   */
+  private static final List<String> IDS =
+      List.of("", "17=%1$d|", "", "17=%1$d|1003=%1$d|1903=U%1$d|");
 
   /** The arguments are the deal, the side and the counterparty. */
   private static final String REPORT =
