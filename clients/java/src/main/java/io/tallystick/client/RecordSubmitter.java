@@ -37,8 +37,7 @@ final class RecordSubmitter {
 
   private List<RowResult> submit(List<Transfer> rows, String accept) {
     List<RowResult> results = send(rows, accept);
-    RepeatedChains<Transfer> chains =
-        new RepeatedChains<>(json.transferRows(queried -> send(withoutNotes(queried), accept)));
+    RepeatedChains<Transfer> chains = json.chains(queried -> send(withoutNotes(queried), accept));
     return Outcomes.afterSubmission(() -> chains.told(rows, results));
   }
 

@@ -2,6 +2,8 @@ package io.tallystick.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Determines the results of resent chains. The ledger returns {@code exists} for the first row of
@@ -11,28 +13,16 @@ import java.util.List;
  * take effect again.
  *
  * @param <T> transfers or accounts
+ * @param isLinked whether a row is linked to the next one
+ * @param areThere for each row, whether its id has taken effect
+ * @param send submits a list and returns the ledger's results
  */
-final class RepeatedChains<T> {
+record RepeatedChains<T>(
+    Predicate<T> isLinked,
+    Function<List<T>, List<Boolean>> areThere,
+    Function<List<T>, List<RowResult>> send) {
   /** Rows per query: the row itself, and one that ends its chain. */
   private static final int QUESTION_ROWS = 2;
-
-  private final Rows<T> ledger;
-
-  /** Operations on one kind of rows. */
-  interface Rows<T> {
-    /** Whether the row is linked to the next one. */
-    boolean isLinked(T row);
-
-    /** For each row, whether its id has taken effect. */
-    List<Boolean> areThere(List<T> rows);
-
-    /** Submits a list and returns the ledger's results. */
-    List<RowResult> send(List<T> rows);
-  }
-
-  RepeatedChains(Rows<T> ledger) {
-    this.ledger = ledger;
-  }
 
   /** The results, with {@code linked_event_failed} replaced where the actual result is known. */
   List<RowResult> told(List<T> rows, List<RowResult> results) {
@@ -41,7 +31,7 @@ final class RepeatedChains<T> {
       return results;
     }
     List<RowResult> told = new ArrayList<>(results);
-    List<Boolean> there = ledger.areThere(hidden.stream().map(rows::get).toList());
+    List<Boolean> there = areThere.apply(hidden.stream().map(rows::get).toList());
     List<Integer> asked = new ArrayList<>();
     for (int i = 0; i < hidden.size(); i++) {
       if (there.get(i)) {
@@ -61,7 +51,7 @@ final class RepeatedChains<T> {
     boolean again = false;
     for (int row = 0; row < rows.size(); row++) {
       String result = results.get(row).result();
-      if (row == 0 || !ledger.isLinked(rows.get(row - 1))) {
+      if (row == 0 || !isLinked.test(rows.get(row - 1))) {
         again = result.equals(RowResult.EXISTS);
       } else if (again && result.equals(RowResult.LINKED_EVENT_FAILED)) {
         hidden.add(row);
@@ -81,7 +71,7 @@ final class RepeatedChains<T> {
         questions.add(rows.get(end));
       }
     }
-    List<RowResult> answers = ledger.send(questions);
+    List<RowResult> answers = send.apply(questions);
     for (int i = 0; i < asked.size(); i++) {
       told.set(asked.get(i), answers.get(places.get(i)));
     }
@@ -89,7 +79,7 @@ final class RepeatedChains<T> {
 
   private int endOfChain(List<T> rows, int row) {
     int end = row;
-    while (end < rows.size() - 1 && ledger.isLinked(rows.get(end))) {
+    while (end < rows.size() - 1 && isLinked.test(rows.get(end))) {
       end++;
     }
     return end;

@@ -23,14 +23,13 @@ final class Submitter {
   Submitter(ApiClient api, Retries retries) {
     this.api = api;
     this.retries = retries;
-    this.chains = new RepeatedChains<>(transferRows(rows -> send(rows).rows()));
+    this.chains = chains(rows -> send(rows).rows());
+    KnownIds known = KnownIds.ofAccounts(api, retries);
     this.accountChains =
         new RepeatedChains<>(
-            rows(
-                row -> row.flags().contains(AccountFlag.LINKED),
-                NewAccount::id,
-                KnownIds.ofAccounts(api, retries),
-                this::sendAccounts));
+            row -> row.flags().contains(AccountFlag.LINKED),
+            rows -> known.areThere(rows.stream().map(NewAccount::id).toList()),
+            this::sendAccounts);
   }
 
   Submission transfers(List<Transfer> rows) {
@@ -99,33 +98,12 @@ final class Submitter {
     return Outcomes.afterSubmission(() -> results(answer, ids.size()));
   }
 
-  /** Operations on transfers for {@link RepeatedChains}. */
-  RepeatedChains.Rows<Transfer> transferRows(Function<List<Transfer>, List<RowResult>> send) {
-    return rows(
-        Transfer::isLinked, row -> row.id().text(), KnownIds.ofTransfers(api, retries), send);
-  }
-
-  private static <T> RepeatedChains.Rows<T> rows(
-      Function<T, Boolean> linked,
-      Function<T, String> id,
-      KnownIds known,
-      Function<List<T>, List<RowResult>> send) {
-    return new RepeatedChains.Rows<>() {
-      @Override
-      public boolean isLinked(T row) {
-        return linked.apply(row);
-      }
-
-      @Override
-      public List<Boolean> areThere(List<T> rows) {
-        return known.areThere(rows.stream().map(id).toList());
-      }
-
-      @Override
-      public List<RowResult> send(List<T> rows) {
-        return send.apply(rows);
-      }
-    };
+  RepeatedChains<Transfer> chains(Function<List<Transfer>, List<RowResult>> send) {
+    KnownIds known = KnownIds.ofTransfers(api, retries);
+    return new RepeatedChains<>(
+        Transfer::isLinked,
+        rows -> known.areThere(rows.stream().map(row -> row.id().text()).toList()),
+        send);
   }
 
   /** Resending the same bytes is safe because of the ids. */

@@ -16,25 +16,14 @@ class RepeatedChainsTest {
 
   private final RepeatedChains<String> chains =
       new RepeatedChains<>(
-          new RepeatedChains.Rows<>() {
-            @Override
-            public boolean isLinked(String row) {
-              return row.endsWith("+");
-            }
-
-            @Override
-            public List<Boolean> areThere(List<String> rows) {
-              return rows.stream().map(row -> !row.startsWith("new")).toList();
-            }
-
-            @Override
-            public List<RowResult> send(List<String> rows) {
-              asked.add(rows);
-              return rows.stream()
-                  .map(row -> row.startsWith("other") ? "exists_with_different_code" : "exists")
-                  .map(RowResult::of)
-                  .toList();
-            }
+          row -> row.endsWith("+"),
+          rows -> rows.stream().map(row -> !row.startsWith("new")).toList(),
+          rows -> {
+            asked.add(rows);
+            return rows.stream()
+                .map(row -> row.startsWith("other") ? "exists_with_different_code" : "exists")
+                .map(RowResult::of)
+                .toList();
           });
 
   private static List<RowResult> results(String names) {

@@ -48,23 +48,8 @@ public final class ClientEncoding {
       List<RowResult> results,
       Predicate<Transfer> exists,
       Function<List<Transfer>, List<RowResult>> ledger) {
-    RepeatedChains.Rows<Transfer> operations =
-        new RepeatedChains.Rows<>() {
-          @Override
-          public boolean isLinked(Transfer row) {
-            return row.isLinked();
-          }
-
-          @Override
-          public List<Boolean> areThere(List<Transfer> some) {
-            return some.stream().map(exists::test).toList();
-          }
-
-          @Override
-          public List<RowResult> send(List<Transfer> some) {
-            return ledger.apply(some);
-          }
-        };
-    return new RepeatedChains<>(operations).told(rows, results);
+    return new RepeatedChains<>(
+            Transfer::isLinked, some -> some.stream().map(exists::test).toList(), ledger)
+        .told(rows, results);
   }
 }

@@ -2,10 +2,14 @@ package io.tallystick.program.forgotten;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.forgotten.ForgottenState.Verdict;
+import io.tallystick.program.forgotten.Mark.Kind;
+import io.tallystick.program.forgotten.Undecided.Reason;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.Treasury;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -21,8 +25,13 @@ public final class ForgottenPayOuts {
   /** Code of a pay-out that waits for a person. */
   public static final String UNDECIDED = "pay_out_undecided";
 
+  /** The numbers of a pay-out's set-offs. */
+  private static final int WITHHELD_PART = 0;
+
+  private static final int WITHDRAWN_PART = 1;
+
   private final ForgottenRecords records;
-  private final PayOutGuard guard;
+  private final String command;
 
   /**
    * Cards, the desk or the queue.
@@ -41,7 +50,7 @@ public final class ForgottenPayOuts {
 
   public ForgottenPayOuts(Ledger ledger, Program program) {
     this.records = new ForgottenRecords(ledger, program);
-    this.guard = new PayOutGuard(records, program.command());
+    this.command = program.command();
   }
 
   /** Reads what is new. Returns the last recovery. */
@@ -87,13 +96,13 @@ public final class ForgottenPayOuts {
    */
   public synchronized boolean isPaid(
       Supplier<PayOutTerms> terms, Supplier<Due> due, Predicate<BankTrace> isOfAnother) {
-    return update().isPresent() && guard.isPaid(terms.get(), due.get(), isOfAnother);
+    return update().isPresent() && enforce(terms.get(), due.get(), isOfAnother);
   }
 
   /** Counts the part of a window's net that is not paid out against forgotten pay-outs. */
   public synchronized void withheld(PayOutTerms part) {
     if (update().isPresent()) {
-      guard.setOff(part, PayOutGuard.WITHHELD_PART);
+      setOff(part, WITHHELD_PART);
     }
   }
 
@@ -117,7 +126,7 @@ public final class ForgottenPayOuts {
       requireFunds.accept(Math.addExact(terms.amount(), reserved));
     } catch (TallystickException e) {
       throw e.kind() == ErrorKind.UNPROCESSABLE
-          ? guard.undecided("the bank may already have paid " + terms.member() + " this money")
+          ? undecidedError("the bank may already have paid " + terms.member() + " this money")
           : e;
     }
   }
@@ -140,5 +149,58 @@ public final class ForgottenPayOuts {
   /** Relates the entries of bank statements to these pay-outs. */
   public BankTraces traces() {
     return new BankTraces(this, records);
+  }
+
+  /** Records the verdict on a pay-out after a recovery, and refuses one that may not be made. */
+  private boolean enforce(PayOutTerms terms, Due due, Predicate<BankTrace> isOfAnother) {
+    Verdict verdict =
+        records.state().decide(terms, due, records.restore().orElseThrow(), isOfAnother);
+    if (verdict instanceof Verdict.Waits waits) {
+      throw hold(terms, waits.reason(), due.equals(Due.NOW));
+    }
+    if (verdict instanceof Verdict.Withdrawn) {
+      // An early one without evidence may have been withdrawn for a debit that names nothing.
+      if (!due.equals(Due.NOW)
+          && (records.state().hasEvidence(terms)
+              || !records.restore().orElseThrow().covers(due.dueNs()))) {
+        setOff(terms, WITHDRAWN_PART);
+      }
+      throw TallystickException.of(
+          ErrorKind.CONFLICT,
+          "order_withdrawn",
+          terms.key() + " was withdrawn after a recovery: a new payment needs a new reference");
+    }
+    if (verdict instanceof Verdict.Paid) {
+      records.submit(List.of(records.row(new Mark(Kind.RECOGNISED, terms, records.epoch(), 0))));
+    }
+    return verdict instanceof Verdict.Paid;
+  }
+
+  private void setOff(PayOutTerms terms, int number) {
+    long amount = Math.min(terms.amount(), records.state().advance(terms, debit -> false));
+    if (terms.paysNet() && amount > 0) {
+      PayOutTerms part =
+          new PayOutTerms(terms.member(), terms.currency(), terms.reference(), amount, List.of());
+      records.submit(List.of(records.row(new Mark(Kind.SET_OFF, part, records.epoch(), number))));
+    }
+  }
+
+  private TallystickException hold(PayOutTerms terms, Reason reason, boolean isAskedNow) {
+    if (isAskedNow && reason.isDebited()) {
+      return TallystickException.of(
+          ErrorKind.CONFLICT,
+          reason == Reason.DIFFERS ? Treasury.REFERENCE_USED : "order_returned",
+          "%s was ordered before a recovery, and %s: a new payment needs a new reference"
+              .formatted(terms.key(), reason.text()));
+    }
+    if (records.state().find(terms).flatMap(records.state()::reason).isEmpty()) {
+      records.submit(List.of(records.next(Kind.HELD, terms)));
+    }
+    return undecidedError("%s waits for a person (%s)".formatted(terms.key(), reason.text()));
+  }
+
+  private TallystickException undecidedError(String why) {
+    return TallystickException.of(
+        ErrorKind.UNPROCESSABLE, UNDECIDED, why + ": see ./tallystick " + command);
   }
 }

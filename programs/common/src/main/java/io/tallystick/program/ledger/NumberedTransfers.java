@@ -76,32 +76,18 @@ public final class NumberedTransfers {
     int high = newest.number();
     if (high == 0 || newest.transfer().timestampNs() <= timestampNs) {
       low = newest;
-      int step = 1;
-      Numbered next = at(low.number() + step, timestampNs);
-      while (next != null) {
-        low = next;
-        step *= 2;
-        next = at(low.number() + step, timestampNs);
-      }
-      high = low.number() + step;
+      high = Integer.MAX_VALUE;
     }
-    while (high - low.number() > 1) {
-      int middle = low.number() + (high - low.number()) / 2;
-      Numbered found = at(middle, timestampNs);
-      if (found == null) {
-        high = middle;
+    // The step doubles until a number is missing or too late. From then on it halves the range.
+    for (int step = 1; high - low.number() > 1; step *= 2) {
+      int next = low.number() + (high == Integer.MAX_VALUE ? step : (high - low.number()) / 2);
+      Optional<Settled> found = find(next).filter(one -> one.timestampNs() <= timestampNs);
+      if (found.isPresent()) {
+        low = new Numbered(next, found.get());
       } else {
-        low = found;
+        high = next;
       }
     }
     return low;
-  }
-
-  /** The transfer with a number; null if it is missing or settled later. */
-  private Numbered at(int number, long timestampNs) {
-    return find(number)
-        .filter(settled -> settled.timestampNs() <= timestampNs)
-        .map(settled -> new Numbered(number, settled))
-        .orElse(null);
   }
 }

@@ -59,7 +59,6 @@ public final class RemoteLedger implements Ledger {
   private final Authorship authorship;
   private final ForeignMoney foreign;
   private final CardholderReads cardholders;
-  private final AccountOpening opening;
   private final OldestFirst inOrder;
 
   /** The last restore when it was first asked for; negative before. */
@@ -90,7 +89,6 @@ public final class RemoteLedger implements Ledger {
     this.client = client;
     this.warnings = warnings;
     this.own = new OwnAccounts(client, warnings);
-    this.opening = new AccountOpening(client, own);
     this.inOrder = new OldestFirst(client);
     this.authorship = new Authorship(own::owner);
     this.foreign = new ForeignMoney(this, client, own, authorship);
@@ -99,12 +97,12 @@ public final class RemoteLedger implements Ledger {
 
   @Override
   public Map<String, Integer> scales(Set<String> ledgers) {
-    return opening.scales(ledgers);
+    return own.scales(ledgers);
   }
 
   @Override
   public void open(List<AccountDraft> accounts) {
-    opening.open(accounts);
+    own.open(accounts);
   }
 
   /**

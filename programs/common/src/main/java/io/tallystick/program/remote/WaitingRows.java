@@ -1,13 +1,13 @@
 package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Account;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Pages;
 import io.tallystick.client.TransferState;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Reads the chains that wait for approval at {@link Ops#CONTROL}. */
 final class WaitingRows {
@@ -27,24 +28,28 @@ final class WaitingRows {
   static List<WaitingRow> read(LedgerClient client) {
     List<WaitingRow> rows = new ArrayList<>();
     Map<String, String> names = new HashMap<>();
-    String query = "";
-    do {
-      JsonNode page = page(client, query);
-      for (JsonNode request : page.path("waiting")) {
-        for (JsonNode leg : request.path("legs")) {
-          rows.add(
-              new WaitingRow(
-                  leg.path("code").asInt(),
-                  names.computeIfAbsent(
-                      leg.path("credit_account_id").asText(), id -> name(client, id)),
-                  Long.parseLong(leg.path("amount").asText()),
-                  leg.path("note").asText()));
-        }
+    UnaryOperator<String> name = id -> names.computeIfAbsent(id, any -> name(client, id));
+    try {
+      Pages.forEach(
+          client.api(),
+          PATH,
+          "waiting",
+          request -> request.path("legs").forEach(leg -> rows.add(row(leg, name))));
+    } catch (TallystickException e) {
+      // The account is missing until tables are loaded.
+      if (e.kind() != ErrorKind.NOT_FOUND) {
+        throw e;
       }
-      String cursor = Json.text(page, "cursor");
-      query = cursor.isEmpty() ? "" : "?cursor=" + ApiClient.encode(cursor);
-    } while (!query.isEmpty());
+    }
     return rows;
+  }
+
+  private static WaitingRow row(JsonNode leg, UnaryOperator<String> name) {
+    return new WaitingRow(
+        leg.path("code").asInt(),
+        name.apply(Json.text(leg, "credit_account_id")),
+        Json.number(leg, "amount"),
+        Json.text(leg, "note"));
   }
 
   /** Only the debit of {@code control} counts: other rows may have settled with a rival step. */
@@ -58,18 +63,6 @@ final class WaitingRows {
       case "expired" -> RequestState.EXPIRED;
       default -> RequestState.DECIDED;
     };
-  }
-
-  private static JsonNode page(LedgerClient client, String query) {
-    try {
-      return client.api().get(PATH + query);
-    } catch (TallystickException e) {
-      if (e.kind() != ErrorKind.NOT_FOUND) {
-        throw e;
-      }
-      // No tables were loaded yet.
-      return JsonNodeFactory.instance.objectNode();
-    }
   }
 
   /** Some keys see only the internal ids of a request's accounts. */

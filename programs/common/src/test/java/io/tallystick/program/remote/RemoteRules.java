@@ -13,7 +13,7 @@ public final class RemoteRules {
   private RemoteRules() {}
 
   public static NewAccount account(AccountDraft draft) {
-    return AccountOpening.account(draft).asRestricted();
+    return OwnAccounts.account(draft).asRestricted();
   }
 
   public static Transfer transfer(Posting posting) {
