@@ -8,6 +8,7 @@ import io.tallystick.program.calendar.StatedDay;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class FormerDates {
   private final Supplier<List<ValueDates>> calendars;
-  private List<ValueDates> former;
+  private Optional<List<ValueDates>> former = Optional.empty();
 
   private FormerDates(Supplier<List<ValueDates>> calendars) {
     this.calendars = calendars;
@@ -38,10 +39,9 @@ public final class FormerDates {
 
   /** Whether the tenor yields that date under any calendar that the desk has had. */
   public boolean meant(CurrencyPair pair, LocalDate tradeDate, Tenor tenor, LocalDate date) {
-    if (former == null) {
-      former = calendars.get();
-    }
-    return former.stream().anyMatch(dates -> isDate(dates, pair, tradeDate, tenor, date));
+    former = former.or(() -> Optional.of(calendars.get()));
+    return former.orElseThrow().stream()
+        .anyMatch(dates -> isDate(dates, pair, tradeDate, tenor, date));
   }
 
   private static List<ValueDates> all(List<List<StatedDay>> corrections) {

@@ -38,16 +38,10 @@ record CloseRules(DefaultContext desk) {
       if (lacking > 0) {
         entries.debt(member, currency, lacking, "unpaid loss share");
       }
-      entries
-          .move(
-              Code.LOSS_SHARE,
-              new Movement(
-                  Accounts.balance(member, currency),
-                  Accounts.lossShare(member, currency),
-                  amount,
-                  currency),
-              "loss share due " + share.position().valueDate())
-          .note(Note.due(share.position(), 0));
+      String owed = Accounts.lossShare(member, currency);
+      Movement paid = new Movement(Accounts.balance(member, currency), owed, amount, currency);
+      entries.move(Code.LOSS_SHARE, paid, "loss share due " + share.position().valueDate());
+      entries.note(Note.due(share.position(), 0));
     }
     return entries;
   }

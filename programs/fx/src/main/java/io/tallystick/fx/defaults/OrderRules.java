@@ -5,6 +5,7 @@ import static io.tallystick.fx.defaults.DefaultContext.refused;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
+import io.tallystick.fx.defaults.book.Claim;
 import io.tallystick.fx.defaults.book.Note;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.defaults.book.ProRata;
@@ -13,6 +14,7 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
+import io.tallystick.fx.risk.Room;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Treasury;
@@ -20,6 +22,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Checks an order against the present balances, and derives its transfers. Books nothing. */
@@ -82,10 +85,8 @@ record OrderRules(DefaultContext desk, LossShares shares) {
     if (!owed.isEmpty()) {
       throw refused(
           "debt_unpaid",
-          bank
-              + " still owes "
-              + String.join(" and ", owed)
-              + ": it has to pay that in first, unless the loss is shared and written off");
+          "%s still owes %s: it has to pay that in first, unless the loss is shared and written off"
+              .formatted(bank, String.join(" and ", owed)));
     }
     return new Entries().note(Note.REINSTATED.of(bank));
   }
@@ -137,15 +138,12 @@ record OrderRules(DefaultContext desk, LossShares shares) {
     }
     exposure.add(cover.currency(), -amount);
     exposure.add(cover.boughtCurrency(), bought);
-    exposure
-        .report()
-        .failure()
-        .ifPresent(
-            room -> {
-              throw refused(
-                  room.test().code(),
-                  provider + " would fail this risk test: it has to pay in first, or cover less");
-            });
+    Optional<Room> failure = exposure.report().failure();
+    if (failure.isPresent()) {
+      throw refused(
+          failure.get().test().code(),
+          provider + " would fail this risk test: it has to pay in first, or cover less");
+    }
   }
 
   private static Movement between(String payer, String payee, long amount, String currency) {
@@ -164,22 +162,19 @@ record OrderRules(DefaultContext desk, LossShares shares) {
     long amount = Math.min(debt, desk.minor(loss.amount(), currency));
     LocalDate dueOn = desk.nextSettlementDay(currency, desk.latestDay());
     Entries entries = new Entries();
-    shares
-        .approved(loss, amount)
-        .forEach(
-            (member, share) -> {
-              AccountDraft account = Accounts.lossShareDraft(member, currency);
-              Position due = new Position(member, currency, dueOn);
-              entries
-                  .opening(account)
-                  .move(
-                      Code.LOSS_SHARE,
-                      new Movement(
-                          account.name(), Accounts.balance(bank, currency), share, currency),
-                      "share of " + member + " in the loss from " + bank)
-                  .note(Note.claim(desk.book().claim(bank, currency, member).plus(share, 0)))
-                  .note(Note.due(due, desk.book().shareDue(due) + share));
-            });
+    for (Map.Entry<String, Long> one : shares.approved(loss, amount).entrySet()) {
+      String member = one.getKey();
+      long share = one.getValue();
+      AccountDraft account = Accounts.lossShareDraft(member, currency);
+      Movement lent =
+          new Movement(account.name(), Accounts.balance(bank, currency), share, currency);
+      Position due = new Position(member, currency, dueOn);
+      entries
+          .opening(account)
+          .move(Code.LOSS_SHARE, lent, "share of " + member + " in the loss from " + bank)
+          .note(Note.claim(desk.book().claim(bank, currency, member).plus(share, 0)))
+          .note(Note.due(due, desk.book().shareDue(due) + share));
+    }
     return entries;
   }
 
@@ -229,16 +224,16 @@ record OrderRules(DefaultContext desk, LossShares shares) {
           ProRata.recovery(amount, desk.book().claims(bank, currency))
               .forEach(
                   (member, part) ->
-                      entries
-                          .move(
-                              Code.RECOVERY,
-                              between(bank, member, part, currency),
-                              "recovered from " + bank)
-                          .note(
-                              Note.claim(desk.book().claim(bank, currency, member).plus(0, part))));
+                      recover(entries, desk.book().claim(bank, currency, member), part));
         }
       }
     }
     return entries;
+  }
+
+  private static void recover(Entries entries, Claim claim, long amount) {
+    Movement back = between(claim.defaulter(), claim.member(), amount, claim.currency());
+    entries.move(Code.RECOVERY, back, "recovered from " + claim.defaulter());
+    entries.note(Note.claim(claim.plus(0, amount)));
   }
 }

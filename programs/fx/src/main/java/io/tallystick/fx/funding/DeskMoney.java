@@ -1,6 +1,5 @@
 package io.tallystick.fx.funding;
 
-import io.tallystick.client.Balances;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.defaults.ReversedPayIns;
 import io.tallystick.fx.ledger.Accounts;
@@ -104,11 +103,7 @@ public final class DeskMoney implements MemberMoney {
         Posting.of(
                 ids.of("taken-back/" + member + '/' + currency + '/' + reference),
                 Code.PAY_OUT,
-                new Movement(
-                    Accounts.balance(member, currency),
-                    Accounts.bank(member, currency),
-                    amount,
-                    currency))
+                Accounts.paidIn(member, currency, amount).back())
             .with((ReversedPayIns.TAKEN_BACK + ' ' + text).strip()));
     chain.addAll(beside(false, amount, nostro, "taken-back " + reference));
     return chain;
@@ -117,8 +112,7 @@ public final class DeskMoney implements MemberMoney {
   @Override
   public List<Posting> beside(boolean isIncoming, long amount, Nostro nostro, String reference) {
     String currency = nostro.currency();
-    Movement in =
-        new Movement(Accounts.outside(currency), Accounts.nostro(currency), amount, currency);
+    Movement in = Accounts.received(currency, amount);
     String key = nostro.name() + '/' + reference;
     List<Posting> chain = new ArrayList<>();
     if (isIncoming) {
@@ -134,8 +128,7 @@ public final class DeskMoney implements MemberMoney {
   /** A short limit is credited to the member's balance, but is not the member's money. */
   @Override
   public long creditLine(String member, String currency) {
-    String line = Accounts.line(member, currency);
-    return -ledger.balances(List.of(line), Ledger.NOW).getOrDefault(line, Balances.ZERO).net();
+    return -ledger.balance(Accounts.line(member, currency)).net();
   }
 
   @Override

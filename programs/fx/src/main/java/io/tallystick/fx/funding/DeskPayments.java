@@ -150,7 +150,7 @@ public final class DeskPayments {
           Treasury.FUNDS_MISSING,
           "the bank has "
               + balances.text(currency, exposure.balance(currency))
-              + onHold(currency, balance(Accounts.balance(payment.bank(), currency))));
+              + onHold(currency, ledger.balance(Accounts.balance(payment.bank(), currency))));
     }
     exposure.add(currency, -payment.amount());
     Optional<Room> failure = exposure.report().failure();
@@ -164,10 +164,6 @@ public final class DeskPayments {
       throw missing(payment, room.test().code(), "after it " + lacking + " would be missing");
     }
     return rules.requireShare(payment.bank(), currency, payment.amount(), attempt);
-  }
-
-  private Balances balance(String account) {
-    return ledger.balances(List.of(account), Ledger.NOW).getOrDefault(account, Balances.ZERO);
   }
 
   /**

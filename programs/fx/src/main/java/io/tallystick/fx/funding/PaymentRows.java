@@ -26,12 +26,7 @@ public final class PaymentRows {
   /** The first row of a pay-in. */
   Posting credit(Payment payment) {
     String currency = payment.currency();
-    Movement movement =
-        new Movement(
-            Accounts.bank(payment.bank(), currency),
-            Accounts.balance(payment.bank(), currency),
-            payment.amount(),
-            currency);
+    Movement movement = Accounts.paidIn(payment.bank(), currency, payment.amount());
     return ReferenceNote.on(
         Posting.of(inId(payment.bank(), currency, payment.reference()), Code.PAY_IN, movement),
         "pay-in",
@@ -42,17 +37,9 @@ public final class PaymentRows {
   /** A pay-in from its first row, with the rows that repay the member's debt from it. */
   List<Posting> in(Payment payment, Posting credit, List<Posting> repayment) {
     String key = key(payment);
-    String currency = payment.currency();
+    Movement received = Accounts.received(payment.currency(), payment.amount());
     List<Posting> rows = new ArrayList<>(List.of(credit));
-    rows.add(
-        Posting.of(
-            ids.of("nostro/in/" + key),
-            Code.PAY_IN,
-            new Movement(
-                Accounts.outside(currency),
-                Accounts.nostro(currency),
-                payment.amount(),
-                currency)));
+    rows.add(Posting.of(ids.of("nostro/in/" + key), Code.PAY_IN, received));
     rows.addAll(repayment);
     if (payment.byHand()) {
       rows.add(Posting.of(ids.of("control/in/" + key), Code.PAY_IN, Ops.approval(Accounts.TURNED)));
@@ -85,25 +72,12 @@ public final class PaymentRows {
    */
   List<Posting> out(Payment payment, int attempt) {
     String key = attempt + "/" + key(payment);
-    String currency = payment.currency();
+    Movement paidIn = Accounts.paidIn(payment.bank(), payment.currency(), payment.amount());
+    Movement received = Accounts.received(payment.currency(), payment.amount());
     return List.of(
         reservation(payment),
-        Posting.of(
-            ids.of("paid/" + key),
-            Code.PAY_OUT,
-            new Movement(
-                Accounts.balance(payment.bank(), currency),
-                Accounts.bank(payment.bank(), currency),
-                payment.amount(),
-                currency)),
-        Posting.of(
-            ids.of("nostro/out/" + key),
-            Code.PAY_OUT,
-            new Movement(
-                Accounts.nostro(currency),
-                Accounts.outside(currency),
-                payment.amount(),
-                currency)));
+        Posting.of(ids.of("paid/" + key), Code.PAY_OUT, paidIn.back()),
+        Posting.of(ids.of("nostro/out/" + key), Code.PAY_OUT, received.back()));
   }
 
   static String key(Payment payment) {

@@ -43,7 +43,7 @@ public final class RecordedFunds {
 
   /** Rows that precede a debit of the funds: what they lack becomes an overdraft. */
   List<Posting> drawing(String currency, long amount, String key) {
-    long lacking = amount - Math.max(0, balance(Accounts.nostro(currency)).available());
+    long lacking = amount - Math.max(0, ledger.balance(Accounts.nostro(currency)).available());
     if (lacking <= 0) {
       return List.of();
     }
@@ -56,7 +56,7 @@ public final class RecordedFunds {
   /** Rows that follow a credit of the funds, and repay at most the overdraft from it. */
   List<Posting> repaying(String currency, long amount, String key) {
     Movement back = overdraft(currency, amount).back();
-    return overdrawn.computeIfAbsent(currency, any -> balance(back.credit()).net() < 0)
+    return overdrawn.computeIfAbsent(currency, any -> ledger.balance(back.credit()).net() < 0)
         ? List.of(Posting.of(ids.of("overdraft-repaid/" + key), Code.NOSTRO, back).asProbe())
         : List.of();
   }
@@ -84,9 +84,7 @@ public final class RecordedFunds {
     if (excess == 0) {
       return;
     }
-    Movement in =
-        new Movement(
-            Accounts.outside(currency), Accounts.nostro(currency), Math.abs(excess), currency);
+    Movement in = Accounts.received(currency, Math.abs(excess));
     List<Posting> rows = new ArrayList<>(drawing(currency, excess, key + number));
     rows.add(
         Posting.of(ids.of(key + number), Code.NOSTRO, excess > 0 ? in.back() : in)
@@ -104,9 +102,5 @@ public final class RecordedFunds {
   private static Movement overdraft(String currency, long amount) {
     return new Movement(
         Accounts.overdraft(currency).name(), Accounts.nostro(currency), amount, currency);
-  }
-
-  private Balances balance(String account) {
-    return ledger.balance(account);
   }
 }

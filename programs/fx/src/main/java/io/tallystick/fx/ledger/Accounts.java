@@ -98,6 +98,16 @@ public final class Accounts {
     return "outside:" + currency;
   }
 
+  /** A member's pay-in; a pay-out moves it {@linkplain Movement#back back}. */
+  public static Movement paidIn(String member, String currency, long amount) {
+    return new Movement(bank(member, currency), balance(member, currency), amount, currency);
+  }
+
+  /** The same money in the desk's record of its nostro account. */
+  public static Movement received(String currency, long amount) {
+    return new Movement(outside(currency), nostro(currency), amount, currency);
+  }
+
   /** A transfer of 0 that carries a note. */
   public static Movement none() {
     return Ops.none(TURN, TURNED);

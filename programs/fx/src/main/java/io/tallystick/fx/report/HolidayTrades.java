@@ -33,24 +33,19 @@ public record HolidayTrades(List<Trade> trades) {
 
   /** One line for each date. */
   public List<String> warnings() {
-    Map<LocalDate, List<String>> byDate =
-        trades.stream()
-            .collect(
-                Collectors.groupingBy(
-                    trade -> trade.terms().valueDate(),
-                    TreeMap::new,
-                    Collectors.mapping(Trade::label, Collectors.toList())));
-    List<String> lines = new ArrayList<>();
-    byDate.forEach(
-        (date, labels) ->
-            lines.add(
-                "warning: %s is a holiday for these open trades, which keep that value date until their banks amend or cancel them: %s%s"
-                    .formatted(
-                        date,
-                        labels.stream().limit(NAMED_MAX).collect(Collectors.joining(", ")),
-                        labels.size() > NAMED_MAX
-                            ? " and " + (labels.size() - NAMED_MAX) + " more, listed by --json"
-                            : "")));
-    return lines;
+    Map<LocalDate, List<String>> byDate = new TreeMap<>();
+    for (Trade trade : trades) {
+      byDate
+          .computeIfAbsent(trade.terms().valueDate(), any -> new ArrayList<>())
+          .add(trade.label());
+    }
+    return byDate.entrySet().stream().map(day -> warning(day.getKey(), day.getValue())).toList();
+  }
+
+  private static String warning(LocalDate date, List<String> labels) {
+    String named = labels.stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
+    int more = labels.size() - NAMED_MAX;
+    return "warning: %s is a holiday for these open trades, which keep that value date until their banks amend or cancel them: %s%s"
+        .formatted(date, named, more > 0 ? " and " + more + " more, listed by --json" : "");
   }
 }

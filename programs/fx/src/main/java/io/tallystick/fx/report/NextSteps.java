@@ -57,35 +57,21 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
   public List<Step> of(Defaulter bank) {
     Optional<Debt> whole = Optional.empty();
     if (!bank.approved().isEmpty()) {
-      return List.of(
-          step(
-              Kind.CARRY_OUT,
-              whole,
-              quoted(bank.approved()) + " is approved. Carry it out with",
-              "value-date",
-              "settle"));
+      String label = quoted(bank.approved()) + " is approved. Carry it out with";
+      return List.of(step(Kind.CARRY_OUT, whole, label, "value-date", "settle"));
     }
     if (!bank.waiting().isEmpty()) {
+      String label = quoted(bank.waiting()) + " awaits approval. A second person finds it with";
       return List.of(
-          new Step(
-              Kind.APPROVE,
-              quoted(bank.waiting()) + " awaits approval. A second person finds it with",
-              List.of("approval", "list", Ops.CONTROL),
-              whole));
+          new Step(Kind.APPROVE, label, List.of("approval", "list", Ops.CONTROL), whole));
     }
     if (!bank.isSuspended()) {
       return List.of(
           step(Kind.SUSPEND, whole, "If it will not pay", "default", "suspend", bank.bank()));
     }
     if (bank.debts().isEmpty()) {
-      return List.of(
-          step(
-              Kind.REINSTATE,
-              whole,
-              "Let its trades settle again with",
-              "default",
-              "reinstate",
-              bank.bank()));
+      String label = "Let its trades settle again with";
+      return List.of(step(Kind.REINSTATE, whole, label, "default", "reinstate", bank.bank()));
     }
     return bank.debts().stream().flatMap(debt -> of(bank, debt).stream()).toList();
   }
@@ -97,26 +83,14 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
     List<Step> steps = new ArrayList<>();
     debt.cover().ifPresent(offer -> steps.add(cover(bank, offer, debt)));
     if (debt.lacksProvider()) {
-      steps.add(
-          step(
-              Kind.FUND_PROVIDER,
-              about,
-              "A provider has to pay in " + currency + " first. Its cover is then shown by",
-              "default",
-              "list"));
+      String label = "A provider has to pay in " + currency + " first. Its cover is then shown by";
+      steps.add(step(Kind.FUND_PROVIDER, about, label, "default", "list"));
     }
     if (debt.unshared() == 0) {
       steps.add(writeOff(defaulter, debt));
     } else if (defaulter.canShare()) {
-      steps.add(
-          step(
-              Kind.SHARE_LOSS,
-              about,
-              "Once nothing more can be covered, share the loss in " + currency + " with",
-              "default",
-              "share-loss",
-              bank,
-              currency));
+      String label = "Once nothing more can be covered, share the loss in " + currency + " with";
+      steps.add(step(Kind.SHARE_LOSS, about, label, "default", "share-loss", bank, currency));
     }
     return steps;
   }
@@ -143,40 +117,24 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
   }
 
   private Step cover(String bank, Offer offer, Debt debt) {
-    long unfunded = debt.unfunded();
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "default",
-                "cover",
-                bank,
-                offer.currency(),
-                amounts.plain(offer.amount(), offer.currency()),
-                "--provider",
-                offer.provider(),
-                "--pair",
-                offer.quote().pair().toString(),
-                "--fx-rate",
-                offer.quote().rate().toPlainString(),
-                "--reference",
-                offer.reference()));
+    String currency = offer.currency();
+    List<String> words = new ArrayList<>(List.of("default", "cover", bank, currency));
+    words.add(amounts.plain(offer.amount(), currency));
+    words.addAll(List.of("--provider", offer.provider()));
+    words.addAll(List.of("--pair", offer.quote().pair().toString()));
+    words.addAll(List.of("--fx-rate", offer.quote().rate().toPlainString()));
+    words.addAll(List.of("--reference", offer.reference()));
     if (offer.isRateChecked()) {
       words.add("--rates-checked");
     }
-    return step(
-        Kind.COVER,
-        Optional.of(debt),
-        "If "
-            + offer.provider()
-            + " agrees to provide "
-            + offer.currency()
-            + " at the table's rate"
-            + (unfunded == 0
-                ? ""
-                : " ("
-                    + amounts.named(unfunded, offer.currency())
-                    + " of it is unfunded: that part is set off, and brings no new funds)"),
-        words.toArray(String[]::new));
+    String label =
+        "If %s agrees to provide %s at the table's rate".formatted(offer.provider(), currency);
+    if (debt.unfunded() > 0) {
+      label +=
+          " (%s of it is unfunded: that part is set off, and brings no new funds)"
+              .formatted(amounts.named(debt.unfunded(), currency));
+    }
+    return step(Kind.COVER, Optional.of(debt), label, words.toArray(String[]::new));
   }
 
   private Step step(Kind kind, Optional<Debt> debt, String label, String... words) {

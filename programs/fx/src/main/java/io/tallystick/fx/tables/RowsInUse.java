@@ -6,6 +6,8 @@ import io.tallystick.fx.defaults.book.Claim;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,20 +49,18 @@ final class RowsInUse {
             claim.member(), "it may recover its share of the loss from " + claim.defaulter());
       }
     }
-    history
-        .book()
-        .trades()
-        .filter(view -> !view.state().isEnd())
-        .map(view -> view.trade())
-        .filter(
-            trade ->
-                !has(now, trade.party(), trade.paidCurrency())
-                    || !has(now, trade.counterparty(), trade.receivedCurrency()))
-        .findFirst()
-        .ifPresent(
-            trade -> {
-              throw needed(trade.id().toString(), "the trade is still open");
-            });
+    for (Trade trade :
+        history
+            .book()
+            .trades()
+            .filter(view -> !view.state().isEnd())
+            .map(TradeView::trade)
+            .toList()) {
+      if (!has(now, trade.party(), trade.paidCurrency())
+          || !has(now, trade.counterparty(), trade.receivedCurrency())) {
+        throw needed(trade.id().toString(), "the trade is still open");
+      }
+    }
   }
 
   private static boolean has(DeskTables tables, String member, String currency) {

@@ -19,11 +19,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The desk's tables on the ledger: their texts in notes, addressed by version, and the transfer
@@ -48,13 +48,12 @@ public final class SharedTables {
 
   /** All distinct texts of a table that were ever in force. */
   public List<String> textsOf(String table) {
-    Set<Id> versions = new LinkedHashSet<>();
-    history()
-        .forEach(
-            change ->
-                Optional.ofNullable(TableVersions.parse(change.note()).byTable().get(table))
-                    .ifPresent(versions::add));
-    return versions.stream().map(this::text).toList();
+    return history().stream()
+        .flatMap(
+            change -> Stream.ofNullable(TableVersions.parse(change.note()).byTable().get(table)))
+        .distinct()
+        .map(this::text)
+        .toList();
   }
 
   /** When the current version of each table took effect, by table name. */
@@ -75,12 +74,9 @@ public final class SharedTables {
 
   /** All changes of tables, oldest first. */
   private List<Settled> history() {
-    List<Settled> history = new ArrayList<>();
-    int last = changes.last().number();
-    for (int number = 1; number <= last; number++) {
-      history.add(changes.find(number).orElseThrow());
-    }
-    return history;
+    return IntStream.rangeClosed(1, changes.last().number())
+        .mapToObj(number -> changes.find(number).orElseThrow())
+        .toList();
   }
 
   /** The text of a version. */

@@ -15,7 +15,6 @@ import io.tallystick.fx.ledger.TurnNote;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.position.Positions;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
@@ -115,15 +114,12 @@ public record TableLoading(
     return ordered.isWaiting() ? Optional.of(order.get(0).id()) : Optional.empty();
   }
 
-  /** A debt is part of the short position, but uses no limit. */
-  private long debt(LimitChange change) {
-    String account = Accounts.debt(change.member(), change.currency());
-    return -balances.ledger().balances(List.of(account), Ledger.NOW).get(account).net();
-  }
-
   private void checkUse(LimitChange change, Positions positions) {
     long balance = positions.of(change.member()).balance(change.currency());
-    if (balance + change.to() < 0 && balance + debt(change) + change.to() < 0) {
+    // A debt is part of the short position, but uses no limit.
+    String debt = Accounts.debt(change.member(), change.currency());
+    if (balance + change.to() < 0
+        && balance + change.to() < balances.ledger().balance(debt).net()) {
       throw TallystickException.field(
           ErrorKind.UNPROCESSABLE,
           LIMIT_IN_USE,

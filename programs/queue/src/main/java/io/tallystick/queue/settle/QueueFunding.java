@@ -80,22 +80,16 @@ public final class QueueFunding {
   }
 
   private long debt(Money money) {
-    String account = QueueAccounts.debt(money.bank(), money.currency());
-    return -ledger.balances(List.of(account), Ledger.NOW).get(account).net();
+    return -ledger.balance(QueueAccounts.debt(money.bank(), money.currency())).net();
   }
 
   /** The ledger moves at most the debt. */
   private Posting repayment(Money money) {
-    String bank = money.bank();
     String currency = money.currency();
-    return Posting.of(
-            ids.money("repaid", money.name(), currency, 0),
-            Codes.QUARANTINE_DEBT,
-            new Movement(
-                QueueAccounts.paying(bank, currency),
-                QueueAccounts.debt(bank, currency),
-                money.amount(),
-                currency))
+    String debt = QueueAccounts.debt(money.bank(), currency);
+    Movement back =
+        new Movement(QueueAccounts.paying(money.bank(), currency), debt, money.amount(), currency);
+    return Posting.of(ids.money("repaid", money.name(), currency, 0), Codes.QUARANTINE_DEBT, back)
         .asProbe();
   }
 
@@ -227,8 +221,7 @@ public final class QueueFunding {
 
   private TallystickException fundsMissing(Money money) {
     String account = QueueAccounts.paying(money.bank(), money.currency());
-    boolean isOnHold =
-        ledger.balances(List.of(account), Ledger.NOW).get(account).debitsPending() > 0;
+    boolean isOnHold = ledger.balance(account).debitsPending() > 0;
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         Treasury.FUNDS_MISSING,

@@ -21,7 +21,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The progress of scheduled days, as transfers of 0. Their ids follow from the value date, so the
@@ -172,25 +171,19 @@ final class DayRecords {
    * user_data_32}.
    */
   private void record(String key, List<String> notes) {
-    RowResult result =
-        ChainResult.of(
-                attempts.send(
-                    attempt ->
-                        Ops.chain(
-                            IntStream.range(0, notes.size())
-                                .mapToObj(
-                                    part ->
-                                        Posting.of(
-                                                id(key, attempt, part),
-                                                Code.PAY_OUT,
-                                                Accounts.none())
-                                            .with(new UserData(Id.ZERO, attempt, notes.size()))
-                                            .with(notes.get(part)))
-                                .toList())))
-            .result();
+    RowResult result = ChainResult.of(attempts.send(attempt -> rows(key, attempt, notes))).result();
     if (!result.isSettled() && !result.isTakenOtherwise()) {
       throw Refusals.error("record of the day", result);
     }
+  }
+
+  private List<Posting> rows(String key, int attempt, List<String> notes) {
+    List<Posting> rows = new ArrayList<>();
+    for (String note : notes) {
+      Posting row = Posting.of(id(key, attempt, rows.size()), Code.PAY_OUT, Accounts.none());
+      rows.add(row.with(new UserData(Id.ZERO, attempt, notes.size())).with(note));
+    }
+    return Ops.chain(rows);
   }
 
   private Id id(String key, int attempt, int part) {

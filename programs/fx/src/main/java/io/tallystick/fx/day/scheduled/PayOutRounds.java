@@ -32,12 +32,13 @@ record PayOutRounds(DayContext day, DayRecords records) {
     List<Payment> payments = new ArrayList<>();
     for (Round one : fixed(round)) {
       for (LongBalance due : records.fixed(one).orElseThrow()) {
+        String reference = one.reference(due.bank());
         payments.add(
             new Payment(
                 due.bank(),
                 due.currency(),
                 due.amount(),
-                one.reference(due.bank()),
+                reference,
                 /* byHand= */ true,
                 day.who()));
       }

@@ -18,6 +18,7 @@ import io.tallystick.program.cli.Failures;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -213,22 +214,18 @@ public final class ScheduledDay {
                         late.dueAt()));
       }
     }
-    day.rules()
-        .hours()
-        .ifPresent(
-            hours ->
-                schedule.savings().keySet().stream()
-                    .filter(
-                        date ->
-                            date.isBefore(hours.today(now()))
-                                && !desk.openDays().contains(date)
-                                && !desk.isClosed(date))
-                    .forEach(
-                        date ->
-                            alarm(
-                                "value_date_missed",
-                                "value date %s has matched trades but was never opened: ./tallystick fx value-date open %s"
-                                    .formatted(date, date))));
+    day.rules().hours().ifPresent(hours -> alarmMissed(schedule, hours.today(now())));
+  }
+
+  private void alarmMissed(Schedule schedule, LocalDate today) {
+    for (LocalDate date : schedule.savings().headMap(today).keySet()) {
+      if (!desk.openDays().contains(date) && !desk.isClosed(date)) {
+        alarm(
+            "value_date_missed",
+            "value date %s has matched trades but was never opened: ./tallystick fx value-date open %s"
+                .formatted(date, date));
+      }
+    }
   }
 
   /** Also after an operator's close of a value date that was open under the table. */
@@ -255,14 +252,9 @@ public final class ScheduledDay {
     try {
       DayFigures figures =
           new DayReading(day.ledger(), desk, rules, day.balances(), valueDate).read();
-      day.events()
-          .reported(
-              valueDate,
-              new DayPage(new Amounts(rules.scales()), rules.matching().zone())
-                  .write(
-                      day.folders().reports().resolve(valueDate + ".html"),
-                      figures,
-                      closes.keptBack(valueDate)));
+      DayPage page = new DayPage(new Amounts(rules.scales()), rules.matching().zone());
+      Path file = day.folders().reports().resolve(valueDate + ".html");
+      day.events().reported(valueDate, page.write(file, figures, closes.keptBack(valueDate)));
     } catch (IOException | TallystickException e) {
       if (Failures.isOutage(e)) {
         reported.remove(valueDate);

@@ -70,7 +70,7 @@ public sealed interface Order {
       implements Order {
     @Override
     public String note() {
-      return "share-loss " + bank + ' ' + currency + ' ' + amount.toPlainString() + " as " + serial;
+      return "share-loss %s %s %s as %s".formatted(bank, currency, amount.toPlainString(), serial);
     }
 
     @Override
@@ -135,18 +135,12 @@ public sealed interface Order {
 
     @Override
     public String note() {
-      return "cover %s %s %s from %s for %s %s at %s %s%s%s"
-          .formatted(
-              bank,
-              currency,
-              amount.toPlainString(),
-              provider,
-              boughtCurrency(),
-              bought.toPlainString(),
-              quote.pair(),
-              quote.rate().toPlainString(),
-              REFERENCE,
-              reference);
+      String paid = currency + ' ' + amount.toPlainString();
+      String sold = boughtCurrency() + ' ' + bought.toPlainString();
+      String rate = quote.pair() + " " + quote.rate().toPlainString();
+      return "cover %s %s from %s for %s at %s".formatted(bank, paid, provider, sold, rate)
+          + REFERENCE
+          + reference;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.tallystick.queue.settle.payment.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
@@ -58,29 +59,20 @@ public final class SettlementChain {
     String advancing = QueueAccounts.advancing(currency);
     Id digest = ids.digest(key.toString());
     List<Posting> rows = new ArrayList<>(set.size() + ROWS_A_PAYER * sums.size() + LAST_ROWS);
-    sums.forEach(
-        (payer, sum) ->
-            rows.add(
-                Posting.of(
-                    ids.row(digest, attempt, "advance/" + payer),
-                    QueueCode.ADVANCE,
-                    new Movement(
-                        advancing, QueueAccounts.paying(payer, currency), sum, currency))));
+    List<Posting> returns = new ArrayList<>();
+    for (Map.Entry<String, Long> sum : sums.entrySet()) {
+      String payer = sum.getKey();
+      Movement advance =
+          new Movement(advancing, QueueAccounts.paying(payer, currency), sum.getValue(), currency);
+      rows.add(
+          Posting.of(ids.row(digest, attempt, "advance/" + payer), QueueCode.ADVANCE, advance));
+      Id back = ids.row(digest, attempt, "back/" + payer);
+      returns.add(Posting.of(back, QueueCode.ADVANCE_BACK, advance.back()));
+    }
     set.forEach(entry -> rows.add(payment(entry, steps.applyAsInt(entry), digest, ids)));
-    sums.forEach(
-        (payer, sum) ->
-            rows.add(
-                Posting.of(
-                    ids.row(digest, attempt, "back/" + payer),
-                    QueueCode.ADVANCE_BACK,
-                    new Movement(
-                        QueueAccounts.paying(payer, currency), advancing, sum, currency))));
-    rows.add(
-        Posting.of(
-                ids.row(digest, attempt, "level"),
-                QueueCode.LEVEL,
-                new Movement(QueueAccounts.empty(currency), advancing, 1, currency))
-            .asProbe());
+    rows.addAll(returns);
+    Movement lacking = new Movement(QueueAccounts.empty(currency), advancing, 1, currency);
+    rows.add(Posting.of(ids.row(digest, attempt, "level"), QueueCode.LEVEL, lacking).asProbe());
     return Ops.chain(rows);
   }
 

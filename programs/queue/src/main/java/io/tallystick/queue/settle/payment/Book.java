@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Payments with their states, derived from their transfers. Immutable. */
@@ -97,14 +96,9 @@ public final class Book {
    * the book is empty.
    */
   public long firstOpenNs() {
-    return entries.stream()
-        .filter(entry -> !entry.state().isLast())
-        .findFirst()
-        .or(
-            () ->
-                entries.isEmpty() ? Optional.empty() : Optional.of(entries.get(entries.size() - 1)))
-        .map(Entry::enteredNs)
-        .orElse(0L);
+    return entries.isEmpty()
+        ? 0
+        : entries.get(Math.min(endedFirst(), entries.size() - 1)).enteredNs();
   }
 
   /** Number of ended payments before the first open one. */
