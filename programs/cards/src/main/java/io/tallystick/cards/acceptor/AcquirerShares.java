@@ -66,7 +66,7 @@ public final class AcquirerShares {
   AcquirerShares(Ledger ledger, Alarms alarms) {
     this.ledger = ledger;
     this.alarms = alarms;
-    this.holds = new Projection<>(ledger, new OpenHolds.Definition());
+    this.holds = OpenHolds.of(ledger);
   }
 
   /**

@@ -56,7 +56,6 @@ public final class CardDirectory {
   private volatile Tables tables;
   private volatile Set<String> suspended = Set.of();
   private volatile Instant refreshed;
-  private long readToNs;
 
   private CardDirectory(Ledger ledger, InstantSource clock, Alarms alarms) {
     this.ledger = ledger;
@@ -64,7 +63,7 @@ public final class CardDirectory {
     this.catalogue = new Catalogue(ledger);
     this.limits = new IssuerLimits(ledger);
     this.shares = new AcquirerShares(ledger, alarms);
-    this.wrongExpiries = new WrongExpiries(clock, alarms);
+    this.wrongExpiries = new WrongExpiries(ledger, clock, alarms);
     this.states = KnownCards.of(ledger);
   }
 
@@ -72,7 +71,8 @@ public final class CardDirectory {
   public static CardDirectory read(Ledger ledger, InstantSource clock, Alarms alarms) {
     CardDirectory directory = new CardDirectory(ledger, clock, alarms);
     directory.catalogue.members();
-    directory.cards = directory.states.catchUp();
+    directory.refresh();
+    // The first reading of all cards may have taken minutes.
     directory.refresh();
     return directory;
   }
@@ -90,21 +90,19 @@ public final class CardDirectory {
   /** Reads what has changed. */
   public void refresh() {
     long toNs = ledger.newestNs();
-    if (toNs > readToNs) {
-      if (tables == null || ledger.latest(since(Code.TABLE, toNs)).isPresent()) {
+    long knownNs = states.cursorNs();
+    if (toNs > knownNs) {
+      if (knownNs == 0
+          || ledger.latest(Query.of(Code.TABLE).between(knownNs + 1, toNs)).isPresent()) {
         tables = catalogue.latest(TABLES);
       }
       suspended = Suspensions.at(ledger, tables.members().keySet(), Ledger.NOW);
-      states.catchUp(toNs);
       limits.refresh(tables.caps());
-      wrongExpiries.read(ledger, readToNs + 1, toNs);
-      readToNs = toNs;
+      wrongExpiries.catchUp();
+      // Last, since its cursor stands for all of these.
+      cards = states.catchUp(toNs);
     }
     refreshed = clock.instant();
-  }
-
-  private Query since(int code, long toNs) {
-    return Query.of(code).between(readToNs + 1, toNs);
   }
 
   public Tables tables() {
@@ -148,7 +146,7 @@ public final class CardDirectory {
   }
 
   HoldTerms terms(Acceptance acceptance) {
-    return tables.holds().terms(acceptance.mcc(), acceptance.entry());
+    return tables.holdTerms(acceptance.mcc(), acceptance.entry());
   }
 
   /** The accounts of a card that has passed {@link #screen}. */
@@ -159,7 +157,7 @@ public final class CardDirectory {
   /** The reason to decline a request without asking the ledger; {@code APPROVED} for none. */
   ResponseCode screen(CardRequest request) {
     Instant now = clock.instant();
-    CardState card = cards.find(request.key().token()).orElse(null);
+    Optional<CardState> card = cards.find(request.key().token());
     ResponseCode code =
         Screening.of(
             request, tables, suspended, card, YearMonth.from(now.atOffset(ZoneOffset.UTC)));
@@ -174,7 +172,7 @@ public final class CardDirectory {
     }
     return code == ResponseCode.APPROVED
             && !request.holdsNothing()
-            && limits.isExceededBy(card.accounts(), request.amount())
+            && limits.isExceededBy(card.orElseThrow().accounts(), request.amount())
         ? ResponseCode.ISSUER_OVER_LIMIT
         : code;
   }

@@ -36,70 +36,57 @@ final class OpenHolds implements Projection.State {
   private final NavigableMap<Long, Map<Integer, Long>> counts = new TreeMap<>();
 
   /** Its feed has each hold and each post or void, with the hold's expiry and tag as user data. */
-  static final class Definition implements Projection.Definition<OpenHolds> {
-    @Override
-    public String name() {
-      return "open-holds-1";
-    }
+  static Projection<OpenHolds> of(Ledger ledger) {
+    return new Projection<>(
+        ledger,
+        Projection.Definition.of("open-holds-1", OpenHolds::feed, OpenHolds::new, OpenHolds::read));
+  }
 
-    @Override
-    public Feed feed() {
-      return Definition::read;
-    }
+  private static Feed.Progress feed(Ledger ledger, long fromNs, long toNs, Consumer<Settled> each) {
+    List<Settled> part = new ArrayList<>();
+    Feed.Progress progress =
+        Feed.ofCodes(Code.HOLD)
+            .notBefore(() -> CardHistories.reachNs(Instant.ofEpochSecond(0, toNs)))
+            .read(
+                ledger,
+                fromNs,
+                toNs,
+                row -> {
+                  part.add(row);
+                  if (part.size() == Ledger.ROWS_MAX) {
+                    pass(ledger, part, each);
+                    part.clear();
+                  }
+                });
+    pass(ledger, part, each);
+    return progress;
+  }
 
-    private static Feed.Progress read(
-        Ledger ledger, long fromNs, long toNs, Consumer<Settled> each) {
-      long reachNs = CardHistories.reachNs(Instant.ofEpochSecond(0, toNs));
-      List<Settled> part = new ArrayList<>();
-      Feed.Progress progress =
-          Feed.ofCodes(Code.HOLD)
-              .read(
-                  ledger,
-                  Math.max(fromNs, reachNs),
-                  toNs,
-                  row -> {
-                    part.add(row);
-                    if (part.size() == Ledger.ROWS_MAX) {
-                      pass(ledger, part, each);
-                      part.clear();
-                    }
-                  });
-      pass(ledger, part, each);
-      return progress;
+  private static void pass(Ledger ledger, List<Settled> rows, Consumer<Settled> each) {
+    List<PublicId> ended =
+        rows.stream().map(Settled::phase).filter(Phase::endsHold).map(Phase::hold).toList();
+    Iterator<Optional<Settled>> holds = ledger.findAllStored(ended).iterator();
+    for (Settled row : rows) {
+      (row.phase().endsHold() ? holds.next() : Optional.of(row))
+          .filter(hold -> hold.phase().type() == Phase.Type.HOLD)
+          .map(hold -> new UserData(Id.ZERO, expirySecond(hold), AcquirerTag.of(hold)))
+          .map(data -> row.with(data, ""))
+          .ifPresent(each);
     }
+  }
 
-    private static void pass(Ledger ledger, List<Settled> rows, Consumer<Settled> each) {
-      List<PublicId> ended =
-          rows.stream().map(Settled::phase).filter(Phase::endsHold).map(Phase::hold).toList();
-      Iterator<Optional<Settled>> holds = ledger.findAllStored(ended).iterator();
-      for (Settled row : rows) {
-        (row.phase().endsHold() ? holds.next() : Optional.of(row))
-            .filter(hold -> hold.phase().type() == Phase.Type.HOLD)
-            .map(hold -> new UserData(Id.ZERO, expirySecond(hold), AcquirerTag.of(hold)))
-            .map(data -> row.with(data, ""))
-            .ifPresent(each);
-      }
-    }
+  private static long expirySecond(Settled hold) {
+    int seconds = hold.phase().timeoutSeconds();
+    long step = Math.max(1, Integer.highestOneBit(seconds) * 2L / STEPS);
+    return ((hold.time().getEpochSecond() + seconds) / step + 1) * step;
+  }
 
-    private static long expirySecond(Settled hold) {
-      int seconds = hold.phase().timeoutSeconds();
-      long step = Math.max(1, Integer.highestOneBit(seconds) * 2L / STEPS);
-      return ((hold.time().getEpochSecond() + seconds) / step + 1) * step;
+  private static OpenHolds read(DataInput in) throws IOException {
+    OpenHolds holds = new OpenHolds();
+    while (in.readBoolean()) {
+      holds.add(in.readLong(), in.readInt(), in.readLong());
     }
-
-    @Override
-    public OpenHolds empty() {
-      return new OpenHolds();
-    }
-
-    @Override
-    public OpenHolds read(DataInput in) throws IOException {
-      OpenHolds holds = empty();
-      while (in.readBoolean()) {
-        holds.add(in.readLong(), in.readInt(), in.readLong());
-      }
-      return holds;
-    }
+    return holds;
   }
 
   @Override

@@ -8,7 +8,9 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.Projection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,6 +39,10 @@ public final class WrongExpiries {
 
   private final InstantSource clock;
   private final Alarms alarms;
+  private final Projection<?> reports;
+
+  /** Judged only at the end of a reading, since a later report may lift their lock-out. */
+  private final Set<Guesser> reported = new HashSet<>();
 
   /** When each wrong date was first seen, within {@link #KEPT_FOR}. */
   private final Map<Guesser, Map<String, Instant>> dates = new HashMap<>();
@@ -50,7 +56,12 @@ public final class WrongExpiries {
     }
   }
 
-  WrongExpiries(InstantSource clock, Alarms alarms) {
+  WrongExpiries(Ledger ledger, InstantSource clock, Alarms alarms) {
+    Feed feed =
+        Feed.ofCodes(Code.WRONG_EXPIRY, Code.LOCK_OUT_LIFTED)
+            .notBefore(
+                () -> ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant().minus(KEPT_FOR)));
+    this.reports = Projection.following(ledger, feed, this::apply);
     this.clock = clock;
     this.alarms = alarms;
   }
@@ -58,8 +69,8 @@ public final class WrongExpiries {
   /** By acquirer, when its lock-out from a card ends. Reads the last day's wrong dates. */
   public static SortedMap<String, Instant> lockOuts(
       Ledger ledger, InstantSource clock, String token) {
-    WrongExpiries all = new WrongExpiries(clock, (code, text) -> {});
-    all.read(ledger, 0, Long.MAX_VALUE);
+    WrongExpiries all = new WrongExpiries(ledger, clock, (code, text) -> {});
+    all.catchUp();
     SortedMap<String, Instant> ends = new TreeMap<>();
     all.stoppedUntil.forEach(
         (guesser, until) -> {
@@ -110,28 +121,23 @@ public final class WrongExpiries {
         .with(String.join(" ", guesser.token(), guesser.acquirer(), date));
   }
 
-  /** Reads the wrong dates of a period, in nanoseconds since 1970, as far as they still count. */
-  void read(Ledger ledger, long fromNs, long toNs) {
-    Instant oldest = clock.instant().minus(KEPT_FOR);
-    long sinceNs = Math.max(fromNs, ChronoUnit.NANOS.between(Instant.EPOCH, oldest));
-    Set<Guesser> changed = new HashSet<>();
-    Feed.ofCodes(Code.WRONG_EXPIRY, Code.LOCK_OUT_LIFTED)
-        .read(
-            ledger,
-            sinceNs,
-            toNs,
-            row -> {
-              String[] words = row.note().split(" ", -1);
-              if (row.code() == Code.LOCK_OUT_LIFTED) {
-                forget(words[0]);
-                return;
-              }
-              Guesser guesser = new Guesser(words[0], words[1]);
-              add(guesser, words[2], row.time());
-              changed.add(guesser);
-            });
-    prune(oldest);
-    changed.forEach(this::judge);
+  /** Reads the wrong dates that acceptors have reported. Only one thread may call it. */
+  void catchUp() {
+    reports.catchUp();
+    prune(clock.instant().minus(KEPT_FOR));
+    reported.forEach(this::judge);
+    reported.clear();
+  }
+
+  private void apply(Settled report) {
+    String[] words = report.note().split(" ", -1);
+    if (report.code() == Code.LOCK_OUT_LIFTED) {
+      forget(words[0]);
+      return;
+    }
+    Guesser guesser = new Guesser(words[0], words[1]);
+    add(guesser, words[2], report.time());
+    reported.add(guesser);
   }
 
   private synchronized void add(Guesser guesser, String date, Instant time) {

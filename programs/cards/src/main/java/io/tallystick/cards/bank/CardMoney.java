@@ -93,7 +93,7 @@ final class CardMoney implements MemberMoney {
         Posting.of(
                 ids.payIn(member, nostro.currency(), reference, 0),
                 Code.PAY_IN,
-                in(member, amount, nostro))
+                new Payment(member, nostro.currency(), amount, reference).in(nostro.use()))
             .with(("bank: " + text).strip()));
   }
 
@@ -103,22 +103,12 @@ final class CardMoney implements MemberMoney {
     return id.apply(Attempts.firstUsable(attempt -> ledger.isRefused(id.apply(attempt))));
   }
 
-  private Movement in(String member, long amount, Nostro nostro) {
-    return new Movement(
-        Accounts.outside(member, nostro.currency()),
-        account(member, nostro),
-        amount,
-        nostro.currency());
-  }
-
   @Override
   public List<Posting> takeBack(
       String member, long amount, Nostro nostro, String reference, String text) {
+    Payment payment = new Payment(member, nostro.currency(), amount, reference);
     return List.of(
-        Posting.of(
-                ids.of("taken-back/" + member + '/' + nostro.currency() + '/' + reference),
-                Code.PAY_OUT,
-                in(member, amount, nostro).back())
+        Posting.of(ids.of(payment.key("taken-back")), Code.PAY_OUT, payment.in(nostro.use()).back())
             .with(("taken back by the bank: " + text).strip()));
   }
 

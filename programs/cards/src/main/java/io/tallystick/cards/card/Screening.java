@@ -15,11 +15,15 @@ public final class Screening {
    * only for what a hold on the ledger requires.
    *
    * @param suspended members that get no new approvals
-   * @param card null if it is unknown
+   * @param known the card; empty if it is unknown
    * @param month the current one in UTC
    */
   public static ResponseCode of(
-      CardRequest request, Tables tables, Set<String> suspended, CardState card, YearMonth month) {
+      CardRequest request,
+      Tables tables,
+      Set<String> suspended,
+      Optional<CardState> known,
+      YearMonth month) {
     if (request.first().isEmpty()) {
       return ResponseCode.UNKNOWN_CARD;
     }
@@ -29,9 +33,10 @@ public final class Screening {
     if (issuer.isEmpty() || (issuer.get().left() && !request.type().isAdvice())) {
       return ResponseCode.UNKNOWN_BIN;
     }
-    if (card == null || !card.accounts().issuer().equals(issuer.get().code())) {
+    if (known.isEmpty() || !known.get().accounts().issuer().equals(issuer.get().code())) {
       return ResponseCode.UNKNOWN_CARD;
     }
+    CardState card = known.get();
     // Clearing would reject the presentment, and the hold would return to the card.
     Member acquirer = tables.members().get(request.acquirer());
     if (acquirer.left() || acquirer.code().equals(issuer.get().code())) {

@@ -54,7 +54,7 @@ public final class CardPayments {
    */
   public record Payment(String member, String currency, long amount, String reference) {
     /** The key of an id, for one kind of transfer under this reference. */
-    String key(String kind) {
+    public String key(String kind) {
       return String.join("/", kind, member, currency, reference);
     }
 
@@ -66,7 +66,7 @@ public final class CardPayments {
     }
 
     /** As a pay-in. */
-    Movement in(Use use) {
+    public Movement in(Use use) {
       return new Movement(Accounts.outside(member, currency), account(use), amount, currency);
     }
 

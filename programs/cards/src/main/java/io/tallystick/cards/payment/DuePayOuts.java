@@ -20,12 +20,16 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -44,14 +48,17 @@ public final class DuePayOuts {
 
   private final Projection<OpenPayOuts> open;
 
-  /** Settlements up to this time have their pay-outs; 0 before the first read. */
-  private long fixedToNs;
+  /** The windows' states that {@link #fix} has read, but not handled. */
+  private final Deque<Settled> unfixed = new ArrayDeque<>();
+
+  /** Empty before the first {@link #fix}. */
+  private Optional<Projection<?>> states = Optional.empty();
 
   public DuePayOuts(Ledger ledger) {
     this.ledger = ledger;
     this.reads = new WindowReads(ledger);
     this.withheld = new WithheldNets(ledger);
-    this.open = new Projection<>(ledger, new OpenPayOuts.Definition());
+    this.open = OpenPayOuts.of(ledger);
     this.payments = new CardPayments(ledger);
   }
 
@@ -62,27 +69,27 @@ public final class DuePayOuts {
    * @return whether there were any
    */
   public boolean fix(Map<String, Long> sinceNs) {
-    long newestNs = ledger.newestNs();
-    long firstNs = Collections.min(sinceNs.values());
-    if (fixedToNs == 0) {
-      Query fixed = Query.of(Code.PAY_OUTS_FIXED).between(firstNs, Long.MAX_VALUE);
-      fixedToNs = ledger.latest(fixed).map(last -> last.data().data64()).orElse(0L);
-    }
-    long fromNs = Math.max(firstNs, fixedToNs) + 1;
-    if (fromNs > newestNs) {
-      return false;
-    }
+    states = states.or(() -> Optional.of(statesAfter(Collections.min(sinceNs.values()))));
+    states.orElseThrow().catchUp();
     boolean hasSettled = false;
-    for (Settled change : ledger.find(Query.of(Code.WINDOW_STATE).between(fromNs, newestNs))) {
-      StateChange state = StateChange.of(change);
+    for (; !unfixed.isEmpty(); unfixed.remove()) {
+      StateChange state = StateChange.of(unfixed.element());
+      long changedNs = unfixed.element().timestampNs();
       if (state.state() == WindowState.SETTLED
-          && change.timestampNs() > sinceNs.getOrDefault(state.currency(), Long.MAX_VALUE)) {
-        fix(state, change.timestampNs());
+          && changedNs > sinceNs.getOrDefault(state.currency(), Long.MAX_VALUE)) {
+        fix(state, changedNs);
         hasSettled = true;
       }
     }
-    fixedToNs = newestNs;
     return hasSettled;
+  }
+
+  /** Begins after the last settlement that has its pay-outs. */
+  private Projection<?> statesAfter(long firstNs) {
+    Query fixed = Query.of(Code.PAY_OUTS_FIXED).between(firstNs, Long.MAX_VALUE);
+    long fixedToNs = ledger.latest(fixed).map(last -> last.data().data64()).orElse(0L);
+    Feed feed = Feed.ofCodes(Code.WINDOW_STATE).notBefore(() -> Math.max(firstNs, fixedToNs) + 1);
+    return Projection.following(ledger, feed, unfixed::add);
   }
 
   private void fix(StateChange settled, long settledNs) {

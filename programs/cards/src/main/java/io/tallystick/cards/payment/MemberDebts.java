@@ -54,7 +54,7 @@ public final class MemberDebts {
       return PaymentOutcome.DONE_BEFORE;
     }
     Evidence debt = requireOwed(drawn);
-    long collateral = balance(movement.debit()).available();
+    long collateral = ledger.balance(movement.debit()).available();
     if (collateral < drawn.amount()) {
       throw Answers.refused(
           "nothing_to_draw", member + " has collateral of " + Payment.text(collateral, currency));
@@ -81,7 +81,7 @@ public final class MemberDebts {
       return PaymentOutcome.DONE_BEFORE;
     }
     Evidence evidence = requireOwed(lost).and(kept(member));
-    long collateral = balance(Accounts.collateral(member, currency)).available();
+    long collateral = ledger.balance(Accounts.collateral(member, currency)).available();
     if (collateral > 0) {
       throw Answers.refused(
           "collateral_not_drawn",
@@ -119,7 +119,7 @@ public final class MemberDebts {
 
   /** Refuses more than the member owes. Returns its debt, for the approver. */
   private Evidence requireOwed(Payment payment) {
-    long debt = -balance(Accounts.debt(payment.member(), payment.currency())).net();
+    long debt = -ledger.balance(Accounts.debt(payment.member(), payment.currency())).net();
     String owes = payment.member() + " owes " + payment.text(debt);
     if (debt < payment.amount()) {
       throw Answers.refused("amount_above_debt", owes);
@@ -166,9 +166,5 @@ public final class MemberDebts {
   private Posting repay(Posting credit, Movement movement) {
     return Posting.of(ids.of("repaid/" + KeyedIds.hex(credit.id())), Codes.BANK_DEBT, movement)
         .with("repays a debt");
-  }
-
-  private Balances balance(String account) {
-    return ledger.balances(List.of(account), Ledger.NOW).get(account);
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.cards.payment;
 
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
@@ -22,30 +23,20 @@ final class OpenPayOuts implements Projection.State {
   /** With the row that made each due, oldest first. */
   private final Map<Payment, Settled> due = new LinkedHashMap<>();
 
-  static final class Definition implements Projection.Definition<OpenPayOuts> {
-    @Override
-    public String name() {
-      return "open-pay-outs-1/cards";
-    }
+  static Projection<OpenPayOuts> of(Ledger ledger) {
+    Feed feed =
+        Feed.ofCodes(Code.PAY_OUT_DUE, Code.PAY_OUT_ENDED)
+            .notBefore(() -> ledger.newestNs() - TRIED_NS);
+    return new Projection<>(
+        ledger,
+        Projection.Definition.of(
+            "open-pay-outs-1/cards", feed, OpenPayOuts::new, OpenPayOuts::read));
+  }
 
-    @Override
-    public Feed feed() {
-      return (ledger, fromNs, toNs, each) ->
-          Feed.ofCodes(Code.PAY_OUT_DUE, Code.PAY_OUT_ENDED)
-              .read(ledger, Math.max(fromNs, ledger.newestNs() - TRIED_NS), toNs, each);
-    }
-
-    @Override
-    public OpenPayOuts empty() {
-      return new OpenPayOuts();
-    }
-
-    @Override
-    public OpenPayOuts read(DataInput in) throws IOException {
-      OpenPayOuts payOuts = empty();
-      SettledBytes.readAll(in).forEach(payOuts::apply);
-      return payOuts;
-    }
+  private static OpenPayOuts read(DataInput in) throws IOException {
+    OpenPayOuts payOuts = new OpenPayOuts();
+    SettledBytes.readAll(in).forEach(payOuts::apply);
+    return payOuts;
   }
 
   @Override

@@ -102,7 +102,7 @@ public final class WithheldNets {
   /** The rows by which a manual pay-out takes the place of what is withheld. */
   List<Posting> replacedBy(Payment manual) {
     String name = Accounts.withheld(manual.member(), manual.currency());
-    Balances balance = ledger.balances(List.of(name), Ledger.NOW).get(name);
+    Balances balance = ledger.balance(name);
     long amount = Math.min(balance.net(), manual.amount());
     return amount == 0
         ? List.of()

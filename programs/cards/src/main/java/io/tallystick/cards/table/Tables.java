@@ -8,6 +8,7 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Money;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +44,7 @@ public final class Tables {
   private final Set<CloseRow> closes = new HashSet<>();
   private final Map<String, FundingRow> funding = new TreeMap<>();
   private final List<LinkRow> links = new ArrayList<>();
-  private final HoldRules holds;
+  private final FeeRules<HoldRow> holds = new FeeRules<>();
   private final List<Nostro> nostros;
   private final List<Instruction> instructions;
 
@@ -84,7 +85,10 @@ public final class Tables {
       }
     }
     known(rows, TableName.LINKS).forEach(this::addLink);
-    holds = new HoldRules(rows(rows, TableName.HOLDS));
+    distinct(
+        rows(rows, TableName.HOLDS),
+        HoldRow::of,
+        row -> holds.add(row.condition(), LocalDate.EPOCH, row));
     BankTableRows banks = new BankTableRows(Set.of(Nostro.Use.SETTLEMENT, Nostro.Use.COLLATERAL));
     nostros =
         rows(rows, TableName.NOSTROS).stream()
@@ -244,8 +248,14 @@ public final class Tables {
     return Collections.unmodifiableList(links);
   }
 
-  public HoldRules holds() {
-    return holds;
+  /**
+   * The terms of a hold for a merchant category.
+   *
+   * @param entry as in clearing files; empty if it is unknown
+   */
+  public HoldTerms holdTerms(int mcc, String entry) {
+    Transaction sale = new Transaction(Map.of(FeeAttribute.ENTRY, entry), mcc);
+    return holds.find(sale, LocalDate.EPOCH).map(HoldRow::terms).orElse(HoldTerms.usual(mcc));
   }
 
   /** All caps. */
@@ -338,7 +348,7 @@ public final class Tables {
           case CLOSES -> closes.stream().map(CloseRow::texts);
           case FUNDING -> funding.values().stream().map(FundingRow::texts);
           case LINKS -> links.stream().map(LinkRow::texts);
-          case HOLDS -> holds.texts();
+          case HOLDS -> holds.rows().stream().map(HoldRow::texts);
         };
     // Without the last column, arn_digits, while it is unused: such tables keep their version.
     boolean isShorter =

@@ -28,16 +28,14 @@ public final class CapAlarms {
   public record Alarm(Cap cap, int percent, long position) {
     @Override
     public String toString() {
-      return "alarm: "
-          + cap.member()
-          + " has reached "
-          + percent
-          + " % of its cap: "
-          + Money.format(position, cap.currency())
-          + " of "
-          + Money.format(cap.cap(), cap.currency())
-          + ' '
-          + cap.currency();
+      String currency = cap.currency();
+      return "alarm: %s has reached %s %% of its cap: %s of %s %s"
+          .formatted(
+              cap.member(),
+              percent,
+              Money.format(position, currency),
+              Money.format(cap.cap(), currency),
+              currency);
     }
   }
 

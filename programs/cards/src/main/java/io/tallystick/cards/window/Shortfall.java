@@ -77,11 +77,7 @@ public record Shortfall(String member, long owes, long has, long onHold, long co
   public String text(String currency) {
     String hold =
         onHold == 0 ? "" : ", with another " + Money.format(onHold, currency) + " on hold";
-    return member
-        + " owes "
-        + Money.format(owes, currency)
-        + " and has "
-        + Money.format(has, currency)
-        + hold;
+    return "%s owes %s and has %s%s"
+        .formatted(member, Money.format(owes, currency), Money.format(has, currency), hold);
   }
 }

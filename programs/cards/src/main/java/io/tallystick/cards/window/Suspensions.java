@@ -59,7 +59,7 @@ public final class Suspensions {
 
   private PaymentOutcome change(String member, boolean suspends, String reason, String who) {
     String account = Accounts.suspended(member);
-    Balances before = ledger.balances(List.of(account), Ledger.NOW).get(account);
+    Balances before = ledger.balance(account);
     if ((before.net() > 0) == suspends) {
       return PaymentOutcome.DONE_BEFORE;
     }

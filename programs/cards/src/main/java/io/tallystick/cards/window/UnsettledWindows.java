@@ -55,38 +55,24 @@ public final class UnsettledWindows implements Projection.State {
 
   /** Reads nothing yet. */
   public static Projection<UnsettledWindows> of(Ledger ledger) {
-    return new Projection<>(ledger, new Definition());
+    Feed feed = Feed.ofCodes(Code.MARK, Code.WINDOW_STATE);
+    return new Projection<>(
+        ledger,
+        Projection.Definition.of(
+            "unsettled-windows-2", feed, UnsettledWindows::new, UnsettledWindows::read));
   }
 
-  private static final class Definition implements Projection.Definition<UnsettledWindows> {
-    @Override
-    public String name() {
-      return "unsettled-windows-2";
+  private static UnsettledWindows read(DataInput in) throws IOException {
+    UnsettledWindows read = new UnsettledWindows();
+    read.closed = in.readInt();
+    for (int left = in.readInt(); left > 0; left--) {
+      read.netted.put(in.readUTF(), in.readInt());
     }
-
-    @Override
-    public Feed feed() {
-      return Feed.ofCodes(Code.MARK, Code.WINDOW_STATE);
+    for (int left = in.readInt(); left > 0; left--) {
+      StateChange state = StateChange.of(in.readInt(), in.readInt(), in.readUTF());
+      read.windows.put(Key.of(state), new Latest(state, in.readInt(), in.readBoolean()));
     }
-
-    @Override
-    public UnsettledWindows empty() {
-      return new UnsettledWindows();
-    }
-
-    @Override
-    public UnsettledWindows read(DataInput in) throws IOException {
-      UnsettledWindows read = empty();
-      read.closed = in.readInt();
-      for (int left = in.readInt(); left > 0; left--) {
-        read.netted.put(in.readUTF(), in.readInt());
-      }
-      for (int left = in.readInt(); left > 0; left--) {
-        StateChange state = StateChange.of(in.readInt(), in.readInt(), in.readUTF());
-        read.windows.put(Key.of(state), new Latest(state, in.readInt(), in.readBoolean()));
-      }
-      return read;
-    }
+    return read;
   }
 
   @Override
