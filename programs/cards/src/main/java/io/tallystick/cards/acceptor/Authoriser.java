@@ -21,6 +21,7 @@ final class Authoriser {
   private final CardDirectory directory;
   private final InstantSource clock;
   private final Acceptor.Events events;
+  private final RecentHolds recent = new RecentHolds();
 
   Authoriser(
       LedgerCalls calls, CardDirectory directory, InstantSource clock, Acceptor.Events events) {
@@ -50,7 +51,7 @@ final class Authoriser {
   }
 
   private MessageSender sender() {
-    return new MessageSender(calls, directory.limits(), clock);
+    return new MessageSender(calls, directory, recent, clock);
   }
 
   private CompletableFuture<CardResponse> decide(CardRequest request) {
@@ -108,6 +109,9 @@ final class Authoriser {
     long held = request.type() == MessageType.REQUEST ? request.amount() : result.amount();
     Checks.inRange(held, 0, request.amount(), "amount of a hold");
     directory.limits().held(card, held);
+    if (request.type() == MessageType.REQUEST) {
+      recent.add(plan.rows().get(plan.rows().size() - 1), result.timestampNs());
+    }
     CardResponse response = MessageRows.response(plan.note(), plan.networkId(), held);
     return response.code().isApproval()
         ? completedFuture(response)

@@ -19,10 +19,8 @@ import java.util.function.Predicate;
 
 /** Sends the chains of concurrent messages in shared requests, and reads their histories so. */
 final class BatchedCalls implements LedgerCalls, AutoCloseable {
-  private static final Duration CHAIN_PACE = Duration.ofMillis(4);
-
-  /** Longer, since few messages read: they would rarely share a request otherwise. */
-  private static final Duration HISTORY_PACE = Duration.ofMillis(12);
+  /** Under load, a call waits half of this on average. */
+  private static final Duration PACE = Duration.ofMillis(10);
 
   /** Of one history. A longer one is read on alone, so that it delays no other message. */
   private static final int SHARED_ROWS_MAX = 12;
@@ -50,8 +48,8 @@ final class BatchedCalls implements LedgerCalls, AutoCloseable {
    */
   BatchedCalls(Ledger ledger, Executor links) {
     this.ledger = ledger;
-    this.chains = new Batcher<>(CHAIN_PACE, this::submitAll, links);
-    this.histories = new Batcher<>(HISTORY_PACE, this::readAll, Runnable::run);
+    this.chains = new Batcher<>(PACE, this::submitAll, links);
+    this.histories = new Batcher<>(PACE, this::readAll, Runnable::run);
     this.sharingHistories =
         new ForwardingLedger(ledger) {
           @Override

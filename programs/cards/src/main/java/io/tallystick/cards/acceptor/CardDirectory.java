@@ -151,7 +151,11 @@ public final class CardDirectory {
 
   /** The accounts of a card that has passed {@link #screen}. */
   CardAccounts accounts(String token) {
-    return cards.find(token).orElseThrow().accounts();
+    return find(token).orElseThrow();
+  }
+
+  Optional<CardAccounts> find(String token) {
+    return cards.find(token).map(CardState::accounts);
   }
 
   /** The reason to decline a request without asking the ledger; {@code APPROVED} for none. */

@@ -25,6 +25,17 @@ final class Increment {
   }
 
   CompletableFuture<CardResponse> decide() {
+    return sender
+        .recent(request, request.original().networkId())
+        .thenCompose(
+            found -> found.filter(this::isValidFor).map(this::raise).orElseGet(this::byHistory));
+  }
+
+  private boolean isValidFor(Authorisation found) {
+    return request.amount() > 0 && found.authorised() + request.amount() <= Tcf.AMOUNT_MAX;
+  }
+
+  private CompletableFuture<CardResponse> byHistory() {
     long networkId = request.original().networkId();
     return sender
         .history(histories -> histories.backTo(request.key().token(), sender.reachNs(), networkId))
@@ -40,7 +51,7 @@ final class Increment {
     if (!found.isOpen() || found.isDeclined()) {
       return copies.withoutHold(ResponseCode.ALREADY_ENDED);
     }
-    if (request.amount() == 0 || found.authorised() + request.amount() > Tcf.AMOUNT_MAX) {
+    if (!isValidFor(found)) {
       return copies.withoutHold(ResponseCode.INVALID_AMOUNT);
     }
     MessageRows.Plan plan = new MessageRows().increment(request, found, sender.nowNs());

@@ -5,17 +5,20 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.CardHistory;
+import io.tallystick.cards.card.CardRequest;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -30,7 +33,8 @@ final class MessageSender {
   private static final int READS_MAX = 1_000;
 
   private final LedgerCalls calls;
-  private final IssuerLimits limits;
+  private final CardDirectory directory;
+  private final RecentHolds recent;
   private final InstantSource clock;
 
   /** Holds whose expiry the ledger has reported, but may not have written yet. */
@@ -38,9 +42,11 @@ final class MessageSender {
 
   private int reads;
 
-  MessageSender(LedgerCalls calls, IssuerLimits limits, InstantSource clock) {
+  MessageSender(
+      LedgerCalls calls, CardDirectory directory, RecentHolds recent, InstantSource clock) {
     this.calls = calls;
-    this.limits = limits;
+    this.directory = directory;
+    this.recent = recent;
     this.clock = clock;
   }
 
@@ -65,7 +71,7 @@ final class MessageSender {
         .thenApply(
             result -> {
               if (result.isCreated()) {
-                limits.held(found.accounts(), heldChange);
+                directory.limits().held(found.accounts(), heldChange);
               } else if (result.is(TransferResult.PENDING_TRANSFER_EXPIRED)) {
                 expired.add(found.hold().id());
               }
@@ -90,6 +96,26 @@ final class MessageSender {
           expired.forEach(history::expire);
           return history;
         });
+  }
+
+  /**
+   * An authorisation of a message's card and acquirer as it was approved, if this acceptor has just
+   * done so. It may be outdated, like any read, so only a chain that ends its hold may rely on it.
+   */
+  CompletableFuture<Optional<Authorisation>> recent(CardRequest message, long networkId) {
+    String token = message.key().token();
+    Optional<RecentHolds.Hold> hold =
+        directory.find(token).flatMap(card -> recent.take(networkId, card));
+    if (hold.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    Posting row = hold.get().row();
+    return read(ledger -> ledger.publicId(row.id()))
+        .thenApply(
+            id ->
+                new CardHistory(List.of(Settled.of(row, id, hold.get().timestampNs())))
+                    .find(message.acquirer(), networkId)
+                    .filter(found -> found.request().token().equals(token)));
   }
 
   /** The time from which a history has every open hold. */

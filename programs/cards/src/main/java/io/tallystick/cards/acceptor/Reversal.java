@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardHistory;
 import io.tallystick.cards.card.CardRequest;
+import io.tallystick.cards.card.MessageKey;
 import io.tallystick.cards.card.MessageNote;
 import io.tallystick.cards.card.MessageRows;
 import io.tallystick.cards.card.ResponseCode;
@@ -51,7 +52,27 @@ final class Reversal {
   }
 
   CompletableFuture<ResponseCode> decide() {
-    return stan.isEmpty() && networkId != 0 ? byNetworkId() : byKey(sender.reachNs());
+    boolean isByKey = !stan.isEmpty() || networkId == 0;
+    return sender
+        .recent(request, isByKey ? MessageKey.networkId(byKey) : networkId)
+        .thenCompose(
+            recent ->
+                recent
+                    .filter(
+                        found ->
+                            !isByKey
+                                || (found.id().equals(byKey)
+                                    && request.original().mayBe(found.request())))
+                    .filter(this::voids)
+                    .map(found -> lower(found, found.id()))
+                    .orElseGet(() -> isByKey ? byKey(sender.reachNs()) : byNetworkId()));
+  }
+
+  /** Whether it reverses all of an authorisation that has had no change. */
+  private boolean voids(Authorisation found) {
+    return request.amount() == 0
+        && request.original().amount().orElse(found.authorised()) == found.authorised()
+        && request.currency().equals(found.accounts().currency());
   }
 
   private CompletableFuture<ResponseCode> byNetworkId() {

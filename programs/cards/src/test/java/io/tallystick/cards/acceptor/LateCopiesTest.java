@@ -78,6 +78,21 @@ class LateCopiesTest implements LedgerCalls {
   }
 
   @Test
+  void aRecentHoldThatHasChangedElsewhereIsReadAgain() throws IOException {
+    String first =
+        Long.toString(authoriser.respond(request("0100", 1, 500, Map.of())).join().networkId());
+    String second =
+        Long.toString(authoriser.respond(request("0100", 2, 70, Map.of())).join().networkId());
+    issuing.play(
+        "a 0101 500 -> 00; b 0101 70 -> 00; i 0100 100 raises=a -> 00; r 0400 70 of=b -> 00");
+
+    assertThat(respond(request("0100", 8, 20, Map.of(63, first)))).isEqualTo("00");
+    assertThat(respond(request("0100", 9, 20, Map.of(63, second)))).isEqualTo("12");
+
+    issuing.play("card 9000 620 0");
+  }
+
+  @Test
   void theLastLateCopyReleasesTheHold() throws IOException {
     CardRequest request = request("0100", 1, 500, Map.of());
     assertThat(List.of(respond(request.asCopy(1)), respond(request.asCopy(2)))).containsOnly("00");

@@ -16,6 +16,7 @@ import io.tallystick.config.tls.ServerTls;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.HistoryRead;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
@@ -255,6 +256,20 @@ class LinkTest {
     assertThat(link.read()).containsEntry(11, "000002").containsEntry(39, "00");
     assertThat(link.read()).containsEntry(11, "000003").containsEntry(39, "00");
     assertThat(issuing.card()).isEqualTo("9000 8000 0");
+  }
+
+  @Test
+  void aRecentHoldIsRaisedOrReversedWithoutItsHistory() throws IOException {
+    issuing.signOn(
+        new ForwardingLedger(issuing.ledger) {
+          @Override
+          public void histories(List<HistoryRead> reads) {
+            throw new IllegalStateException("a history is read");
+          }
+        });
+    issuing.play(
+        "a 0100 500 -> 00; b 0100 70 -> 00; i 0100 20 raises=a -> 00; r 0400 70 of=b -> 00");
+    issuing.play("card 9000 520 0");
   }
 
   @Test

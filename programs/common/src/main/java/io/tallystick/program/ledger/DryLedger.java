@@ -1,6 +1,7 @@
 package io.tallystick.program.ledger;
 
 import io.tallystick.client.RowResult;
+import io.tallystick.protocol.Id;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,6 +34,11 @@ public final class DryLedger extends ForwardingLedger {
   }
 
   @Override
+  public PublicId publicId(Id id) {
+    return new PublicId(id);
+  }
+
+  @Override
   public void open(List<AccountDraft> accounts) {}
 
   @Override
@@ -41,7 +47,7 @@ public final class DryLedger extends ForwardingLedger {
     for (Posting row : rows) {
       debits
           .computeIfAbsent(row.movement().debit(), account -> new ArrayDeque<>())
-          .push(Settled.of(row, new PublicId(row.id()), ++newestNs));
+          .push(Settled.of(row, publicId(row.id()), ++newestNs));
       results.add(new RowResult(RowResult.CREATED, newestNs, row.movement().amount(), ""));
     }
     return CompletableFuture.completedFuture(results);
