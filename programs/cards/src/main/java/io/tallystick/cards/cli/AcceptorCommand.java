@@ -106,14 +106,13 @@ final class AcceptorCommand extends LedgerCommand {
   }
 
   private static void logFailures(ResponseCounts counts, ServerLog log) {
-    counts
-        .newFailures()
-        .forEach(
-            (code, count) ->
-                log.log(
-                    "responses of %s in the last %d s: %d"
-                        .formatted(code.text(), FAILURES_EVERY.toSeconds(), count),
-                    log.event("responses").put("code", code.digits()).put("count", count)));
+    for (var failures : counts.newFailures().entrySet()) {
+      ResponseCode code = failures.getKey();
+      log.log(
+          "responses of %s in the last %d s: %d"
+              .formatted(code.text(), FAILURES_EVERY.toSeconds(), failures.getValue()),
+          log.event("responses").put("code", code.digits()).put("count", failures.getValue()));
+    }
   }
 
   private static Acceptor.Events events(ServerLog log, ResponseCounts counts) {
@@ -136,9 +135,7 @@ final class AcceptorCommand extends LedgerCommand {
 
       @Override
       public void alarm(String code, String text) {
-        log.log(
-            "alarm " + code + ": " + text,
-            log.event("alarm").put("code", code).put("message", text));
+        log.alarm("alarm " + code + ": " + text, code, text);
       }
 
       @Override

@@ -91,10 +91,9 @@ final class AuditCommands {
 
     @Override
     protected int run(Ledger ledger) {
-      if (!id.matches("0x\\p{XDigit}{32}")) {
-        throw usage(
-            "\"" + id + "\" is no id as cards posting check lists it: 0x and 32 hex digits");
-      }
+      require(
+          id.matches("0x\\p{XDigit}{32}"),
+          "\"" + id + "\" is no id as cards posting check lists it: 0x and 32 hex digits");
       PaymentOutcome outcome =
           new Audit(ledger).resolve(new PublicId(Id.parse(id, Id.OPERATOR)), keeps, who());
       printJson(new Answer(id, WireNames.of(outcome)));

@@ -16,12 +16,7 @@ import io.tallystick.program.ledger.AccountKind;
 import java.util.List;
 
 /** The commands of {@code ./tallystick cards}, with the spellings of earlier releases. */
-public final class CardsCommandLine {
-  private final ProgramContext context;
-
-  private CardsCommandLine(ProgramContext context) {
-    this.context = context;
-  }
+public record CardsCommandLine(ProgramContext context) {
 
   public static CommandRunner create(ProgramContext context) {
     return new CommandRunner(

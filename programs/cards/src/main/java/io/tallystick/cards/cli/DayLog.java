@@ -7,18 +7,14 @@ import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
 import io.tallystick.cards.mailbox.Statements.Written;
 import io.tallystick.cards.mailbox.WindowReports;
 import io.tallystick.cards.payment.CardPayments.Payment;
+import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;
 import java.util.List;
 
 /** Logs statements and automatic pay-outs. */
-final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
-  private final ServerLog log;
-
-  DayLog(ServerLog log) {
-    this.log = log;
-  }
+record DayLog(ServerLog log) implements WindowReports.Results, AutomaticPayOuts.Results {
 
   @Override
   public void written(int window, List<Written> statements) {
@@ -64,17 +60,12 @@ final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
   }
 
   private static String text(Payment payment) {
-    return "pay-out "
-        + payment.reference()
-        + " of "
-        + Money.named(payment.amount(), payment.currency());
+    String amount = Money.named(payment.amount(), payment.currency());
+    return "pay-out " + payment.reference() + " of " + amount;
   }
 
   private ObjectNode event(Payment payment) {
-    return log.event("pay_out")
-        .put("member", payment.member())
-        .put("currency", payment.currency())
-        .put("amount", Long.toString(payment.amount()))
-        .put("reference", payment.reference());
+    MemberAmount paid = new MemberAmount(payment.member(), payment.currency(), payment.amount());
+    return log.event("pay_out", paid).put("reference", payment.reference());
   }
 }

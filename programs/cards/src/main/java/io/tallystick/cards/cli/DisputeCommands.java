@@ -100,10 +100,9 @@ final class DisputeCommands {
     protected int run(Ledger ledger) {
       Matcher ofCase = CASE.matcher(arn);
       String digits = ofCase.matches() ? ofCase.group(1) : arn;
-      if (!ARN.matcher(digits).matches()) {
-        throw usage(
-            "name a sale by the 23 digits of its ARN; cards dispute list lists the open cases");
-      }
+      require(
+          ARN.matcher(digits).matches(),
+          "name a sale by the 23 digits of its ARN; cards dispute list lists the open cases");
       Sale sale = new DisputeReads(ledger).sale(digits);
       Listing<?> cases =
           DisputeView.cases(sale.cases().values(), CaseState.day(context.clock().instant()));
@@ -176,10 +175,9 @@ final class DisputeCommands {
     @Override
     protected int run(Ledger ledger) {
       Matcher parts = CASE.matcher(name);
-      if (!parts.matches()) {
-        throw usage(
-            "a case is named as cards dispute list does: the ARN's 23 digits, a slash, the case");
-      }
+      require(
+          parts.matches(),
+          "a case is named as cards dispute list does: the ARN's 23 digits, a slash, the case");
       Arbitrations.Decided decided =
           new Arbitrations(ledger)
               .decide(parts.group(1), parts.group(2), winner.toUpperCase(Locale.ROOT), who());

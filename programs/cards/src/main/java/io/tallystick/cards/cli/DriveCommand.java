@@ -108,9 +108,9 @@ final class DriveCommand extends ProgramCommand {
             within("--warm-up", warmUp, 0, SECONDS_MAX),
             within("--seconds", seconds, 1, SECONDS_MAX));
     InetSocketAddress address = link.address();
-    if (!Files.isRegularFile(cards)) {
-      throw usage("there is no file " + cards + ": name the file of the test cards with --cards");
-    }
+    require(
+        Files.isRegularFile(cards),
+        "there is no file " + cards + ": name the file of the test cards with --cards");
     if (report != null && !Files.isDirectory(report.toAbsolutePath().getParent())) {
       throw usage("--report must name a file in a folder that exists");
     }

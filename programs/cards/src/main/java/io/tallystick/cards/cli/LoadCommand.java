@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,9 +49,8 @@ final class LoadCommand extends LedgerCommand {
 
   @Override
   protected int run(Ledger ledger) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      throw usage(folder + " is not a folder: name the folder with the tables");
-    }
+    require(
+        Files.isDirectory(folder), folder + " is not a folder: name the folder with the tables");
     Map<TableName, List<Row>> files = new EnumMap<>(TableName.class);
     List<String> others = new ArrayList<>();
     for (Path file : files()) {
@@ -65,14 +63,8 @@ final class LoadCommand extends LedgerCommand {
       }
     }
     tell("ignored, since there is no table of this name: ", others);
-    if (files.isEmpty()) {
-      throw usage(
-          folder
-              + " contains none of "
-              + Arrays.stream(TableName.values())
-                  .map(TableName::fileName)
-                  .collect(Collectors.joining(", ")));
-    }
+    List<String> names = Arrays.stream(TableName.values()).map(TableName::fileName).toList();
+    require(!files.isEmpty(), folder + " contains none of " + String.join(", ", names));
     boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
     Optional<List<TableName>> changed = new CardBank().load(ledger, files, who());
     files.getOrDefault(TableName.NOSTROS, List.of()).stream()
@@ -110,16 +102,11 @@ final class LoadCommand extends LedgerCommand {
       print("once it is approved, run this command again");
       return;
     }
-    files.forEach(
-        (table, rows) -> {
-          String state = changed.get().contains(table) ? "loaded now" : "as before";
-          print(
-              table.wireName()
-                  + ": "
-                  + rows.size()
-                  + (rows.size() == 1 ? " row, " : " rows, ")
-                  + state);
-        });
+    for (TableName table : files.keySet()) {
+      int rows = files.get(table).size();
+      String state = changed.get().contains(table) ? "loaded now" : "as before";
+      print(table.wireName() + ": " + rows + (rows == 1 ? " row, " : " rows, ") + state);
+    }
   }
 
   private List<Path> files() throws IOException {

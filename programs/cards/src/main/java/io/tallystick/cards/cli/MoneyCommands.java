@@ -116,10 +116,8 @@ final class MoneyCommands {
 
     @Override
     PaymentReport move(Ledger ledger, Payment payment) throws IOException {
-      if (reference.length() > CreditTransfer.REFERENCE_MAX) {
-        throw usage(
-            "banks take references of up to " + CreditTransfer.REFERENCE_MAX + " characters");
-      }
+      int most = CreditTransfer.REFERENCE_MAX;
+      require(reference.length() <= most, "banks take references of up to " + most + " characters");
       if (reference.chars().anyMatch(Character::isISOControl)) {
         throw usage("a reference cannot contain control characters, such as a line break");
       }

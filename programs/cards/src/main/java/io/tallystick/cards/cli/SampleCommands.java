@@ -175,9 +175,8 @@ final class SampleCommands {
 
     @Override
     void addRecords(FileWriter writer, FileHeader header) throws IOException {
-      if (!arn.matches("[0-9]{" + Tcf.ARN_DIGITS + "}")) {
-        throw usage("an ARN has " + Tcf.ARN_DIGITS + " digits");
-      }
+      require(
+          arn.matches("[0-9]{" + Tcf.ARN_DIGITS + "}"), "an ARN has " + Tcf.ARN_DIGITS + " digits");
       for (String word : stages) {
         Stage stage = Stage.ofMember(word).orElseThrow(() -> usage("a stage is " + Stage.CHOICES));
         writer.add(

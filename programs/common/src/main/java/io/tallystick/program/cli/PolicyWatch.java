@@ -40,9 +40,7 @@ public final class PolicyWatch {
     }
     if (found.isPresent() && !found.equals(reported)) {
       Flaw flaw = found.get();
-      log.log(
-          "alarm: " + flaw.text(),
-          log.event("alarm").put("code", flaw.code()).put("message", flaw.text()));
+      log.alarm("alarm: " + flaw.text(), flaw.code(), flaw.text());
     }
     reported = found;
   }

@@ -67,10 +67,7 @@ public record ProgramFailures(String program) implements FailureReport {
   @Override
   public String text(Failure failure) {
     String code = FILE_CODES.contains(failure.code()) ? "" : failure.code() + ": ";
-    return program
-        + ": "
-        + code
-        + TerminalText.ofLines(failure.message())
-        + (failure.next().isEmpty() ? "" : " " + failure.next());
+    String next = failure.next().isEmpty() ? "" : " " + failure.next();
+    return program + ": " + code + TerminalText.ofLines(failure.message()) + next;
   }
 }

@@ -56,6 +56,11 @@ public final class ServerLog {
     context.out().flush();
   }
 
+  /** Logs an alarm. Its code must be a constant. */
+  public void alarm(String text, String code, String message) {
+    log(text, event("alarm").put("code", code).put("message", message));
+  }
+
   /** Logs a failure; text goes to the error output. */
   public void failure(String text) {
     counts.failed();

@@ -8,6 +8,7 @@ import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
+import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -21,13 +22,10 @@ record DayLog(ServerLog log, Amounts amounts) implements DayEvents {
 
   @Override
   public void closed(DayClose close) {
+    int failed = close.failed().size();
     log.log(
-        "value date "
-            + close.valueDate()
-            + " is closed: "
-            + close.failed().size()
-            + " trades failed",
-        event("closed", close.valueDate()).put("failed", close.failed().size()));
+        "value date " + close.valueDate() + " is closed: " + failed + " trades failed",
+        event("closed", close.valueDate()).put("failed", failed));
   }
 
   @Override
@@ -67,9 +65,7 @@ record DayLog(ServerLog log, Amounts amounts) implements DayEvents {
 
   @Override
   public void alarm(String code, String message) {
-    log.log(
-        "alarm: " + code + ": " + message,
-        log.event("alarm").put("code", code).put("message", message));
+    log.alarm("alarm: " + code + ": " + message, code, message);
   }
 
   private ObjectNode event(String kind, LocalDate valueDate) {
@@ -77,17 +73,13 @@ record DayLog(ServerLog log, Amounts amounts) implements DayEvents {
   }
 
   private ObjectNode event(Payment payment) {
-    return log.event("pay_out")
-        .put("member", payment.bank())
-        .put("currency", payment.currency())
-        .put("amount", Long.toString(payment.amount()))
+    return log.event(
+            "pay_out", new MemberAmount(payment.bank(), payment.currency(), payment.amount()))
         .put("reference", payment.reference());
   }
 
   private String text(Payment payment) {
-    return "pay-out "
-        + payment.reference()
-        + " of "
-        + amounts.named(payment.amount(), payment.currency());
+    String amount = amounts.named(payment.amount(), payment.currency());
+    return "pay-out " + payment.reference() + " of " + amount;
   }
 }

@@ -100,14 +100,9 @@ final class FxPages {
         place.folder.equals(Path.of(DeskFolder.USUAL))
             ? List.of()
             : List.of("--folder", place.folder.toAbsolutePath().normalize().toString());
-    return new DeskDay(
-        ledger,
-        open,
-        nostros,
-        clock.instant(),
-        folder,
-        downloads(),
-        AnnouncedPayOuts.beside(place.payments()));
+    AnnouncedPayOuts announced = AnnouncedPayOuts.beside(place.payments());
+    DeskDay.Folder files = new DeskDay.Folder(folder, downloads(), announced);
+    return DeskDay.of(ledger, open, nostros, clock.instant(), files);
   }
 
   private PageContent queue() {

@@ -107,12 +107,10 @@ final class PaymentCommands {
   static final class PayOut extends Move {
     @Override
     PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) throws IOException {
-      if (reference.length() > CreditTransfer.REFERENCE_MAX) {
-        throw usage(
-            "references in payment orders have up to "
-                + CreditTransfer.REFERENCE_MAX
-                + " characters");
-      }
+      int most = CreditTransfer.REFERENCE_MAX;
+      require(
+          reference.length() <= most,
+          "references in payment orders have up to " + most + " characters");
       DeskPayments.check(payment);
       DeskBank program = new DeskBank(open);
       new ForwardCredits(context.clock()).bookDue(program.money(ledger), open.rules().banks());

@@ -38,6 +38,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -73,8 +74,7 @@ final class ServeCommand extends LedgerCommand {
   /** When the latest round began that left no complete file of trades. */
   private Instant tradeFilesRead = Instant.MIN;
 
-  /** Null without {@code --fix}. */
-  private FixGateway gateway;
+  private Optional<FixGateway> gateway = Optional.empty();
 
   /** Of the service's desk and the gateway's. Both are opened again for new tables. */
   private volatile SharedTail tail;
@@ -134,7 +134,7 @@ final class ServeCommand extends LedgerCommand {
         "pay-outs that wait for a person after a recovery",
         banks::undecidedPayOuts);
     if (fixSettings.isPresent()) {
-      gateway = gateway(fixSettings.get(), ledger);
+      gateway = Optional.of(gateway(fixSettings.get(), ledger));
     }
     log.log(
         "watching " + place.folder.resolve("in") + "; results go to " + place.folder + "/out",
@@ -145,43 +145,38 @@ final class ServeCommand extends LedgerCommand {
             .console(FxCommandLine.inside(context, place));
     try (Closeable probes = healthOption.open(health, ledger, log);
         Closeable browsers = console.start(pages, connection, log);
-        FixGateway sessions = gateway;
+        FixGateway sessions = gateway.orElse(null);
         Scheduler tasks = context.schedulers().create(TASKS, log::failure)) {
       if (fixSettings.isPresent()) {
         try (FixWarmUp copy = new FixWarmUp(fixSettings.get(), ledger, context.clock())) {
           WarmUp.run(context, log, copy::round);
         }
       }
-      // A single task, because a desk is confined to one thread. A failing part does not stop the
-      // others.
-      Attempts files = Attempts.part(this::takeFiles, log);
-      Attempts settlement = Attempts.part(this::settle, log);
-      Attempts reports = Attempts.part(() -> service.reports.writeIfChanged(), log);
-      Attempts orders = Attempts.part(() -> service.day.finishPayOuts(), log);
-      Attempts day = Attempts.part(() -> service.day.run(tradeFilesRead), log);
-      tasks.every(
-          PAUSE,
-          Attempts.of(
-              () -> {
-                do {
-                  catchUp(ledger);
-                  files.run();
-                  settlement.run();
-                  orders.run();
-                  day.run();
-                  reports.run();
-                } while (service.folders.hasMore());
-              },
-              log));
+      tasks.every(PAUSE, Attempts.of(round(ledger), log));
       tasks.every(BETWEEN_BANK_FILES, Attempts.of(this::serveBanks, log));
-      if (sessions != null) {
-        tasks.every(Duration.ofMillis(1), Attempts.of(sessions::serve, log));
-        tasks.every(PAUSE, Attempts.of(sessions::listen, log));
-      }
+      gateway.ifPresent(one -> tasks.every(Duration.ofMillis(1), Attempts.of(one::serve, log)));
+      gateway.ifPresent(one -> tasks.every(PAUSE, Attempts.of(one::listen, log)));
       PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();
     }
+  }
+
+  /** One task, because a desk is confined to one thread. A failing part does not stop the rest. */
+  private Attempts.Work round(Ledger ledger) {
+    List<Attempts> parts =
+        List.of(
+            Attempts.part(this::takeFiles, log),
+            Attempts.part(this::settle, log),
+            Attempts.part(() -> service.day.finishPayOuts(), log),
+            Attempts.part(() -> service.day.run(tradeFilesRead), log),
+            Attempts.part(() -> service.reports.writeIfChanged(), log));
+    return () -> {
+      do {
+        catchUp(ledger);
+        parts.forEach(Attempts::run);
+      } while (service.folders.hasMore());
+    };
   }
 
   private FixGateway gateway(FixSettings settings, Ledger ledger) throws IOException {
@@ -207,9 +202,7 @@ final class ServeCommand extends LedgerCommand {
     if (!service.desk.isUpToDate()) {
       service.folders.close();
       service = open(ledger);
-      if (gateway != null) {
-        gateway.use(service.rules);
-      }
+      gateway.ifPresent(one -> one.use(service.rules));
       log.log("works by new tables", log.event("tables"));
     }
   }

@@ -66,9 +66,8 @@ final class TableCommands {
 
     @Override
     protected int run(Ledger ledger) throws IOException {
-      if (!TableFiles.NAMES.contains(name)) {
-        throw usage("the tables are " + String.join(", ", TableFiles.NAMES));
-      }
+      require(
+          TableFiles.NAMES.contains(name), "the tables are " + String.join(", ", TableFiles.NAMES));
       DeskRules rules = place.rules(ledger);
       TableFiles files = place.copies(rules.versions());
       if (!files.names().contains(name)) {

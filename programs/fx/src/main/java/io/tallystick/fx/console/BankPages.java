@@ -116,7 +116,7 @@ record BankPages(DeskDay day) implements ConsolePages.Section {
         .rowIfAny(trades.waiting(day.waitingFor(id)).rowsPerPage(ROWS))
         .rowIfAny(trades.unmatched(isParty).rowsPerPage(ROWS))
         .row(trades.trades("Its trades", own).note(note).rowsPerPage(ROWS))
-        .row(day.downloads().table(id, day.clock()));
+        .row(day.folder().downloads().table(id, day.clock()));
   }
 
   /** A test that passes on the present balances can still hold a trade, which would break it. */

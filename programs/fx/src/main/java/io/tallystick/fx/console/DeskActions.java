@@ -52,7 +52,7 @@ final class DeskActions {
   /** Completes an action with the folder, and with the records of any desk that catches up. */
   Action atDesk(Action action) {
     return action
-        .then(day.folderOption())
+        .then(day.folder().option())
         .books(
             Term.routine(Code.TURN),
             Term.routine(Code.MATCH),

@@ -28,78 +28,49 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The desk at one reading of a page. Each figure is computed when it is first used. */
-public final class DeskDay {
-  private final Ledger ledger;
-  private final Desk desk;
-  private final DeskRules rules;
-  private final NostroAccounts nostros;
-  private final PageClock clock;
-  private final List<String> folderOption;
-  private final Downloads downloads;
-  private final AnnouncedPayOuts announced;
-  private final Lazy<Funding> funding = new Lazy<>(() -> Funding.of(desk(), ledger()));
-  private final Lazy<List<Waiting>> waiting = new Lazy<>(this::readWaiting);
-  private final Lazy<List<Defaulter>> defaulters =
-      new Lazy<>(() -> desk().defaults().status().defaulters());
-
+/** The desk at one reading of a page. */
+public record DeskDay(
+    Ledger ledger,
+    Desk desk,
+    DeskRules rules,
+    NostroAccounts nostros,
+    PageClock clock,
+    Folder folder,
+    Figures figures) {
   /**
-   * A reading.
+   * The desk's files.
    *
-   * @param folderOption for commands, to use the same folder as the pages
+   * @param option for commands, to use the same folder as the pages
    */
-  public DeskDay(
-      Ledger ledger,
-      OpenDesk open,
-      NostroAccounts nostros,
-      Instant now,
-      List<String> folderOption,
-      Downloads downloads,
-      AnnouncedPayOuts announced) {
-    this.announced = announced;
-    this.downloads = downloads;
-    this.ledger = ledger;
-    this.desk = open.desk();
-    this.rules = open.rules();
-    this.nostros = nostros;
-    this.clock = new PageClock(now, rules.matching().zone());
-    this.folderOption = folderOption;
-  }
+  public record Folder(List<String> option, Downloads downloads, AnnouncedPayOuts announced) {}
 
-  Ledger ledger() {
-    return ledger;
-  }
+  /** The costly figures. Each is computed when it is first used. */
+  private record Figures(
+      Lazy<Funding> funding, Lazy<List<Waiting>> waiting, Lazy<List<Defaulter>> defaulters) {}
 
-  Desk desk() {
-    return desk;
-  }
-
-  DeskRules rules() {
-    return rules;
-  }
-
-  NostroAccounts nostros() {
-    return nostros;
-  }
-
-  public PageClock clock() {
-    return clock;
+  public static DeskDay of(
+      Ledger ledger, OpenDesk open, NostroAccounts nostros, Instant now, Folder folder) {
+    Desk desk = open.desk();
+    DeskRules rules = open.rules();
+    PageClock clock = new PageClock(now, rules.matching().zone());
+    Figures figures =
+        new Figures(
+            new Lazy<>(() -> Funding.of(desk, ledger)),
+            new Lazy<>(
+                () ->
+                    waiting(
+                        desk,
+                        new PositionReader(ledger, rules.tables(), rules.scales(), clock::now))),
+            new Lazy<>(() -> desk.defaults().status().defaulters()));
+    return new DeskDay(ledger, desk, rules, nostros, clock, folder, figures);
   }
 
   Collection<Member> banks() {
     return rules.tables().members().values();
   }
 
-  List<String> folderOption() {
-    return folderOption;
-  }
-
   List<Payment> payOutsWithoutOrder() {
-    return announced.withoutOrder(desk);
-  }
-
-  Downloads downloads() {
-    return downloads;
+    return folder.announced.withoutOrder(desk);
   }
 
   Cell money(long minorUnits, String currency) {
@@ -119,7 +90,7 @@ public final class DeskDay {
   }
 
   Funding funding() {
-    return funding.get();
+    return figures.funding.get();
   }
 
   /**
@@ -138,7 +109,7 @@ public final class DeskDay {
   }
 
   List<Defaulter> defaulters() {
-    return defaulters.get();
+    return figures.defaulters.get();
   }
 
   Optional<Defaulter> defaulter(String bank) {
@@ -151,14 +122,14 @@ public final class DeskDay {
 
   /** Trades of open value dates that cannot settle, each with the first test that it would fail. */
   List<Waiting> waiting() {
-    return waiting.get();
+    return figures.waiting.get();
   }
 
-  private List<Waiting> readWaiting() {
+  private static List<Waiting> waiting(Desk desk, PositionReader balances) {
     List<LocalDate> open = desk.openDays();
     return Settlement.waiting(
         desk.settleable().filter(trade -> open.contains(trade.valueDate())).toList(),
-        balances().available());
+        balances.available());
   }
 
   List<Waiting> waitingFor(String bank) {

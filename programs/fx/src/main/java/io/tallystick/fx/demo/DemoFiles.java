@@ -1,6 +1,5 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.report.TradeCells;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeRow;
@@ -11,14 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Writes the file of trades that each bank submits. */
-final class DemoFiles {
-  private final Path folder;
-  private final TradeCells cells;
-
-  DemoFiles(Path folder, Scales scales) {
-    this.folder = folder;
-    this.cells = new TradeCells(scales);
-  }
+record DemoFiles(Path folder, TradeCells cells) {
 
   Path write(String bank, List<Trade> trades) throws IOException {
     Files.createDirectories(folder);

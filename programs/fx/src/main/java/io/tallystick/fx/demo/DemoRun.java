@@ -15,6 +15,7 @@ import io.tallystick.fx.report.DayPage;
 import io.tallystick.fx.report.NearMissList;
 import io.tallystick.fx.report.RiskView;
 import io.tallystick.fx.report.ScheduleView;
+import io.tallystick.fx.report.TradeCells;
 import io.tallystick.fx.risk.Room;
 import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.fx.settle.Waiting;
@@ -89,7 +90,7 @@ public final class DemoRun {
   public void capture(int trades, RandomGenerator random, Path folder) throws IOException {
     clock.set(day.tradeDate(), CAPTURE);
     List<Trade> made = new DemoTrades(random, day.tradeDate(), day.valueDate(), run).make(trades);
-    DemoFiles files = new DemoFiles(folder, rules.scales());
+    DemoFiles files = new DemoFiles(folder, new TradeCells(rules.scales()));
     FileCapture capture = new FileCapture(desk, rules);
     long beganMs = real.millis();
     long taken = 0;

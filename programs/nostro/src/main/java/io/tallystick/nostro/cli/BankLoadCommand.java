@@ -144,11 +144,7 @@ final class BankLoadCommand extends BankCommand {
   /** Summary of a loaded file in one line. */
   static String text(LoadedFile loaded) {
     List<String> parts = new ArrayList<>();
-    loaded
-        .entries()
-        .forEach(
-            (purpose, count) ->
-                parts.add(count + " " + ProgramJson.code(purpose).replace('_', ' ')));
+    Findings.of(loaded).entries.forEach((code, n) -> parts.add(n + " " + code.replace('_', ' ')));
     if (parts.isEmpty()) {
       parts.add("no new entry");
     }
@@ -168,10 +164,8 @@ final class BankLoadCommand extends BankCommand {
             .map(alarm -> "; alarm: " + alarm)
             .collect(Collectors.joining());
     int more = loaded.alarms().size() - ALARMS_MAX;
-    return String.join(", ", parts)
-        + debts
-        + alarms
-        + (more > 0 ? "; " + more + " more alarms: see bank item list" : "");
+    String rest = more > 0 ? "; " + more + " more alarms: see bank item list" : "";
+    return String.join(", ", parts) + debts + alarms + rest;
   }
 
   private static void add(List<String> parts, int count, String what) {

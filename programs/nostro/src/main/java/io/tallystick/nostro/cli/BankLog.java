@@ -8,16 +8,11 @@ import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.program.cli.ServerLog;
+import java.nio.file.Path;
 
 /** Logs events of settlement banks. */
-public final class BankLog implements BankDesk.Results {
+public record BankLog(ServerLog log) implements BankDesk.Results {
   private static final String EVENT = "bank";
-
-  private final ServerLog log;
-
-  public BankLog(ServerLog log) {
-    this.log = log;
-  }
 
   @Override
   public void loaded(String file, LoadedFile result) {
@@ -41,12 +36,10 @@ public final class BankLog implements BankDesk.Results {
 
   @Override
   public void paid(PaymentOrder order, Paid paid) {
-    paid.file()
-        .ifPresent(
-            file ->
-                log.log(
-                    "pay-out " + name(order) + " is ordered: " + file,
-                    log.event(EVENT).put("pay_out", name(order)).put("order", file.toString())));
+    for (Path file : paid.file().stream().toList()) {
+      ObjectNode event = log.event(EVENT).put("pay_out", name(order)).put("order", file.toString());
+      log.log("pay-out " + name(order) + " is ordered: " + file, event);
+    }
   }
 
   @Override

@@ -93,11 +93,8 @@ record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
 
   private String subject() {
     String amount = accounts.money(Math.abs(item.amount()), nostro.currency()).phrase();
-    return (item.amount() < 0 ? "the debit of " : "the credit of ")
-        + amount
-        + " ("
-        + item.name()
-        + ')';
+    return "the %s of %s (%s)"
+        .formatted(item.amount() < 0 ? "debit" : "credit", amount, item.name());
   }
 
   private Action decision(String button, String effect, String verb) {

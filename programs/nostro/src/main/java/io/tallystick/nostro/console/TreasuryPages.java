@@ -28,8 +28,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Each nostro account: the bank's balance against the books, open items and payment orders. */
-public final class TreasuryPages implements ConsolePages.Section {
+/**
+ * Each nostro account: the bank's balance against the books, open items and payment orders.
+ *
+ * @param memberPage name of the program's page of members
+ */
+public record TreasuryPages(NostroAccounts accounts, PageClock clock, String memberPage)
+    implements ConsolePages.Section {
   public static final String NAME = "treasury";
 
   private static final List<Age> AGES =
@@ -38,10 +43,6 @@ public final class TreasuryPages implements ConsolePages.Section {
           new Age("1 to 2 days", 1, 2, Tone.WARN),
           new Age("3 to 7 days", 3, 7, Tone.WARN),
           new Age("Over 7 days", 8, Long.MAX_VALUE, Tone.BAD));
-
-  private final NostroAccounts accounts;
-  private final PageClock clock;
-  private final String memberPage;
 
   private record Age(String name, long fromDays, long toDays, Tone tone) {}
 
@@ -52,17 +53,6 @@ public final class TreasuryPages implements ConsolePages.Section {
       long manualPayIns) {}
 
   private record Difference(String side, Reconciliation.Line line) {}
-
-  /**
-   * Pages for one reading.
-   *
-   * @param memberPage name of the program's page of members
-   */
-  public TreasuryPages(NostroAccounts accounts, PageClock clock, String memberPage) {
-    this.accounts = accounts;
-    this.clock = clock;
-    this.memberPage = memberPage;
-  }
 
   private Account read(Nostro nostro) {
     return new Account(
