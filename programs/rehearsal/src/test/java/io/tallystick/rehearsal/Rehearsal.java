@@ -167,6 +167,7 @@ final class Rehearsal {
     workOffTasks();
     begin(day, Scheme.DESK_CLOSES, List.of(Program.FX));
     begin(day, EVENING, List.of(Program.CARDS));
+    departure.repeatInterrupted();
     bank.act();
     loadAllReports();
     cards.readDecisions();
