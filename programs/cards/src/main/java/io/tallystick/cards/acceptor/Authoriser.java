@@ -98,14 +98,17 @@ final class Authoriser {
                 hold.thenCompose(
                     result ->
                         result.isCreated()
-                            ? held(request, plan, result, copies)
+                            ? held(request, card, plan, result, copies)
                             : refused(copies, result)))
         .orElseGet(() -> copies.withoutHold(ResponseCode.LEDGER_UNAVAILABLE));
   }
 
   private CompletableFuture<CardResponse> held(
-      CardRequest request, MessageRows.Plan plan, RowResult result, Copies copies) {
-    CardAccounts card = directory.accounts(request.key().token());
+      CardRequest request,
+      CardAccounts card,
+      MessageRows.Plan plan,
+      RowResult result,
+      Copies copies) {
     long held = request.type() == MessageType.REQUEST ? request.amount() : result.amount();
     Checks.inRange(held, 0, request.amount(), "amount of a hold");
     directory.limits().held(card, held);
