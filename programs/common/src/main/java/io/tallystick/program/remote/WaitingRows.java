@@ -17,11 +17,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Reads the chains that wait for approval at {@link Ops#CONTROL}. */
 final class WaitingRows {
   private static final String PATH = "/v1/accounts/" + ApiClient.encode(Ops.CONTROL) + "/approvals";
+
+  /** An earlier release reads the path of the states as that of a transfer. */
+  private static final Set<String> NOT_UPGRADED =
+      Set.of("method_not_allowed", LedgerClient.UPGRADE_UNFINISHED);
 
   private WaitingRows() {}
 
@@ -55,14 +60,34 @@ final class WaitingRows {
   /** Only the debit of {@code control} counts: other rows may have settled with a rival step. */
   static RequestState state(LedgerClient client, List<Posting> chain) {
     int approval = chain.stream().map(Ops::isApproval).toList().indexOf(true);
-    List<TransferState> states = client.states(chain.stream().map(Translation::transfer).toList());
-    return switch (states.get(approval).state()) {
+    return switch (states(client, chain).get(approval).state()) {
       case "not_found" -> RequestState.UNKNOWN;
       case "waiting" -> RequestState.WAITING;
       case "declined" -> RequestState.DECLINED;
       case "expired" -> RequestState.EXPIRED;
       default -> RequestState.DECIDED;
     };
+  }
+
+  /**
+   * The list of waiting requests is no substitute: it shows neither a decline nor an expiry, so a
+   * step could be requested again. The refusal is no outage, so a server continues its other work.
+   */
+  private static List<TransferState> states(LedgerClient client, List<Posting> chain) {
+    try {
+      return client.states(chain.stream().map(Translation::transfer).toList());
+    } catch (TallystickException e) {
+      if (!NOT_UPGRADED.contains(e.code())) {
+        throw e;
+      }
+      throw TallystickException.of(
+          ErrorKind.UNSUPPORTED,
+          "upgrade_unfinished",
+          "this step was not requested, because a node or gateway of an earlier release cannot"
+              + " report the state of a request for approval. Upgrade all of them, then repeat the"
+              + " step",
+          e);
+    }
   }
 
   /** Some keys see only the internal ids of a request's accounts. */
